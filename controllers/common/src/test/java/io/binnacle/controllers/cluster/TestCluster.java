@@ -232,6 +232,7 @@ public final class TestCluster implements AutoCloseable {
           "csinodes",
           "csidrivers",
           "deviceclasses",
+          "devicetaintrules",
           "resourceslices",
           "servicecidrs",
           "ipaddresses",

@@ -45,7 +45,10 @@ public final class ResourceClaimController implements TypedController {
     podsByClaim = pods.index(CLAIMS_OF_POD);
     podsByTemplate = pods.index(TEMPLATES_OF_POD);
     creation =
-        new ResourceClaimCreation(claims, TypedInformer.of(context, ResourceClaimTemplate.TYPE));
+        new ResourceClaimCreation(
+            claims,
+            TypedInformer.of(context, ResourceClaimTemplate.TYPE),
+            context.kubernetesFeatures().version());
     release = new ResourceClaimRelease(pods);
   }
 

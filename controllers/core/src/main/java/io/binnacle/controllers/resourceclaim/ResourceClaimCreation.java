@@ -5,6 +5,7 @@ import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Creates the ResourceClaims that a pod needs from templates, and records their names in its
@@ -31,12 +33,16 @@ final class ResourceClaimCreation {
   private final TypedInformer<ResourceClaim> claims;
   private final TypedInformer<ResourceClaimTemplate> templates;
   private final TypedInformer.Index<ResourceClaim> claimsByOwner;
+  private final boolean sortsStatuses;
 
   ResourceClaimCreation(
-      TypedInformer<ResourceClaim> claims, TypedInformer<ResourceClaimTemplate> templates) {
+      TypedInformer<ResourceClaim> claims,
+      TypedInformer<ResourceClaimTemplate> templates,
+      KubernetesVersion version) {
     this.claims = claims;
     this.templates = templates;
     claimsByOwner = claims.index(OWNER);
+    sortsStatuses = version.isAtLeast(1, 37);
   }
 
   private static List<String> ownerOf(ResourceClaim claim) {
@@ -72,9 +78,10 @@ final class ResourceClaimCreation {
   }
 
   /// Applies the new entries with the earlier ones, since an apply removes what it leaves out.
-  private static void applyStatuses(
-      Pod pod, List<PodResourceClaimStatus> created, TypedClient client) throws SpiException {
-    Map<String, PodResourceClaimStatus> byName = new LinkedHashMap<>();
+  private void applyStatuses(Pod pod, List<PodResourceClaimStatus> created, TypedClient client)
+      throws SpiException {
+    Map<String, PodResourceClaimStatus> byName =
+        sortsStatuses ? new TreeMap<>() : new LinkedHashMap<>();
     Stream.concat(pod.status().resourceClaimStatuses().stream(), created.stream())
         .forEach(status -> byName.put(status.name(), status));
     Pod change =

@@ -1,14 +1,19 @@
 package io.binnacle.controllers.tainteviction;
 
+import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.claim.ResourceClaims;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds the ResourceClaims of pods, and the pods that use devices by them. Thread-safe.
 final class DeviceClaims {
@@ -18,10 +23,14 @@ final class DeviceClaims {
   private final TypedInformer<ResourceClaim> claims;
   private final TypedInformer.Index<ResourceClaim> byPool;
 
+  /// Whether taints also evict the pods that use a device as an extended resource.
+  private final boolean includesExtendedResources;
+
   /// @param claims the informer of the ResourceClaims
-  DeviceClaims(TypedInformer<ResourceClaim> claims) {
+  DeviceClaims(TypedInformer<ResourceClaim> claims, KubernetesVersion version) {
     this.claims = claims;
     this.byPool = claims.index(POOLS);
+    this.includesExtendedResources = version.isAtLeast(1, 37);
   }
 
   private static List<String> poolsOf(ResourceClaim claim) {
@@ -47,12 +56,49 @@ final class DeviceClaims {
         .toList();
   }
 
-  /// Returns the claims that a pod uses.
-  List<ResourceClaim> claimsOf(Pod pod) {
-    return PodDeviceClaim.of(pod).stream()
-        .flatMap(entry -> claimOf(pod, entry).stream())
-        .filter(claim -> ResourceClaims.isReservedFor(claim, pod))
+  /// Returns the pods that use a device which a rule selects.
+  List<ObjectKey> usersOf(DeviceTaintRule rule) {
+    return claims.list().stream()
+        .filter(claim -> selected(rule, claim).findAny().isPresent())
+        .flatMap(claim -> usersOf(claim).stream())
+        .distinct()
         .toList();
+  }
+
+  /// Counts the allocated devices that a rule selects.
+  long countAllocated(DeviceTaintRule rule) {
+    return claims.list().stream().flatMap(claim -> selected(rule, claim)).count();
+  }
+
+  private static Stream<DeviceRequestAllocationResult> selected(
+      DeviceTaintRule rule, ResourceClaim claim) {
+    return ResourceClaims.results(claim).stream().filter(device -> selects(rule, device));
+  }
+
+  static boolean selects(DeviceTaintRule rule, DeviceRequestAllocationResult device) {
+    return DeviceTaintRules.selects(rule, device.driver(), device.pool(), device.device());
+  }
+
+  /// Returns the devices that a pod uses; none until it has a node.
+  List<DeviceRequestAllocationResult> devicesOf(Pod pod) {
+    if (pod.spec().nodeName().isEmpty()) {
+      return List.of();
+    }
+    return Stream.concat(
+            PodDeviceClaim.of(pod).stream().flatMap(entry -> claimOf(pod, entry).stream()),
+            extendedClaimOf(pod).stream())
+        .filter(claim -> ResourceClaims.isReservedFor(claim, pod))
+        .flatMap(claim -> ResourceClaims.results(claim).stream())
+        .toList();
+  }
+
+  private Optional<ResourceClaim> extendedClaimOf(Pod pod) {
+    return pod.status()
+        .extendedResourceClaimStatus()
+        .toOptional()
+        .filter(_ -> includesExtendedResources)
+        .flatMap(status -> claims.get(pod.namespace(), status.resourceClaimName()))
+        .filter(claim -> claim.isControlledBy(pod));
   }
 
   private Optional<ResourceClaim> claimOf(Pod pod, PodDeviceClaim entry) {

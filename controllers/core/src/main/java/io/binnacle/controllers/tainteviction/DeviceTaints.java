@@ -1,6 +1,6 @@
 package io.binnacle.controllers.tainteviction;
 
-import io.binnacle.controllers.common.claim.ResourceClaims;
+import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.views.client.Indexer;
@@ -8,24 +8,33 @@ import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.resource.v1.Device;
 import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
 import io.binnacle.views.resource.v1.DeviceTaint;
-import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceSlice;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The taints that drivers give to their devices. Thread-safe.
+/// The taints of devices, from their drivers and from DeviceTaintRules. Thread-safe.
 final class DeviceTaints {
   private static final Indexer<ResourceSlice> POOL =
       new Indexer<>(ResourceSlice.TYPE, DeviceTaints::poolsOf);
 
+  private final TypedInformer<ResourceSlice> slices;
   private final TypedInformer.Index<ResourceSlice> slicesByPool;
+  private final DeviceTaintRules rules;
 
-  /// @param slices the informer of the ResourceSlices
-  DeviceTaints(TypedInformer<ResourceSlice> slices) {
+  /// When a pod must be deleted.
+  ///
+  /// @param rules those whose taints the pod does not tolerate for ever
+  record Eviction(Instant due, List<DeviceTaintRule> rules) {}
+
+  DeviceTaints(TypedInformer<ResourceSlice> slices, DeviceTaintRules rules) {
+    this.slices = slices;
     this.slicesByPool = slices.index(POOL);
+    this.rules = rules;
   }
 
   private static List<String> poolsOf(ResourceSlice slice) {
@@ -54,33 +63,73 @@ final class DeviceTaints {
     return device.taints().stream().filter(taint -> taint.effect().equals(Taint.NO_EXECUTE));
   }
 
-  /// Returns when the pods that use a claim must be deleted; empty if they may stay.
-  Optional<Instant> evictionOf(ResourceClaim claim) {
-    return ResourceClaims.results(claim).stream()
-        .flatMap(this::evictionsOf)
-        .min(Instant::compareTo);
+  /// Returns the eviction of a pod that uses devices; empty if it may stay.
+  Optional<Eviction> evictionOf(List<DeviceRequestAllocationResult> devices) {
+    List<Instant> times = new ArrayList<>();
+    for (DeviceRequestAllocationResult device : devices) {
+      taintsOf(device)
+          .forEach(taint -> evictionOf(taint, tolerations(device)).ifPresent(times::add));
+    }
+    List<DeviceTaintRule> causes = new ArrayList<>();
+    for (DeviceTaintRule rule : rules.list()) {
+      if (evicts(rule)
+          && times.addAll(
+              devices.stream().flatMap(device -> evictionBy(rule, device).stream()).toList())) {
+        causes.add(rule);
+      }
+    }
+    return times.stream().min(Instant::compareTo).map(due -> new Eviction(due, causes));
   }
 
-  private Stream<Instant> evictionsOf(DeviceRequestAllocationResult allocated) {
-    List<Toleration> tolerations =
-        allocated.tolerations().stream()
-            .map(toleration -> Toleration.parse(toleration.json()))
-            .filter(toleration -> toleration.effect().equals(Taint.NO_EXECUTE))
-            .toList();
-    return taintsOf(allocated).flatMap(taint -> evictionOf(taint, tolerations).stream());
+  static boolean evicts(DeviceTaintRule rule) {
+    return rule.spec().taint().effect().equals(Taint.NO_EXECUTE);
   }
 
-  /// Returns the taints of a device. Only the slices of the newest generation of a pool count.
+  /// Returns when a rule evicts the users of a device, provided that its effect is `NoExecute`.
+  static Optional<Instant> evictionBy(DeviceTaintRule rule, DeviceRequestAllocationResult device) {
+    return DeviceClaims.selects(rule, device)
+        ? evictionOf(rule.spec().taint().withEffect(Taint.NO_EXECUTE), tolerations(device))
+        : Optional.empty();
+  }
+
+  private static List<Toleration> tolerations(DeviceRequestAllocationResult allocated) {
+    return allocated.tolerations().stream()
+        .map(toleration -> Toleration.parse(toleration.json()))
+        .filter(toleration -> toleration.effect().equals(Taint.NO_EXECUTE))
+        .toList();
+  }
+
+  /// Returns the taints that a driver gives to a device.
   private Stream<DeviceTaint> taintsOf(DeviceRequestAllocationResult allocated) {
-    List<ResourceSlice> slices =
-        slicesByPool.get(DeviceClaims.pool(allocated.driver(), allocated.pool()));
-    long newest = slices.stream().mapToLong(DeviceTaints::generation).max().orElse(0);
-    return slices.stream()
-        .filter(slice -> generation(slice) == newest)
+    return currentSlices(DeviceClaims.pool(allocated.driver(), allocated.pool()))
         .flatMap(slice -> slice.spec().devices().stream())
         .filter(device -> device.name().equals(allocated.device()))
         .limit(1)
         .flatMap(DeviceTaints::noExecuteTaints);
+  }
+
+  /// Returns the slices of the newest generation of a pool. Only those count.
+  private Stream<ResourceSlice> currentSlices(String pool) {
+    List<ResourceSlice> all = slicesByPool.get(pool);
+    long newest = all.stream().mapToLong(DeviceTaints::generation).max().orElse(0);
+    return all.stream().filter(slice -> generation(slice) == newest);
+  }
+
+  /// Counts the devices in ResourceSlices that a rule selects.
+  long countPublished(DeviceTaintRule rule) {
+    return slices.list().stream()
+        .map(DeviceTaints::poolOf)
+        .distinct()
+        .flatMap(this::currentSlices)
+        .map(ResourceSlice::spec)
+        .flatMap(
+            spec ->
+                spec.devices().stream()
+                    .filter(
+                        device ->
+                            DeviceTaintRules.selects(
+                                rule, spec.driver(), spec.pool().name(), device.name())))
+        .count();
   }
 
   /// Returns when a taint evicts pods; empty if it is tolerated for ever. A limited toleration

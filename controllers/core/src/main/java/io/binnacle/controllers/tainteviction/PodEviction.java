@@ -19,17 +19,20 @@ record PodEviction(Disruption disruption, String eventReason) {
   /// Deletes a pod, if it still exists.
   ///
   /// @param message the message of the Event
-  void evict(Pod pod, String message, TypedClient client, Instant now) throws SpiException {
+  /// @return whether it existed
+  boolean evict(Pod pod, String message, TypedClient client, Instant now) throws SpiException {
     try {
       disruption.mark(pod, client, now);
       if (client.delete(pod)) {
         record(pod.key(), pod.uid(), message, client);
+        return true;
       }
     } catch (ApiFailure e) {
       if (e.status().code() != NOT_FOUND) {
         throw e;
       }
     }
+    return false;
   }
 
   /// Records an Event about a pod, which may no longer exist.

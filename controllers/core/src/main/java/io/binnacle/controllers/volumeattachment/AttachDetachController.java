@@ -51,7 +51,7 @@ public final class AttachDetachController implements TypedController {
   private final WantedVolumes wantedVolumes;
   private final KnownVolumes knownVolumes;
   private final DetachPolicy detachPolicy;
-  private final AttachmentEvents events = new AttachmentEvents();
+  private final AttachmentEvents events;
 
   /// @param disableForceDetachOnTimeout whether volumes stay attached to a failed node until an
   ///   administrator adds the out-of-service taint
@@ -64,6 +64,7 @@ public final class AttachDetachController implements TypedController {
     attachmentsByNode = attachments.index(NODE_OF_ATTACHMENT);
     attachmentsByVolume = attachments.index(VOLUME_OF_ATTACHMENT);
     wantedVolumes = new WantedVolumes(context);
+    events = new AttachmentEvents(context.kubernetesFeatures().version());
     knownVolumes = new KnownVolumes(TypedInformer.of(context, PersistentVolume.TYPE));
     detachPolicy = new DetachPolicy(context.clock(), !settings.disableForceDetachOnTimeout());
   }

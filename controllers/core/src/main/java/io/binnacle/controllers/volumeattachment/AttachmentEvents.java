@@ -2,6 +2,7 @@ package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
@@ -16,6 +17,12 @@ import java.util.function.UnaryOperator;
 final class AttachmentEvents {
   /// The last problem of each attachment that pods wait for, by its node and its name.
   private final Map<String, Map<String, String>> problems = new HashMap<>();
+
+  private final KubernetesVersion version;
+
+  AttachmentEvents(KubernetesVersion version) {
+    this.version = version;
+  }
 
   /// Forgets the problems of attachments that no pod needs any more.
   ///
@@ -46,13 +53,17 @@ final class AttachmentEvents {
   ///
   /// @param users the pods that use the volume there
   void blocked(Wanted wanted, List<Pod> users, TypedClient client) {
-    reportProblem(wanted, "Multi-Attach error", namespace -> describe(users, namespace), client);
+    String what = version.isAtLeast(1, 37) ? "Waiting for detach" : "Multi-Attach error";
+    reportProblem(wanted, what, namespace -> describe(users, namespace), client);
   }
 
   /// Describes the users of a volume without revealing the pods of other namespaces.
-  static String describe(List<Pod> users, String namespace) {
+  String describe(List<Pod> users, String namespace) {
     if (users.isEmpty()) {
-      return "Volume is already exclusively attached to one node and can't be attached to another";
+      return "Volume is already exclusively attached to one node"
+          + (version.isAtLeast(1, 37)
+              ? ", waiting on detach before it can be attached to another node"
+              : " and can't be attached to another");
     }
     List<String> names =
         users.stream().filter(user -> user.namespace().equals(namespace)).map(Pod::name).toList();

@@ -1,12 +1,10 @@
 package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.controllers.common.claim.PodClaims;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
-import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.ObjectReference;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
@@ -58,24 +56,10 @@ final class WantedVolumes {
   static List<String> nodeOfUser(Pod pod) {
     String node = pod.spec().nodeName();
     return node.isEmpty()
-            || isTerminated(pod)
+            || PodClaims.isFinishedWithVolumes(pod)
             || (PodClaims.of(pod).isEmpty() && InlineVolumes.of(pod).isEmpty())
         ? List.of()
         : List.of(node);
-  }
-
-  /// Whether a pod has ended, or is being deleted and runs no container. A finalizer or a failed
-  /// node can keep such a pod for a long time.
-  private static boolean isTerminated(Pod pod) {
-    return Pods.hasEnded(pod)
-        || (pod.isBeingDeleted()
-            && Stream.of(
-                    pod.status().initContainerStatuses(),
-                    pod.status().containerStatuses(),
-                    pod.status().ephemeralContainerStatuses())
-                .flatMap(List::stream)
-                .map(ContainerStatus::state)
-                .allMatch(state -> state.terminated().isPresent() || state.waiting().isPresent()));
   }
 
   /// Returns the volumes that must be attached to a node, by [VolumeOnNode#name].

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumeprotection;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.spi.PluginContext;
@@ -14,6 +15,7 @@ import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import java.util.Optional;
 /// Delays the deletion of PersistentVolumeClaims until no pod uses them.
 ///
 /// It reconciles namespaces: the claims of a namespace are often deleted together, and one list of
-/// its pods is then enough for all.
+/// its pods is then enough for all. The keys of single claims are for their [UnusedCondition].
 public final class PvcProtectionController implements TypedController {
   private static final ProtectedResource CLAIMS = ProtectedResource.CLAIMS;
 
@@ -32,11 +34,17 @@ public final class PvcProtectionController implements TypedController {
 
   private final TypedInformer.Index<PersistentVolumeClaim> unfinishedClaims;
   private final TypedInformer.Index<Pod> podsByClaim;
+  private final Optional<UnusedCondition> unusedCondition;
 
   public PvcProtectionController(PluginContext context) {
     unfinishedClaims =
         TypedInformer.of(context, PersistentVolumeClaim.TYPE).index(NAMESPACE_OF_UNFINISHED);
     podsByClaim = PodClaims.index(TypedInformer.of(context, Pod.TYPE));
+    unusedCondition =
+        FeatureGate.PERSISTENT_VOLUME_CLAIM_UNUSED_SINCE_TIME.isEnabledIn(
+                context.kubernetesFeatures())
+            ? Optional.of(new UnusedCondition(context))
+            : Optional.empty();
   }
 
   private static List<String> namespaceOfUnfinished(PersistentVolumeClaim claim) {
@@ -47,9 +55,12 @@ public final class PvcProtectionController implements TypedController {
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return List.of(
-        Triggers.of(PersistentVolumeClaim.TYPE, claim -> keysOf(namespaceOfUnfinished(claim))),
-        Triggers.onChange(Pod.TYPE, this::namespaceOfReleased));
+    List<ChangeTrigger> triggers = new ArrayList<>();
+    triggers.add(
+        Triggers.of(PersistentVolumeClaim.TYPE, claim -> keysOf(namespaceOfUnfinished(claim))));
+    triggers.add(Triggers.onChange(Pod.TYPE, this::namespaceOfReleased));
+    unusedCondition.ifPresent(condition -> triggers.addAll(condition.triggers()));
+    return triggers;
   }
 
   private static List<ObjectKey> keysOf(List<String> namespaces) {
@@ -70,9 +81,19 @@ public final class PvcProtectionController implements TypedController {
   }
 
   @Override
-  public Result reconcile(ObjectKey namespace, TypedClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    List<PersistentVolumeClaim> unfinished = unfinishedClaims.get(namespace.name());
+    if (key.namespace().isEmpty()) {
+      updateFinalizers(key.name(), client);
+    } else {
+      unusedCondition.orElseThrow().update(key, client);
+    }
+    return new Result.Done();
+  }
+
+  private void updateFinalizers(String namespace, TypedClient client)
+      throws SpiException, InterruptedException {
+    List<PersistentVolumeClaim> unfinished = unfinishedClaims.get(namespace);
     ConcurrentCalls.Outcome protection =
         ConcurrentCalls.forEach(
             unfinished.stream().filter(CLAIMS::isUnprotected).toList(),
@@ -84,14 +105,13 @@ public final class PvcProtectionController implements TypedController {
             .toList();
     if (!unused.isEmpty()) {
       // A pod that was assigned to a node just before may not have reached the informer yet.
-      List<Pod> pods = client.fetchAll(Pod.TYPE, namespace.name(), "");
+      List<Pod> pods = client.fetchAll(Pod.TYPE, namespace, "");
       ConcurrentCalls.forEach(
               unused.stream().filter(claim -> !isUsed(claim, pods)).toList(),
               claim -> CLAIMS.release(claim, client))
           .check();
     }
     protection.check();
-    return new Result.Done();
   }
 
   private static boolean isUsed(PersistentVolumeClaim claim, List<Pod> pods) {

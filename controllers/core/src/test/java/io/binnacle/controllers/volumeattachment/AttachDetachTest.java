@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -310,9 +311,13 @@ class AttachDetachTest {
         List.of(
             new Pod().withNamespace("a").withName("left"),
             new Pod().withNamespace("b").withName("right"));
-    assertThat(AttachmentEvents.describe(users, "a"))
+    AttachmentEvents events =
+        new AttachmentEvents(KubernetesRelease.of("1.37").defaults().version());
+    assertThat(events.describe(List.of(), "a"))
+        .endsWith("one node, waiting on detach before it can be attached to another node");
+    assertThat(events.describe(users, "a"))
         .isEqualTo("Volume is already used by pod(s) left and 1 pod(s) in different namespaces");
-    assertThat(AttachmentEvents.describe(users, "c"))
+    assertThat(events.describe(users, "c"))
         .isEqualTo("Volume is already used by 2 pod(s) in different namespaces");
   }
 }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /// Decides in memory which pod gets which node. Thread-safe: it schedules one pod at a time.
 ///
@@ -201,17 +202,16 @@ final class Scheduler {
   }
 
   private Step runPostFilters(QueuedPod queued, Decision.Unschedulable failure, Profile profile) {
-    String message = failure.diagnosis().message();
     List<String> reasons = new ArrayList<>();
     List<ApiWrite> writes = new ArrayList<>();
     boolean endsNomination = cluster.size() == 0 || profile.postFilters().isEmpty();
     if (cluster.size() > 0) {
       for (PostFilter plugin : profile.postFilters()) {
         switch (plugin.postFilter(queued.pod(), failure, cluster)) {
-          case PostFilter.Result.Preempts(List<Victims> candidates) -> {
+          case PostFilter.Result.Preempts(List<Victims> candidates, var message) -> {
             Optional<Victims> victims = selectVictims(queued.pod(), candidates, profile, reasons);
             if (victims.isPresent()) {
-              return preempt(queued, failure, victims.get());
+              return preempt(queued, failure, victims.get(), message.apply(victims.get()));
             }
           }
           case PostFilter.Result.Frees(String reason, ApiWrite write) -> {
@@ -234,10 +234,14 @@ final class Scheduler {
         failure.diagnosis().plugins(),
         clock.instant());
     return new Step.ReportUnschedulable(
-        queued,
-        reasons.isEmpty() ? message : message + " " + String.join(", ", reasons),
-        endsNomination,
-        List.copyOf(writes));
+        queued, message(failure, reasons), endsNomination, List.copyOf(writes));
+  }
+
+  /// Returns the message of a pod's condition, with the results of the post filters.
+  private static String message(Decision.Unschedulable failure, List<String> results) {
+    String added =
+        results.stream().filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
+    return failure.diagnosis().message() + (added.isEmpty() ? "" : " " + added);
   }
 
   /// Returns the victims that matter least among those that the extenders accept.
@@ -258,7 +262,8 @@ final class Scheduler {
     }
   }
 
-  private Step preempt(QueuedPod queued, Decision.Unschedulable failure, Victims victims) {
+  private Step preempt(
+      QueuedPod queued, Decision.Unschedulable failure, Victims victims, String result) {
     PodInfo pod = queued.pod().withNominatedNode(victims.node());
     List<PodInfo> displaced =
         new ArrayList<>(
@@ -283,7 +288,7 @@ final class Scheduler {
       }
     }
     return new Step.Preempt(
-        queued, failure.diagnosis().message(), victims.node(), evicted, List.copyOf(displaced));
+        queued, message(failure, List.of(result)), victims.node(), evicted, List.copyOf(displaced));
   }
 
   private void retryLater(QueuedPod queued) {

@@ -2,11 +2,14 @@ package io.binnacle.controllers.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
+import io.binnacle.views.scheduling.v1.PriorityClass;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +55,41 @@ class DevicesTest {
       cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
       cluster.delete(CLAIMS, "one", "");
       scheduling.awaitNode("second", "b");
+    }
+  }
+
+  @Test
+  void waitsForTheEndOfATaintRuleAndPreemptsOn137() throws Exception {
+    try (TestCluster cluster =
+        TestCluster.start(directory, KubernetesRelease.of("1.37").defaults(), "scheduler")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      GroupVersionResource rules = DeviceTaintRule.TYPE.resource();
+      var _ =
+          cluster.create(
+              rules,
+              "{metadata: {name: all}, spec: {deviceSelector: {}, taint: {key: a, effect: NoSchedule}}}");
+      createClaim(cluster, "one", "true");
+      scheduling.createPod("first", "2", claim("one"));
+      scheduling.awaitMessage(
+          "first",
+          "0/2 nodes are available: 2 cannot allocate all claims. preemption: 0/2 nodes are"
+              + " available: 2 Preemption is not helpful for scheduling.");
+      cluster.delete(rules, "all", "");
+      scheduling.awaitNode("first", "b");
+
+      var _ = cluster.create(PriorityClass.TYPE.resource(), "{metadata: {name: high}, value: 10}");
+      scheduling.createPod(
+          "urgent",
+          "2",
+          "nodeSelector: {kubernetes.io/hostname: b}\n  priorityClassName: high\n  priority: 10");
+      scheduling.awaitEvent(
+          "urgent",
+          "FailedScheduling",
+          "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) didn't match Pod's node"
+              + " affinity/selector. preemption: found a potential placement for pod on node b,"
+              + " preempting 1 victims");
+      cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
+      scheduling.awaitNode("urgent", "b");
     }
   }
 

@@ -15,5 +15,9 @@ created:
 - {sent: {/spec/serviceAccountTokenInSecrets: true}, comes: {/spec/serviceAccountTokenInSecrets: true}, source: pkg/registry/storage/csidriver PrepareForCreate}
 - {sent: {/spec/tokenRequests: [{audience: a}]}, comes: {/spec/tokenRequests: [{audience: a}]}, source: the Go type}
 - {sent: {}, comes: {/metadata/generation: null}, source: pkg/registry/storage/csidriver PrepareForCreate}
+- {kubernetes: "1.37", sent: {}, comes: {/spec/preventPodSchedulingIfMissing: false}, source: SetDefaults_CSIDriver}
+- {kubernetes: "1.37", sent: {/spec/preventPodSchedulingIfMissing: true}, comes: {/spec/preventPodSchedulingIfMissing: true}, source: SetDefaults_CSIDriver}
+- {kubernetes: "1.37", gates: {VolumeLimitScaling: false}, sent: {/spec/preventPodSchedulingIfMissing: true}, comes: {/spec/preventPodSchedulingIfMissing: null}, source: pkg/registry/storage/csidriver PrepareForCreate}
+- {gates: {VolumeLimitScaling: true}, sent: {}, comes: {/spec/preventPodSchedulingIfMissing: false}, source: SetDefaults_CSIDriver}
 updated:
 - {from: {}, sent: {/spec/preventPodSchedulingIfMissing: true}, comes: {/spec/preventPodSchedulingIfMissing: null}, source: pkg/registry/storage/csidriver PrepareForUpdate}

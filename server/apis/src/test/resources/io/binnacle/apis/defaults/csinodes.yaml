@@ -3,3 +3,4 @@ base: {apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: x}, spec: 
 created:
 - {sent: {}, comes: {/spec: {drivers: null}}, source: the Go type}
 - {sent: {/spec/drivers: [{name: d, nodeID: i}]}, comes: {/spec/drivers/0: {name: d, nodeID: i, topologyKeys: null}}, source: the Go type}
+- {kubernetes: "1.37", sent: {/status: {storageHealth: [{name: d}]}}, comes: {/status: {}}, source: PrepareForCreate}

@@ -13,3 +13,4 @@ created:
 - {sent: {/spec: {}}, comes: {/spec: {devices: {requests: null}}}, source: the Go type}
 - {sent: {/status: {reservedFor: [{resource: pods, name: p, uid: u}]}}, comes: {/status: {}}, source: pkg/registry/resource/resourceclaim PrepareForCreate}
 - {sent: {}, comes: {/metadata/generation: null}, source: pkg/registry/resource/resourceclaim PrepareForCreate}
+- {kubernetes: "1.37", sent: {/spec: {devices: {requests: [{name: a, exactly: {derivedAttributes: [{name: a}]}, firstAvailable: [{derivedAttributes: [{name: a}]}]}]}}}, comes: {/spec/devices/requests/0/exactly/derivedAttributes: null, /spec/devices/requests/0/firstAvailable/0/derivedAttributes: null}, source: DropDisabledFields}

@@ -7,5 +7,6 @@ created:
 - {sent: {/spec/devices/0/attributes: {a: {strings: [b]}, c: {string: d}}}, comes: {/spec/devices/0/attributes: {a: {}, c: {string: d}}}, source: pkg/registry/resource/resourceslice dropDisableDRAListTypeAttributesFields}
 - {sent: {/spec/devices/0/capacity: {a: {value: 1024Mi}}}, comes: {/spec/devices/0/capacity: {a: {value: 1Gi}}}, source: apimachinery/pkg/api/resource}
 - {sent: {}, comes: {/metadata/generation: 1}, source: pkg/registry/resource/resourceslice PrepareForCreate}
+- {kubernetes: "1.37", sent: {/spec/partitionTypeAttribute: a/b, /spec/skipNodeOperations: ["*"], /spec/devices: [{name: a, nodeAllocatableResources: {cpu: {}}, consumesCounters: [{counterSet: a, compatibilityGroups: [a]}]}]}, comes: {/spec/partitionTypeAttribute: null, /spec/skipNodeOperations: null, /spec/devices/0: {name: a, consumesCounters: [{counterSet: a}]}}, source: dropDisabledFields}
 updated:
 - {from: {}, sent: {/spec/devices/0/taints: [{key: k, effect: NoSchedule}]}, comes: {/spec/devices/0/taints/0/timeAdded: "2026-01-02T03:04:05Z", /metadata/generation: 2}, source: SetDefaults_DeviceTaint}

@@ -1,14 +1,17 @@
 package io.binnacle.controllers.common.claim;
 
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.PersistentVolumeClaimVolumeSource;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The PersistentVolumeClaims that the volumes of pods use.
 public final class PodClaims {
@@ -48,5 +51,19 @@ public final class PodClaims {
   /// Returns the name of the claim that is created for an ephemeral volume of a pod.
   public static String ephemeralClaimName(Pod pod, Volume volume) {
     return pod.name() + "-" + volume.name();
+  }
+
+  /// Whether a pod has ended, or is being deleted and runs no container. A finalizer or a failed
+  /// node can keep such a pod for a long time.
+  public static boolean isFinishedWithVolumes(Pod pod) {
+    return Pods.hasEnded(pod)
+        || (pod.isBeingDeleted()
+            && Stream.of(
+                    pod.status().initContainerStatuses(),
+                    pod.status().containerStatuses(),
+                    pod.status().ephemeralContainerStatuses())
+                .flatMap(List::stream)
+                .map(ContainerStatus::state)
+                .allMatch(state -> state.terminated().isPresent() || state.waiting().isPresent()));
   }
 }

@@ -79,8 +79,13 @@ record ConfigurationRules(SchedulerExtensionServices services, IgnoredFields ign
       }
       requireRange(profile.field(PERCENTAGE), 0, 100);
       ValidatedField plugins = profile.field("plugins");
+      UpstreamPlugins upstream = new UpstreamPlugins(profile.features().version());
       PluginRules rules =
-          new PluginRules(plugins, new OutOfTreePluginRules(services.plugins(), profile), ignored);
+          new PluginRules(
+              plugins,
+              upstream,
+              new OutOfTreePluginRules(services.plugins(), upstream, profile),
+              ignored);
       rules.check();
       if (!queueSort(profile).equals(queueSort(profiles.getFirst()))) {
         plugins.field("queueSort").report("must be the same for all profiles");

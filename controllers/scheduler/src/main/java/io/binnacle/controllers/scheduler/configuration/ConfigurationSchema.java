@@ -30,16 +30,6 @@ final class ConfigurationSchema {
   private static final FieldType PLUGINS =
       new ListOf(Struct.of(STRING, "name").and(INT32, "weight"));
 
-  private static final Struct PROFILE =
-      Struct.of(STRING, "schedulerName")
-          .and(INT32, "percentageOfNodesToScore")
-          .and(
-              Struct.of(
-                  Struct.of(PLUGINS, "enabled", "disabled"),
-                  UpstreamPlugins.extensionPoints().toArray(String[]::new)),
-              "plugins")
-          .and(new ListOf(Struct.of(STRING, "name").and(ANY, "args")), "pluginConfig");
-
   private static final Struct EXTENDER =
       Struct.of(STRING, "urlPrefix", "filterVerb", "preemptVerb", "prioritizeVerb", "bindVerb")
           .and(INT64, "weight")
@@ -54,6 +44,7 @@ final class ConfigurationSchema {
               new ListOf(Struct.of(STRING, "name").and(BOOLEAN, "ignoredByScheduler")),
               "managedResources");
 
+  /// The fields of the file, except for `profiles`.
   private static final Struct CONFIGURATION =
       TYPED
           .and(INT32, "parallelism", "percentageOfNodesToScore")
@@ -69,7 +60,6 @@ final class ConfigurationSchema {
                   .and(NUMBER, "qps")
                   .and(INT32, "burst"),
               "clientConnection")
-          .and(new ListOf(PROFILE), "profiles")
           .and(new ListOf(EXTENDER), "extenders");
 
   private static final FieldType RESOURCES =
@@ -127,12 +117,27 @@ final class ConfigurationSchema {
   static void check(ValidatedField file) {
     file.field("apiVersion").requireOneOfStrings(List.of(API_VERSION));
     file.field("kind").requireOneOfStrings(List.of(KIND));
-    CONFIGURATION.mismatches(file).forEach(ConfigurationSchema::report);
+    Struct profileType = profile(new UpstreamPlugins(file.features().version()));
+    CONFIGURATION
+        .and(new ListOf(profileType), "profiles")
+        .mismatches(file)
+        .forEach(ConfigurationSchema::report);
     for (ValidatedField profile : file.field("profiles").items()) {
       for (ValidatedField plugin : profile.field("pluginConfig").items()) {
         checkArguments(plugin.field("name").text(), plugin.field("args"));
       }
     }
+  }
+
+  private static Struct profile(UpstreamPlugins plugins) {
+    return Struct.of(STRING, "schedulerName")
+        .and(INT32, "percentageOfNodesToScore")
+        .and(
+            Struct.of(
+                Struct.of(PLUGINS, "enabled", "disabled"),
+                plugins.extensionPoints().toArray(String[]::new)),
+            "plugins")
+        .and(new ListOf(Struct.of(STRING, "name").and(ANY, "args")), "pluginConfig");
   }
 
   /// kube-scheduler does not decode the arguments of plugins that have none, or that it lacks.

@@ -15,18 +15,21 @@ import java.util.Optional;
 /// Confined to one thread.
 final class OutOfTreePluginRules {
   private final SchedulerPluginRegistry registry;
+  private final UpstreamPlugins upstream;
   private final ValidatedField profile;
 
   /// Empty for a plugin whose failure has been reported.
   private final Map<String, Optional<OutOfTreePlugin>> created = new HashMap<>();
 
-  OutOfTreePluginRules(SchedulerPluginRegistry registry, ValidatedField profile) {
+  OutOfTreePluginRules(
+      SchedulerPluginRegistry registry, UpstreamPlugins upstream, ValidatedField profile) {
+    this.upstream = upstream;
     this.registry = registry;
     this.profile = profile;
   }
 
   boolean isInstalled(String name) {
-    return !UpstreamPlugins.exists(name) && registry.names().contains(name);
+    return !upstream.exists(name) && registry.names().contains(name);
   }
 
   /// @param enabled an item of `enabled` that names an installed plugin

@@ -5,6 +5,7 @@ import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requir
 import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requireRange;
 import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requireUnique;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -33,8 +34,11 @@ record PluginArgsRules(IgnoredFields ignored) {
       case "VolumeBinding" -> {
         requireAtLeast(args.field("bindTimeoutSeconds"), 0);
         ignored.add(args.field("bindTimeoutSeconds"), FIXED);
-        if (args.field("shape").isPresent()) {
-          args.field("shape").report("requires the feature gate StorageCapacityScoring");
+        ValidatedField shape = args.field("shape");
+        if (shape.isPresent() && !args.isEnabled(FeatureGate.STORAGE_CAPACITY_SCORING)) {
+          shape.report("requires the feature gate StorageCapacityScoring");
+        } else if (!shape.isEmpty()) {
+          checkShape(shape);
         }
       }
       default -> ignored.add(args, "the plugin " + plugin + " has no arguments");

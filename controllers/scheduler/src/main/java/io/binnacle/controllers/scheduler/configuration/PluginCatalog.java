@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.configuration;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
@@ -24,6 +25,7 @@ import io.binnacle.controllers.scheduler.volumes.VolumeRestrictions;
 import io.binnacle.controllers.scheduler.volumes.VolumeZone;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Namespace;
@@ -44,6 +46,7 @@ final class PluginCatalog {
   static final Set<String> ALWAYS_ENABLED =
       Set.of("SchedulingGates", "PrioritySort", "DefaultBinder");
 
+  private final KubernetesFeatures features;
   private final WorkloadSelectors workloads;
   private final TypedInformer<Namespace> namespaces;
   private final VolumeObjects volumes;
@@ -57,13 +60,17 @@ final class PluginCatalog {
   private final Preemption preemption;
 
   PluginCatalog(PluginContext context) {
+    this.features = context.kubernetesFeatures();
     this.workloads = WorkloadSelectors.of(context);
     this.namespaces = TypedInformer.of(context, Namespace.TYPE);
     this.volumes = VolumeObjects.of(context);
     this.volumeBinding = new VolumeBinding(volumes);
     this.devices = DynamicResources.of(context);
     this.preemption =
-        new Preemption(TypedInformer.of(context, PodDisruptionBudget.TYPE), context.random());
+        new Preemption(
+            TypedInformer.of(context, PodDisruptionBudget.TYPE),
+            context.random(),
+            features.version());
   }
 
   /// The default plugins with their weights.
@@ -117,8 +124,12 @@ final class PluginCatalog {
           case "NodePorts" -> new NodePorts();
           case "NodeResourcesFit" -> resourcesFit(arguments);
           case "VolumeRestrictions" -> new VolumeRestrictions(volumes);
-          case "NodeVolumeLimits" -> new NodeVolumeLimits(volumes);
-          case "VolumeBinding" -> volumeBinding;
+          case "NodeVolumeLimits" ->
+              new NodeVolumeLimits(volumes, FeatureGate.VOLUME_LIMIT_SCALING.isEnabledIn(features));
+          case "VolumeBinding" ->
+              FeatureGate.STORAGE_CAPACITY_SCORING.isEnabledIn(features)
+                  ? volumeBinding.withScoring(arguments)
+                  : volumeBinding;
           case "VolumeZone" -> new VolumeZone(volumes);
           case "PodTopologySpread" -> topologySpread(arguments);
           case "InterPodAffinity" ->
@@ -127,7 +138,7 @@ final class PluginCatalog {
                   arguments.integer("hardPodAffinityWeight").orElse(1L).intValue(),
                   arguments.flag("ignorePreferredTermsOfExistingPods"));
           case "NodeResourcesBalancedAllocation" -> NodeResourcesBalancedAllocation.of(arguments);
-          case "ImageLocality" -> new ImageLocality();
+          case "ImageLocality" -> new ImageLocality(features.version());
           case "DynamicResources" -> devices.withArguments(arguments);
           default ->
               throw SpiException.misconfigured("the scheduler has no plugin \"" + name + "\"");

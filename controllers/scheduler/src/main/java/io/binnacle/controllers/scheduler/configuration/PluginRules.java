@@ -11,7 +11,11 @@ import java.util.Set;
 /// Validates which plugins a profile enables, as kube-scheduler does when it builds the profile.
 ///
 /// @param plugins the field `plugins` of the profile
-record PluginRules(ValidatedField plugins, OutOfTreePluginRules outOfTree, IgnoredFields ignored) {
+record PluginRules(
+    ValidatedField plugins,
+    UpstreamPlugins upstream,
+    OutOfTreePluginRules outOfTree,
+    IgnoredFields ignored) {
   /// The extension points whose plugins can be chosen. A plugin's other steps run with these.
   static final Set<String> CONFIGURABLE_POINTS =
       Set.of(UpstreamPlugins.MULTI_POINT, "filter", "postFilter", "score");
@@ -43,9 +47,9 @@ record PluginRules(ValidatedField plugins, OutOfTreePluginRules outOfTree, Ignor
     String name = plugin.field("name").text();
     if (outOfTree.isInstalled(name)) {
       outOfTree.checkEnabled(plugin, point);
-    } else if (!UpstreamPlugins.exists(name)) {
+    } else if (!upstream.exists(name)) {
       plugin.report("plugin " + FieldError.quote(name) + " does not exist");
-    } else if (!UpstreamPlugins.implementsPoint(name, point)) {
+    } else if (!upstream.implementsPoint(name, point)) {
       plugin.report("plugin " + FieldError.quote(name) + " does not extend " + point);
     } else if (!PluginCatalog.defaults().containsKey(name)) {
       ignored.add(plugin, "the plugin " + name + " is not implemented");
@@ -59,7 +63,7 @@ record PluginRules(ValidatedField plugins, OutOfTreePluginRules outOfTree, Ignor
     if (PluginCatalog.ALWAYS_ENABLED.contains(name)) {
       ignored.add(plugin, "the plugin " + name + " cannot be disabled");
     } else if (!name.equals(PluginSet.ALL)
-        && !UpstreamPlugins.exists(name)
+        && !upstream.exists(name)
         && !outOfTree.isInstalled(name)) {
       ignored.add(plugin, "plugin " + FieldError.quote(name) + " does not exist");
     }
@@ -84,7 +88,7 @@ record PluginRules(ValidatedField plugins, OutOfTreePluginRules outOfTree, Ignor
       if (!isEnabled(name)) {
         ignored.add(config, "the profile does not enable the plugin " + name);
       }
-    } else if (!UpstreamPlugins.exists(name)) {
+    } else if (!upstream.exists(name)) {
       ignored.add(config, "plugin " + FieldError.quote(name) + " does not exist");
     } else if (!name.equals("NodeResourcesFit") || isEnabled(name)) {
       // kube-scheduler validates the arguments of NodeResourcesFit only when it creates the plugin.

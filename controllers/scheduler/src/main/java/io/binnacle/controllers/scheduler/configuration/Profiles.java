@@ -27,6 +27,7 @@ public final class Profiles {
   private static final String DEFAULT_NAME = "default-scheduler";
 
   private final PluginCatalog catalog;
+  private final UpstreamPlugins upstream;
   private final SchedulerPluginRegistry installed;
   private final Extenders extenders;
   private final int percentageOfNodesToScore;
@@ -36,6 +37,7 @@ public final class Profiles {
 
   private Profiles(ObjectValue configuration, PluginContext context) throws SpiException {
     this.catalog = new PluginCatalog(context);
+    this.upstream = new UpstreamPlugins(context.kubernetesFeatures().version());
     this.installed = context.schedulerPlugins();
     this.percentageOfNodesToScore =
         configuration.integer("percentageOfNodesToScore").orElse(0L).intValue();
@@ -114,7 +116,7 @@ public final class Profiles {
       return catalog.plugin(name, args);
     }
     // A valid file can name plugins of kube-scheduler that are not implemented here.
-    return UpstreamPlugins.exists(name)
+    return upstream.exists(name)
         ? Optional.empty()
         : Optional.of(OutOfTreePlugin.create(installed, name, args));
   }

@@ -47,7 +47,7 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
     }
     List<FieldError> found = new ArrayList<>();
     IgnoredFields ignored = new IgnoredFields(new ArrayList<>());
-    ValidatedField root = ValidatedField.root(content, found);
+    ValidatedField root = ValidatedField.root(content, found).in(services.features());
     parsed.duplicates().forEach(path -> root.withPath(path).report("is specified twice"));
     ConfigurationSchema.check(root);
     if (found.isEmpty()) {

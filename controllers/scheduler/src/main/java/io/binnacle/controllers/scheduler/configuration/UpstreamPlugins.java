@@ -1,19 +1,25 @@
 package io.binnacle.controllers.scheduler.configuration;
 
+import io.binnacle.apimachinery.schema.VersionRange;
+import io.binnacle.spi.model.KubernetesVersion;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The plugins of kube-scheduler and the extension points that they implement.
+/// The plugins of one version of kube-scheduler and the extension points that they implement.
 final class UpstreamPlugins {
   static final String MULTI_POINT = "multiPoint";
 
-  /// Each line has a plugin and its extension points.
+  /// Each line has a plugin and extension points, and may have a [VersionRange].
   private static final String TABLE =
       """
       DefaultBinder bind
       DefaultPreemption preEnqueue postFilter
+      DefaultPreemption podGroupPostFilter since=1.37
+      DeferredPodScheduling preFilter filter permit since=1.37
+      DynamicResources podGroupPostFilter since=1.37
       DynamicResources preEnqueue preFilter filter postFilter score reserve preBind
       GangScheduling preEnqueue permit
       ImageLocality score
@@ -21,42 +27,49 @@ final class UpstreamPlugins {
       NodeAffinity preFilter filter preScore score
       NodeDeclaredFeatures preFilter filter
       NodeName filter
+      NodeName preFilter since=1.37
       NodePorts preFilter filter
       NodeResourcesBalancedAllocation preScore score
       NodeResourcesFit preFilter filter preScore score placementScore
       NodeUnschedulable filter
+      NodeUnschedulable preFilter since=1.37
       NodeVolumeLimits preFilter filter
       PodGroupPodsCount placementScore
       PodTopologySpread preFilter filter preScore score
       PrioritySort queueSort
       SchedulingGates preEnqueue
       TaintToleration filter preScore score
+      TaintToleration preFilter since=1.37
       TopologyPlacementGenerator placementGenerate
       VolumeBinding preFilter filter preScore score reserve preBind
       VolumeRestrictions preFilter filter
       VolumeZone preFilter filter
       """;
 
-  private static final Map<String, List<String>> POINTS =
-      TABLE
-          .lines()
-          .map(line -> List.of(line.split(" ", -1)))
-          .collect(Collectors.toUnmodifiableMap(List::getFirst, row -> row.subList(1, row.size())));
+  private final Map<String, List<String>> points = new HashMap<>();
 
-  private UpstreamPlugins() {}
+  UpstreamPlugins(KubernetesVersion version) {
+    for (String line : TABLE.lines().filter(row -> VersionRange.includes(row, version)).toList()) {
+      List<String> words =
+          Stream.of(line.split(" ", -1)).filter(word -> !word.contains("=")).toList();
+      points
+          .computeIfAbsent(words.getFirst(), _ -> new ArrayList<>())
+          .addAll(words.subList(1, words.size()));
+    }
+  }
 
   /// Returns the fields of a profile's `plugins`. No plugin implements `postBind`.
-  static Stream<String> extensionPoints() {
+  Stream<String> extensionPoints() {
     return Stream.concat(
-            Stream.of(MULTI_POINT, "postBind"), POINTS.values().stream().flatMap(List::stream))
+            Stream.of(MULTI_POINT, "postBind"), points.values().stream().flatMap(List::stream))
         .distinct();
   }
 
-  static boolean exists(String plugin) {
-    return POINTS.containsKey(plugin);
+  boolean exists(String plugin) {
+    return points.containsKey(plugin);
   }
 
-  static boolean implementsPoint(String plugin, String point) {
-    return point.equals(MULTI_POINT) || POINTS.getOrDefault(plugin, List.of()).contains(point);
+  boolean implementsPoint(String plugin, String point) {
+    return point.equals(MULTI_POINT) || points.getOrDefault(plugin, List.of()).contains(point);
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.common.node.ParsedNode;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.NodeSelectorRequirement;
 import io.binnacle.views.core.v1.NodeSelectorTerm;
 import io.binnacle.views.resource.v1.AllocationResult;
@@ -38,13 +39,14 @@ record ClaimAllocation(ResourceClaim claim, List<ChosenDevice> choices) {
   AllocationResult toResult(
       ParsedNode node,
       Function<DeviceRequest, DeviceClassSpec> classSpecs,
-      RandomGenerator random) {
+      RandomGenerator random,
+      KubernetesVersion version) {
     AllocationResult allocation =
         new AllocationResult()
             .withDevices(
                 new DeviceAllocationResult()
                     .withResults(choices.stream().map(choice -> choice.toResult(random)).toList())
-                    .withConfig(configurations(classSpecs)));
+                    .withConfig(configurations(classSpecs, version)));
     NodeSelectorTerm term = nodeSelectorTerm(node);
     return term.json().isEmpty()
         ? allocation
@@ -52,7 +54,8 @@ record ClaimAllocation(ResourceClaim claim, List<ChosenDevice> choices) {
   }
 
   private List<DeviceAllocationConfiguration> configurations(
-      Function<DeviceRequest, DeviceClassSpec> classSpecs) {
+      Function<DeviceRequest, DeviceClassSpec> classSpecs, KubernetesVersion version) {
+    boolean isCompact = version.isAtLeast(1, 37);
     List<DeviceRequest> requests = requests();
     Map<String, List<DeviceRequest>> byClass =
         requests.stream()
@@ -70,16 +73,28 @@ record ClaimAllocation(ResourceClaim claim, List<ChosenDevice> choices) {
       }
     }
     for (DeviceClaimConfiguration config : claim.spec().devices().config()) {
-      // kube-scheduler repeats an entry for each request that it lists, and drivers see that.
+      // Until 1.36, kube-scheduler repeats an entry for each request that it lists, and drivers see
+      // that.
       int copies =
           config.requests().isEmpty()
               ? 1
-              : (int) requests.stream().filter(request -> request.uses(config)).count();
+              : (int) requests.stream().filter(request -> request.isIn(config.requests())).count();
       configurations.addAll(
           Collections.nCopies(
-              copies, DeviceAllocationConfiguration.of(config.json()).withSource("FromClaim")));
+              isCompact ? Math.min(copies, 1) : copies,
+              DeviceAllocationConfiguration.of(config.json()).withSource("FromClaim")));
     }
-    return configurations;
+    return isCompact
+        ? configurations.stream().map(config -> withoutRequestsIfAll(config, requests)).toList()
+        : configurations;
+  }
+
+  /// An entry without `requests` applies to all of them.
+  private static DeviceAllocationConfiguration withoutRequestsIfAll(
+      DeviceAllocationConfiguration config, List<DeviceRequest> requests) {
+    return requests.stream().allMatch(request -> request.isIn(config.requests()))
+        ? DeviceAllocationConfiguration.of(config.json().without("requests"))
+        : config;
   }
 
   /// Returns the term that selects the nodes which can use all of the devices; an empty one if

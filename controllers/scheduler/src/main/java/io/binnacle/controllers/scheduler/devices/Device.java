@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.NodeMatcher;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
@@ -8,6 +9,7 @@ import io.binnacle.views.core.v1.NodeSelector;
 import io.binnacle.views.resource.v1.DeviceAttribute;
 import io.binnacle.views.resource.v1.DeviceCounterConsumption;
 import io.binnacle.views.resource.v1.DeviceTaint;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceSliceSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +57,17 @@ record Device(
       devices.add(new Device(pool, spec.name(), spec, reach, Map.copyOf(counters)));
     }
     return devices;
+  }
+
+  /// Returns the device with the taints of the rules that select it.
+  Device taintedBy(List<DeviceTaintRule> rules) {
+    var tainted = spec;
+    for (DeviceTaintRule rule : rules) {
+      if (DeviceTaintRules.selects(rule, pool.driver(), pool.name(), name)) {
+        tainted = tainted.withTaints(tainted.taints().plus(rule.spec().taint()));
+      }
+    }
+    return new Device(pool, name, tainted, reach, counters);
   }
 
   /// Returns the name that identifies the device in the cluster.

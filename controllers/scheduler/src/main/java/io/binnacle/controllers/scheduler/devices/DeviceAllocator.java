@@ -2,6 +2,8 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
+import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +23,7 @@ final class DeviceAllocator {
   private final DeviceMatcher matcher;
   private final InstantSource clock;
   private final Instant deadline;
+  private final KubernetesVersion version;
   private final PartialAllocation chosen;
 
   /// The alternatives for each request of all claims.
@@ -37,7 +40,8 @@ final class DeviceAllocator {
       DeviceInventory inventory,
       DeviceMatcher matcher,
       InstantSource clock,
-      Instant deadline) {
+      Instant deadline,
+      KubernetesVersion version) {
     this.node = node;
     this.pools = inventory.poolsOn(node);
     this.devices =
@@ -48,7 +52,8 @@ final class DeviceAllocator {
     this.matcher = matcher;
     this.clock = clock;
     this.deadline = deadline;
-    this.chosen = new PartialAllocation(inventory);
+    this.version = version;
+    this.chosen = new PartialAllocation(inventory, version);
   }
 
   /// Returns an allocation for each claim; empty if the node cannot satisfy all of them.
@@ -72,7 +77,14 @@ final class DeviceAllocator {
     for (List<DeviceRequest> requests : DeviceRequest.allOf(claim)) {
       List<Demand> alternatives = requests.stream().map(this::demandOf).toList();
       demands.add(alternatives);
-      least += alternatives.stream().mapToLong(Demand::count).min().orElse(0);
+      long more = alternatives.stream().mapToLong(Demand::count).min().orElse(0);
+      if (version.isAtLeast(1, 37) && more > MAX_DEVICES_PER_CLAIM - least) {
+        throw new SchedulingException(
+            "claim %s, request %s: adding %d devices exceeds the claim limit of %d, with %d already accounted for"
+                .formatted(
+                    claim.key(), requests.getFirst().parent(), more, MAX_DEVICES_PER_CLAIM, least));
+      }
+      least += more;
     }
     if (least > MAX_DEVICES_PER_CLAIM) {
       throw new SchedulingException(
@@ -97,9 +109,18 @@ final class DeviceAllocator {
     List<Device> all =
         devices.stream()
             .filter(device -> matcher.matches(request, device))
-            .filter(device -> chosen.withCapacity(request, device).isPresent())
+            .filter(device -> isAmongAll(request, device))
             .toList();
     return new Demand(request, all.size(), all);
+  }
+
+  /// Whether a request for all devices must get a device that it selects. Since 1.37, that includes
+  /// a shared device whose capacity other claims have used up.
+  private boolean isAmongAll(DeviceRequest request, Device device) {
+    return version.isAtLeast(1, 37)
+        ? DeviceCapacity.consume(device, request.capacity(), ResourceList.none(), version)
+            .isPresent()
+        : chosen.withCapacity(request, device).isPresent();
   }
 
   /// Chooses devices for the request at an index and for all later ones. Like the methods that it

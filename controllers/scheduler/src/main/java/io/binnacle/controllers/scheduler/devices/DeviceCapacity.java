@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.resource.v1.CapacityRequestPolicy;
 import io.binnacle.views.resource.v1.CapacityRequestPolicyRange;
@@ -20,7 +21,8 @@ final class DeviceCapacity {
   /// provide it.
   ///
   /// @param used what other requests consume
-  static Optional<ResourceList> consume(Device device, ResourceList requested, ResourceList used) {
+  static Optional<ResourceList> consume(
+      Device device, ResourceList requested, ResourceList used, KubernetesVersion version) {
     var capacities = device.spec().capacity();
     if (!requested.names().stream().allMatch(capacities::containsKey)) {
       return Optional.empty();
@@ -32,7 +34,7 @@ final class DeviceCapacity {
       CapacityRequestPolicy policy = capacity.getValue().requestPolicy();
       Optional<Quantity> amount =
           requested.has(name)
-              ? roundUp(requested.quantity(name), policy)
+              ? roundUp(requested.quantity(name), policy, version)
               : Optional.of(policy.defaultValue().orElse(total));
       if (amount.isEmpty() || amount.get().plus(used.quantity(name)).compareTo(total) > 0) {
         return Optional.empty();
@@ -43,7 +45,8 @@ final class DeviceCapacity {
   }
 
   /// Returns the smallest amount that satisfies a request and that the policy allows.
-  private static Optional<Quantity> roundUp(Quantity requested, CapacityRequestPolicy policy) {
+  private static Optional<Quantity> roundUp(
+      Quantity requested, CapacityRequestPolicy policy, KubernetesVersion version) {
     List<Quantity> values = policy.validValues();
     if (!values.isEmpty()) {
       return values.stream()
@@ -58,15 +61,19 @@ final class DeviceCapacity {
             : range
                 .step()
                 .filter(step -> !step.isZero())
-                .map(step -> nextStep(requested, min.amount(), step.amount()))
+                .map(step -> nextStep(requested, min.amount(), step, version))
                 .orElse(requested);
     return amount.compareTo(range.max().orElse(amount)) > 0
         ? Optional.empty()
         : Optional.of(amount);
   }
 
-  private static Quantity nextStep(Quantity requested, BigDecimal min, BigDecimal step) {
-    BigDecimal steps = requested.amount().subtract(min).divide(step, 0, RoundingMode.CEILING);
-    return new Quantity(min.add(step.multiply(steps)), Quantity.Format.BINARY_SI);
+  private static Quantity nextStep(
+      Quantity requested, BigDecimal min, Quantity step, KubernetesVersion version) {
+    BigDecimal size = step.amount();
+    BigDecimal steps = requested.amount().subtract(min).divide(size, 0, RoundingMode.CEILING);
+    return new Quantity(
+        min.add(size.multiply(steps)),
+        version.isAtLeast(1, 37) ? step.format() : Quantity.Format.BINARY_SI);
   }
 }

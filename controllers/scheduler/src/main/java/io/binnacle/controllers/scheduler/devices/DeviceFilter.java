@@ -8,6 +8,7 @@ import io.binnacle.controllers.scheduler.framework.Diagnosis;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.NodeSelector;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Duration;
@@ -25,7 +26,8 @@ record DeviceFilter(
     DeviceInventory inventory,
     DeviceMatcher matcher,
     BindingConditions binding,
-    Duration timeout)
+    Duration timeout,
+    KubernetesVersion version)
     implements NodeFilter {
   private static final Rejection NO_DEVICES = Rejection.unresolvable("cannot allocate all claims");
   private static final Rejection INVALID_POOLS =
@@ -67,7 +69,7 @@ record DeviceFilter(
   private DeviceAllocator allocator(ParsedNode node) {
     InstantSource clock = binding.clock();
     Instant deadline = timeout.isPositive() ? clock.instant().plus(timeout) : Instant.MAX;
-    return new DeviceAllocator(node, inventory, matcher, clock, deadline);
+    return new DeviceAllocator(node, inventory, matcher, clock, deadline, version);
   }
 
   private static Optional<List<ClaimAllocation>> run(

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.views.client.Indexer;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 record DeviceInformers(
     TypedInformer<ResourceClaim> claims,
     TypedInformer<DeviceClass> classes,
+    DeviceTaintRules taintRules,
     TypedInformer.Index<ResourceSlice> slicesByNode,
     TypedInformer.Index<ResourceSlice> slicesByPool,
     TypedInformer.Index<ResourceClaim> claimsByPool,
@@ -54,10 +56,12 @@ record DeviceInformers(
   static DeviceInformers of(
       TypedInformer<ResourceClaim> claims,
       TypedInformer<ResourceSlice> slices,
-      TypedInformer<DeviceClass> classes) {
+      TypedInformer<DeviceClass> classes,
+      DeviceTaintRules taintRules) {
     return new DeviceInformers(
         claims,
         classes,
+        taintRules,
         slices.index(NODE),
         slices.index(POOL),
         claims.index(ALLOCATED_POOLS),

@@ -4,6 +4,7 @@ import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.views.resource.v1.AllocationResult;
 import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,7 @@ final class DeviceInventory {
           .thenComparing(pool -> pool.id().name());
 
   private final DeviceInformers objects;
+  private final List<DeviceTaintRule> taintRules;
   private final Map<ResourcePool.Id, List<DeviceRequestAllocationResult>> pending;
   private final List<ResourcePool.Id> sharedPools;
   private final Map<ResourcePool.Id, ResourcePool> pools = new HashMap<>();
@@ -32,6 +34,7 @@ final class DeviceInventory {
   /// @param pending the allocations that are being written
   DeviceInventory(DeviceInformers objects, Collection<AllocationResult> pending) {
     this.objects = objects;
+    this.taintRules = objects.taintRules().list();
     this.pending =
         pending.stream()
             .flatMap(allocation -> allocation.devices().results().stream())
@@ -54,7 +57,7 @@ final class DeviceInventory {
 
   private ResourcePool pool(ResourcePool.Id id) {
     return pools.computeIfAbsent(
-        id, _ -> ResourcePool.of(id, objects.slicesByPool().get(id.toString())));
+        id, _ -> ResourcePool.of(id, objects.slicesByPool().get(id.toString()), taintRules));
   }
 
   PoolUsage usage(ResourcePool.Id id) {

@@ -4,7 +4,6 @@ import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.views.resource.v1.DeviceClaimConfiguration;
 import io.binnacle.views.resource.v1.DeviceSubRequest;
 import io.binnacle.views.resource.v1.DeviceToleration;
 import io.binnacle.views.resource.v1.ExactDeviceRequest;
@@ -68,9 +67,9 @@ record DeviceRequest(
     return requests.isEmpty() || requests.contains(parent) || requests.contains(name);
   }
 
-  /// Whether an entry of the claim's `config` applies to this request.
-  boolean uses(DeviceClaimConfiguration config) {
-    return appliesTo(config.requests(), parent, name);
+  /// Whether the `requests` of a configuration include this request. An empty list includes all.
+  boolean isIn(List<String> requests) {
+    return appliesTo(requests, parent, name);
   }
 
   String className() {

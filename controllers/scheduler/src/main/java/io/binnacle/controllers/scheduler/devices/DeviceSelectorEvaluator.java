@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.devices;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.DeviceSelector;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -10,8 +11,12 @@ import java.util.SequencedMap;
 /// Evaluates the CEL selectors of DeviceClasses and ResourceClaims. Not thread-safe.
 final class DeviceSelectorEvaluator {
   private static final int MAX_COMPILED = 100;
+  private static final String MISSING_KEY_HINT =
+      ". consider using CEL optional chaining (.? followed by orValue()) or guarding the check with"
+          + " has() for optional fields";
 
   private final Compiler compiler;
+  private final KubernetesVersion version;
 
   /// By their expressions; the one that was used longest ago comes first.
   private final SequencedMap<String, DeviceSelector> compiled = new LinkedHashMap<>();
@@ -22,8 +27,9 @@ final class DeviceSelectorEvaluator {
     DeviceSelector compile(String expression) throws SpiException;
   }
 
-  DeviceSelectorEvaluator(Compiler compiler) {
+  DeviceSelectorEvaluator(Compiler compiler, KubernetesVersion version) {
     this.compiler = compiler;
+    this.version = version;
   }
 
   /// Whether all `selectors` of an object select a device.
@@ -33,19 +39,34 @@ final class DeviceSelectorEvaluator {
   boolean select(
       String owner, List<io.binnacle.views.resource.v1.DeviceSelector> selectors, Device device) {
     for (int i = 0; i < selectors.size(); i++) {
-      String stage = "compile";
-      try {
-        DeviceSelector selector = compile(selectors.get(i).cel().expression());
-        stage = "runtime";
-        if (!selector.selects(device.pool().driver(), device.spec().json())) {
-          return false;
-        }
-      } catch (SpiException e) {
-        throw new SchedulingException(
-            "%s: selector #%d: CEL %s error: %s".formatted(owner, i, stage, e.getMessage()), e);
+      if (!selects(owner + ": selector #" + i, selectors.get(i).cel().expression(), device)) {
+        return false;
       }
     }
     return true;
+  }
+
+  /// @param name names the selector in errors
+  private boolean selects(String name, String expression, Device device) {
+    DeviceSelector selector;
+    try {
+      selector = compile(expression);
+    } catch (SpiException e) {
+      throw new SchedulingException(name + ": CEL compile error: " + e.getMessage(), e);
+    }
+    try {
+      return selector.selects(device.pool().driver(), device.spec().json());
+    } catch (SpiException e) {
+      throw new SchedulingException(runtimeError(name, device, String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private String runtimeError(String name, Device device, String cause) {
+    return version.isAtLeast(1, 37)
+        ? "%s on device %s: CEL runtime error: %s%s"
+            .formatted(
+                name, device.id(), cause, cause.contains("no such key:") ? MISSING_KEY_HINT : "")
+        : name + ": CEL runtime error: " + cause;
   }
 
   private DeviceSelector compile(String expression) throws SpiException {

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.controllers.common.node.ParsedNode;
@@ -20,11 +21,13 @@ import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.ContainerExtendedResourceRequest;
 import io.binnacle.views.resource.v1.AllocationResult;
 import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import io.binnacle.views.resource.v1.ResourceSlice;
 import java.time.Clock;
@@ -63,7 +66,8 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
       DeviceSelectorEvaluator selectors,
       Map<String, AllocationResult> pending,
       Clock clock,
-      RandomGenerator random) {}
+      RandomGenerator random,
+      KubernetesVersion version) {}
 
   private DynamicResources(Shared shared, ObjectValue arguments) {
     this.shared = shared;
@@ -74,16 +78,19 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   public static DynamicResources of(PluginContext context) {
+    KubernetesVersion version = context.kubernetesFeatures().version();
     Shared shared =
         new Shared(
             DeviceInformers.of(
                 TypedInformer.of(context, ResourceClaim.TYPE),
                 TypedInformer.of(context, ResourceSlice.TYPE),
-                TypedInformer.of(context, DeviceClass.TYPE)),
-            new DeviceSelectorEvaluator(context::deviceSelector),
+                TypedInformer.of(context, DeviceClass.TYPE),
+                DeviceTaintRules.of(context)),
+            new DeviceSelectorEvaluator(context::deviceSelector, version),
             new HashMap<>(),
             context.clock(),
-            context.random());
+            context.random(),
+            version);
     return new DynamicResources(shared, ObjectValue.empty());
   }
 
@@ -168,7 +175,8 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
         inventory(),
         new DeviceMatcher(shared.objects(), shared.selectors()),
         binding,
-        filterTimeout);
+        filterTimeout,
+        shared.version());
   }
 
   @Override
@@ -196,7 +204,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
         filter.allocate(node.node()).orElseThrow(DynamicResources::outdated)) {
       AllocationResult allocation =
           found
-              .toResult(node.node(), filter.matcher()::classSpec, shared.random())
+              .toResult(node.node(), filter.matcher()::classSpec, shared.random(), shared.version())
               .withAllocationTimestamp(now);
       boolean exists = needs.claims().contains(found.claim());
       List<ContainerExtendedResourceRequest> mappings =
@@ -226,10 +234,10 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
         return free(filter, failure, cluster);
       }
     }
-    return new Result.Fails("no new claims to deallocate", /* endsNomination= */ false);
+    return nothingToFree("no new claims to deallocate");
   }
 
-  private static Result free(DeviceFilter filter, Decision.Unschedulable failure, Cluster cluster) {
+  private Result free(DeviceFilter filter, Decision.Unschedulable failure, Cluster cluster) {
     Optional<ResourceClaim> misplaced = filter.claimToDeallocate(failure.diagnosis(), cluster);
     if (misplaced.isPresent()) {
       return new Result.Frees(
@@ -242,7 +250,20 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
           "deletion of ResourceClaim completed",
           client -> new ResourceClaimWriter(client).delete(leftover.get()));
     }
-    return new Result.Fails("still not schedulable", /* endsNomination= */ false);
+    return nothingToFree("still not schedulable");
+  }
+
+  /// @param message what kube-scheduler reports until 1.36
+  private Result nothingToFree(String message) {
+    return new Result.Fails(
+        shared.version().isAtLeast(1, 37) ? "" : message, /* endsNomination= */ false);
+  }
+
+  @Override
+  public List<GroupVersionResource> watchedResources() {
+    return shared.objects().taintRules().areServed()
+        ? List.of(DeviceTaintRule.TYPE.resource())
+        : List.of();
   }
 
   @Override
@@ -259,8 +280,18 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
       case ClusterChange.OfObject(var resource, var before, var after) ->
           resource.equals(ResourceClaim.TYPE.resource())
               ? mayHelp(pod, before.map(ResourceClaim::of), after.map(ResourceClaim::of))
-              : RESOURCES.contains(resource);
+              : RESOURCES.contains(resource)
+                  || (resource.equals(DeviceTaintRule.TYPE.resource())
+                      && mayUntaint(before, after));
     };
+  }
+
+  /// Whether a DeviceTaintRule was deleted or got another `spec`.
+  private static boolean mayUntaint(Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    return before.isPresent()
+        && !before
+            .flatMap(rule -> rule.get("spec"))
+            .equals(after.flatMap(rule -> rule.get("spec")));
   }
 
   /// Whether the change of a claim frees devices, or concerns a claim of the pod.

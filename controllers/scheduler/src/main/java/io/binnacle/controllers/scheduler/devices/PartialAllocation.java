@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,10 +13,12 @@ import java.util.stream.Stream;
 /// The devices that a search has chosen so far, and the rules for adding another. Not thread-safe.
 final class PartialAllocation {
   private final DeviceInventory inventory;
+  private final KubernetesVersion version;
   private final List<ChosenDevice> choices = new ArrayList<>();
 
-  PartialAllocation(DeviceInventory inventory) {
+  PartialAllocation(DeviceInventory inventory, KubernetesVersion version) {
     this.inventory = inventory;
+    this.version = version;
   }
 
   void add(ChosenDevice choice) {
@@ -57,7 +60,7 @@ final class PartialAllocation {
                 .map(ChosenDevice::consumed)
                 .reduce(inventory.usage(device.pool()).consumedCapacity(device), ResourceList::plus)
             : ResourceList.none();
-    return DeviceCapacity.consume(device, request.capacity(), used)
+    return DeviceCapacity.consume(device, request.capacity(), used, version)
         .map(consumed -> new ChosenDevice(request, device, consumed));
   }
 

@@ -6,6 +6,7 @@ import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.resource.v1.Counter;
 import io.binnacle.views.resource.v1.CounterSet;
 import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceSlice;
 import io.binnacle.views.resource.v1.ResourceSliceSpec;
 import java.util.HashMap;
@@ -50,14 +51,18 @@ record ResourcePool(
   }
 
   /// @param slices all ResourceSlices of the pool, sorted by name
-  static ResourcePool of(Id id, List<ResourceSlice> slices) {
+  static ResourcePool of(Id id, List<ResourceSlice> slices, List<DeviceTaintRule> taintRules) {
     long generation = slices.stream().mapToLong(ResourcePool::generation).max().orElse(0);
     List<ResourceSliceSpec> specs =
         slices.stream()
             .filter(slice -> generation(slice) == generation)
             .map(ResourceSlice::spec)
             .toList();
-    List<Device> devices = specs.stream().flatMap(spec -> Device.allOf(id, spec).stream()).toList();
+    List<Device> devices =
+        specs.stream()
+            .flatMap(spec -> Device.allOf(id, spec).stream())
+            .map(device -> device.taintedBy(taintRules))
+            .toList();
     List<CounterSet> sets = specs.stream().flatMap(spec -> spec.sharedCounters().stream()).toList();
     Map<String, ResourceList> counterSets = new HashMap<>();
     sets.forEach(set -> counterSets.put(set.name(), amounts(set.counters())));

@@ -5,6 +5,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.PodSpec;
 import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Prefers nodes that already have the images of a pod.
-public final class ImageLocality implements SchedulingPlugin {
+public record ImageLocality(KubernetesVersion version) implements SchedulingPlugin {
   private static final long MEBIBYTE = 1024 * 1024;
 
   /// If the images are smaller in sum, the score is 0.
@@ -38,9 +39,10 @@ public final class ImageLocality implements SchedulingPlugin {
         images.add(withTag(volume.image().reference()));
       }
     }
+    int counted = version.isAtLeast(1, 37) ? images.size() : containers;
     return images.stream().allMatch(image -> cluster.nodesWithImage(image) == 0)
         ? Optional.empty()
-        : Optional.of(node -> score(images, containers, node, cluster));
+        : Optional.of(node -> score(images, counted, node, cluster));
   }
 
   private static String withTag(String image) {
@@ -49,13 +51,15 @@ public final class ImageLocality implements SchedulingPlugin {
 
   /// The more nodes have an image, the more it counts. Otherwise the first node with an image would
   /// get all pods that use it.
-  private static long score(List<String> images, int containers, NodeInfo node, Cluster cluster) {
+  ///
+  /// @param counted how many large images give the highest score
+  private static long score(List<String> images, int counted, NodeInfo node, Cluster cluster) {
     long sum = 0;
     for (String image : images) {
       long size = node.node().images().getOrDefault(image, 0L);
       sum += (long) ((double) size * cluster.nodesWithImage(image) / cluster.size());
     }
-    long max = LARGE * containers;
+    long max = LARGE * counted;
     return NodeScorer.MAX_SCORE * (Math.clamp(sum, SMALL, max) - SMALL) / (max - SMALL);
   }
 }

@@ -5,6 +5,7 @@ import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
+import io.binnacle.controllers.scheduler.framework.UtilizationShape;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -12,15 +13,8 @@ import java.util.function.ToLongFunction;
 /// A `scoringStrategy`, which scores nodes by how much of their resources is in use.
 ///
 /// @param resources the resources that count
-/// @param shape the scores by utilization in percent, in rising order; scores between two points
-///   are interpolated
 /// @param ignoresZero whether a resource with the score 0 does not count
-public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean ignoresZero) {
-  private static final int PERCENT = 100;
-
-  /// The largest score in a configuration.
-  private static final long MAX_CONFIGURED_SCORE = 10;
-
+public record ResourceScore(List<Weighted> resources, UtilizationShape shape, boolean ignoresZero) {
   /// A resource with its weight in the score.
   ///
   /// @param usesNonZeroRequests whether containers without requests count with a default amount
@@ -41,8 +35,6 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
     }
   }
 
-  record Point(long utilization, long score) {}
-
   /// Prefers nodes with much free CPU and memory.
   public static final ResourceScore LEAST_ALLOCATED = of(ObjectValue.empty());
 
@@ -56,19 +48,12 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
                         resource.text("name").orElse(""),
                         Math.max(1, resource.integer("weight").orElse(0L).intValue())))
             .toList();
-    List<Point> shape =
+    UtilizationShape shape =
         switch (strategy.text("type").orElse("LeastAllocated")) {
-          case "MostAllocated" -> line(0, NodeScorer.MAX_SCORE);
+          case "MostAllocated" -> UtilizationShape.PREFERS_USED;
           case "RequestedToCapacityRatio" ->
-              strategy.objects("requestedToCapacityRatio", "shape").stream()
-                  .map(
-                      point ->
-                          new Point(
-                              point.integer("utilization").orElse(0L).intValue(),
-                              point.integer("score").orElse(0L).intValue()
-                                  * (NodeScorer.MAX_SCORE / MAX_CONFIGURED_SCORE)))
-                  .toList();
-          default -> line(NodeScorer.MAX_SCORE, 0);
+              UtilizationShape.of(strategy.objects("requestedToCapacityRatio", "shape"));
+          default -> UtilizationShape.PREFERS_FREE;
         };
     return new ResourceScore(
         resources.isEmpty()
@@ -76,10 +61,6 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
             : resources,
         shape,
         strategy.hasTextAt("RequestedToCapacityRatio", "type"));
-  }
-
-  private static List<Point> line(long first, long last) {
-    return List.of(new Point(0, first), new Point(PERCENT, last));
   }
 
   /// Returns the weighted mean of the scores of the resources, as if the pod was on the node.
@@ -122,22 +103,10 @@ public record ResourceScore(List<Weighted> resources, List<Point> shape, boolean
     if (!ignoresZero) {
       // `LeastAllocated` and `MostAllocated`: the score is proportional to the free or the used
       // share, without rounding to whole percents.
-      boolean prefersFree = shape.getFirst().score() > 0;
+      boolean prefersFree = shape.equals(UtilizationShape.PREFERS_FREE);
       long counted = prefersFree ? allocatable - capped : capped;
       return counted * NodeScorer.MAX_SCORE / allocatable;
     }
-    long utilization = capped * PERCENT / allocatable;
-    Point before = shape.getFirst();
-    for (Point point : shape) {
-      if (utilization <= point.utilization()) {
-        long width = point.utilization() - before.utilization();
-        return width == 0
-            ? point.score()
-            : before.score()
-                + (point.score() - before.score()) * (utilization - before.utilization()) / width;
-      }
-      before = point;
-    }
-    return before.score();
+    return shape.score(capped, allocatable);
   }
 }

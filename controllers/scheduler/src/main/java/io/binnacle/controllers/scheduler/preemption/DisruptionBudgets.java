@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.preemption;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.policy.v1.PodDisruptionBudget;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.Set;
 /// The PodDisruptionBudgets. Preemption violates them only if it must.
 final class DisruptionBudgets {
   private final List<Budget> budgets;
+
+  /// Whether a pod that violates one budget takes nothing from the later ones.
+  private final boolean stopsAtViolation;
 
   private record Budget(PodDisruptionBudget object, LabelSelector selector, int allowed) {
     boolean protects(PodInfo pod) {
@@ -21,7 +25,8 @@ final class DisruptionBudgets {
     }
   }
 
-  DisruptionBudgets(List<PodDisruptionBudget> budgets) {
+  DisruptionBudgets(List<PodDisruptionBudget> budgets, KubernetesVersion version) {
+    this.stopsAtViolation = version.isAtLeast(1, 37);
     this.budgets =
         budgets.stream()
             .map(
@@ -40,7 +45,7 @@ final class DisruptionBudgets {
     Set<String> violated = new HashSet<>();
     for (PodInfo pod : pods) {
       boolean isViolated = false;
-      for (int i = 0; i < allowed.length; i++) {
+      for (int i = 0; i < allowed.length && !(isViolated && stopsAtViolation); i++) {
         if (!pod.labels().isEmpty() && budgets.get(i).protects(pod)) {
           allowed[i]--;
           isViolated |= allowed[i] < 0;

@@ -11,6 +11,7 @@ import io.binnacle.controllers.scheduler.framework.Trial;
 import io.binnacle.controllers.scheduler.framework.Victims;
 import io.binnacle.controllers.scheduler.preemption.VictimSelection.Selection;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
@@ -22,7 +23,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Finds the nodes on which a pod can run after the eviction of pods with a lower priority.
-public record Preemption(TypedInformer<PodDisruptionBudget> budgets, RandomGenerator random)
+public record Preemption(
+    TypedInformer<PodDisruptionBudget> budgets, RandomGenerator random, KubernetesVersion version)
     implements PostFilter {
   private static final String PREFIX = "preemption: ";
 
@@ -50,7 +52,8 @@ public record Preemption(TypedInformer<PodDisruptionBudget> budgets, RandomGener
         nodes.add(node);
       }
     }
-    VictimSelection selection = new VictimSelection(cluster, new DisruptionBudgets(budgets.list()));
+    VictimSelection selection =
+        new VictimSelection(cluster, new DisruptionBudgets(budgets.list(), version));
     int maxCandidates = Math.max(nodes.size() * CANDIDATES_PERCENTAGE / 100, MIN_CANDIDATES);
     int start = nodes.isEmpty() ? 0 : random.nextInt(nodes.size());
     List<Victims> candidates = new ArrayList<>();
@@ -64,7 +67,15 @@ public record Preemption(TypedInformer<PodDisruptionBudget> budgets, RandomGener
     }
     return candidates.isEmpty()
         ? new Result.Fails(PREFIX + message(rejections, cluster), /* endsNomination= */ true)
-        : new Result.Preempts(candidates);
+        : new Result.Preempts(candidates, this::describe);
+  }
+
+  private String describe(Victims victims) {
+    return version.isAtLeast(1, 37)
+        ? PREFIX
+            + "found a potential placement for pod on node %s, preempting %d victims"
+                .formatted(victims.node(), victims.pods().size())
+        : "";
   }
 
   /// Whether there are enough candidates, and at least one violates no PodDisruptionBudget.

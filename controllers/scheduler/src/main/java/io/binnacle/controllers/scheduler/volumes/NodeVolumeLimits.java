@@ -12,6 +12,7 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.PersistentVolumeSpec;
+import io.binnacle.views.storage.v1.CSIDriver;
 import io.binnacle.views.storage.v1.CSINode;
 import io.binnacle.views.storage.v1.CSINodeDriver;
 import io.binnacle.views.storage.v1.StorageClass;
@@ -24,7 +25,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Excludes nodes to which no more volumes of a CSI driver can be attached.
-public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugin {
+///
+/// @param requiresDrivers whether to also exclude the nodes that lack a driver whose CSIDriver sets
+///   `preventPodSchedulingIfMissing`
+public record NodeVolumeLimits(VolumeObjects objects, boolean requiresDrivers)
+    implements SchedulingPlugin {
   private static final Optional<Rejection> TOO_MANY =
       Optional.of(Rejection.resolvable("node(s) exceed max volume count"));
 
@@ -39,9 +44,42 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<CsiVolume> needed = volumes(pod);
-    return needed.isEmpty()
-        ? PreFilterResult.skip()
-        : PreFilterResult.filter(node -> check(needed, node));
+    if (needed.isEmpty()) {
+      return PreFilterResult.skip();
+    }
+    List<String> required =
+        needed.stream()
+            .map(CsiVolume::driver)
+            .distinct()
+            .filter(this::isRequired)
+            .sorted()
+            .toList();
+    return PreFilterResult.filter(
+        node -> checkDrivers(required, node).or(() -> check(needed, node)));
+  }
+
+  private boolean isRequired(String driver) {
+    return requiresDrivers
+        && objects
+            .csiDrivers()
+            .get("", driver)
+            .flatMap(found -> found.spec().preventPodSchedulingIfMissing())
+            .orElse(false);
+  }
+
+  private Optional<Rejection> checkDrivers(List<String> required, NodeInfo node) {
+    return required.stream()
+        .filter(name -> driversOn(node).stream().noneMatch(driver -> driver.name().equals(name)))
+        .findFirst()
+        .map(name -> Rejection.resolvable(name + " CSI driver is not installed on the node"));
+  }
+
+  private List<CSINodeDriver> driversOn(NodeInfo node) {
+    return objects
+        .csiNodes()
+        .get("", node.name())
+        .<List<CSINodeDriver>>map(csiNode -> csiNode.spec().drivers())
+        .orElse(List.of());
   }
 
   private Set<CsiVolume> volumes(PodInfo pod) {
@@ -94,11 +132,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
 
   private Optional<Rejection> check(Set<CsiVolume> needed, NodeInfo node) {
     Map<String, Long> limits = new HashMap<>();
-    objects
-        .csiNodes()
-        .get("", node.name())
-        .map(csiNode -> csiNode.spec().drivers())
-        .ifPresent(drivers -> drivers.forEach(driver -> addLimit(driver, limits)));
+    driversOn(node).forEach(driver -> addLimit(driver, limits));
     if (needed.stream().noneMatch(volume -> limits.containsKey(volume.driver()))) {
       return Optional.empty();
     }
@@ -145,6 +179,7 @@ public record NodeVolumeLimits(VolumeObjects objects) implements SchedulingPlugi
               && changed.before().filter(NodeVolumeLimits::mayHaveVolumes).isPresent();
       case ClusterChange.OfObject(var resource, var _, var after) ->
           resource.equals(CSINode.TYPE.resource())
+              || (requiresDrivers && resource.equals(CSIDriver.TYPE.resource()))
               || resource.equals(PersistentVolumeClaim.TYPE.resource())
               || (resource.equals(VolumeAttachment.TYPE.resource()) && after.isEmpty());
     };

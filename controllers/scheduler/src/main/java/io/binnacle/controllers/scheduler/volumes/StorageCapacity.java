@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /// The size that a new volume on certain nodes can have, from a CSIStorageCapacity.
-record StorageCapacity(LabelSelector nodes, Quantity limit) {
+///
+/// @param total the size that all new volumes can have together
+record StorageCapacity(LabelSelector nodes, Quantity limit, Quantity total) {
 
   /// Returns the capacities by the names of the StorageClasses of claims. There is no entry for
   /// classes whose drivers report no capacity.
@@ -43,7 +45,10 @@ record StorageCapacity(LabelSelector nodes, Quantity limit) {
         .filter(capacity -> capacity.nodeTopology().isPresent())
         .map(
             capacity ->
-                new StorageCapacity(Selectors.of(capacity.nodeTopology()), limitOf(capacity)))
+                new StorageCapacity(
+                    Selectors.of(capacity.nodeTopology()),
+                    limitOf(capacity),
+                    capacity.capacity().orElse(Quantity.ZERO)))
         .toList();
   }
 

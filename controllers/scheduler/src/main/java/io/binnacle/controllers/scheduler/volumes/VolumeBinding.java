@@ -4,11 +4,14 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
+import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.controllers.scheduler.framework.UtilizationShape;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
@@ -29,13 +32,36 @@ public final class VolumeBinding implements SchedulingPlugin {
 
   /// The volumes that are being bound to claims of pods with a node, in their new state, by their
   /// names.
-  private final Map<String, PersistentVolume> reservedVolumes = new HashMap<>();
+  private final Map<String, PersistentVolume> reservedVolumes;
 
   /// The claims for which volumes are being provisioned, in their new state.
-  private final Map<ObjectKey, PersistentVolumeClaim> reservedClaims = new HashMap<>();
+  private final Map<ObjectKey, PersistentVolumeClaim> reservedClaims;
+
+  /// Empty if the plugin does not score nodes.
+  private final Optional<UtilizationShape> shape;
 
   public VolumeBinding(VolumeObjects objects) {
     this.objects = objects;
+    this.reservedVolumes = new HashMap<>();
+    this.reservedClaims = new HashMap<>();
+    this.shape = Optional.empty();
+  }
+
+  private VolumeBinding(VolumeBinding shared, UtilizationShape shape) {
+    this.objects = shared.objects;
+    this.reservedVolumes = shared.reservedVolumes;
+    this.reservedClaims = shared.reservedClaims;
+    this.shape = Optional.of(shape);
+  }
+
+  /// Returns a plugin that also scores nodes by their storage. It shares the reserved volumes with
+  /// this one.
+  ///
+  /// @param arguments the profile's `VolumeBindingArgs`
+  public VolumeBinding withScoring(ObjectValue arguments) {
+    List<ObjectValue> points = arguments.objects("shape");
+    return new VolumeBinding(
+        this, points.isEmpty() ? UtilizationShape.PREFERS_FREE : UtilizationShape.of(points));
   }
 
   @Override
@@ -126,13 +152,28 @@ public final class VolumeBinding implements SchedulingPlugin {
         StorageCapacity.of(unbound, objects));
   }
 
+  /// Returns the filter of a pod that has unbound claims.
+  private Optional<VolumeBindingFilter> filterOfUnbound(PodInfo pod, Cluster cluster) {
+    return preFilter(pod, cluster)
+                instanceof PreFilterResult.Filter(VolumeBindingFilter filter, var _)
+            && !filter.unbound().isEmpty()
+        ? Optional.of(filter)
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+    return shape.flatMap(
+        scores ->
+            filterOfUnbound(pod, cluster).map(filter -> new StorageCapacityScorer(filter, scores)));
+  }
+
   @Override
   public Optional<PreBind> reserve(PodInfo pod, NodeInfo node, Cluster cluster) {
-    if (!(preFilter(pod, cluster)
-            instanceof PreFilterResult.Filter(VolumeBindingFilter filter, var _))
-        || filter.unbound().isEmpty()) {
-      return Optional.empty();
-    }
+    return filterOfUnbound(pod, cluster).map(filter -> reserve(filter, node));
+  }
+
+  private PreBind reserve(VolumeBindingFilter filter, NodeInfo node) {
     VolumePlan plan = filter.plan(node.node());
     List<PersistentVolume> volumes = new ArrayList<>();
     for (VolumePlan.Binding binding : plan.bindings()) {
@@ -148,9 +189,8 @@ public final class VolumeBinding implements SchedulingPlugin {
       claims.add(claim);
     }
     List<ObjectKey> all = filter.unbound().stream().map(PersistentVolumeClaim::key).toList();
-    return Optional.of(
-        new VolumePreBind(
-            objects, node.node(), volumes, claims, all, () -> release(volumes, claims)));
+    return new VolumePreBind(
+        objects, node.node(), volumes, claims, all, () -> release(volumes, claims));
   }
 
   private void release(List<PersistentVolume> volumes, List<PersistentVolumeClaim> claims) {

@@ -114,11 +114,15 @@ record VolumeBindingFilter(
 
   /// Whether a CSI driver that reports its capacity has enough for a claim.
   private boolean hasCapacity(PersistentVolumeClaim claim, ParsedNode node) {
-    List<StorageCapacity> reported = capacities.get(VolumeObjects.className(claim));
-    if (reported == null) {
-      return true;
-    }
+    return !capacities.containsKey(VolumeObjects.className(claim))
+        || capacityFor(claim, node).isPresent();
+  }
+
+  /// Returns the reported storage from which a claim can get a volume on a node.
+  Optional<StorageCapacity> capacityFor(PersistentVolumeClaim claim, ParsedNode node) {
     Quantity size = VolumeMatching.requestedSize(claim);
-    return reported.stream().anyMatch(capacity -> capacity.suffices(size, node));
+    return capacities.getOrDefault(VolumeObjects.className(claim), List.of()).stream()
+        .filter(capacity -> capacity.suffices(size, node))
+        .findFirst();
   }
 }

@@ -40,7 +40,7 @@ final class VolumeMatching {
     return claim.spec().resources().requests().find("storage").orElse(Quantity.ZERO);
   }
 
-  private static Quantity capacity(PersistentVolume volume) {
+  static Quantity capacity(PersistentVolume volume) {
     return volume.spec().capacity().find("storage").orElse(Quantity.ZERO);
   }
 

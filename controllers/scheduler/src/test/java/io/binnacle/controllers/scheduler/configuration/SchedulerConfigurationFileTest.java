@@ -3,8 +3,10 @@ package io.binnacle.controllers.scheduler.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.scheduler.FilterPlugin;
 import io.binnacle.spi.scheduler.SchedulerPlugin;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
@@ -20,12 +22,17 @@ class SchedulerConfigurationFileTest {
       "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
 
   private static final SchedulerExtensionServices SERVICES =
-      new SchedulerExtensionServices(
-          new OnePlugin(),
-          _ ->
-              (_, _, _) -> {
-                throw new AssertionError("validation must call no extender");
-              });
+      services(KubernetesRelease.DEFAULT.defaults());
+
+  private static SchedulerExtensionServices services(KubernetesFeatures features) {
+    return new SchedulerExtensionServices(
+        new OnePlugin(),
+        _ ->
+            (_, _, _) -> {
+              throw new AssertionError("validation must call no extender");
+            },
+        features);
+  }
 
   /// Has the filter plugin `own-filter`, which takes no arguments.
   private record OnePlugin() implements SchedulerPluginRegistry {
@@ -191,5 +198,40 @@ class SchedulerConfigurationFileTest {
         .isInstanceOf(SpiException.class)
         .hasMessageStartingWith("s.yaml:3: ")
         .hasMessageContaining(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pluginConfig: [{name: VolumeBinding, args: {shape: [{score: 1}]}}] | requires the feature gate
+          plugins: {preFilter: {enabled: [{name: NodeName}]}}                | does not extend preFilter
+          plugins: {podGroupPostFilter: {}}                                  | unknown field
+          plugins: {filter: {enabled: [{name: DeferredPodScheduling}]}}      | does not exist
+          """)
+  void someSettingsAreValidOnlySince137(String profile, String error) {
+    String fields = "profiles: [{%s}]".formatted(profile);
+    assertThat(errors(fields, KubernetesRelease.of("1.36").defaults())).contains(error);
+    assertThat(errors(fields, KubernetesRelease.of("1.37").defaults())).isEmpty();
+  }
+
+  @Test
+  void theShapeOfVolumeBindingIsValidated() {
+    String fields = withArguments("VolumeBinding", "{shape: [{score: 11}]}");
+    assertThat(errors(fields, KubernetesRelease.of("1.37").defaults()))
+        .contains("args.shape[0].score");
+  }
+
+  private static String errors(String fields, KubernetesFeatures features) {
+    try {
+      return String.join(
+          "; ",
+          SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, services(features))
+              .report()
+              .mistakes());
+    } catch (SpiException e) {
+      return String.valueOf(e.getMessage());
+    }
   }
 }

@@ -3,17 +3,22 @@ package io.binnacle.controllers.scheduler.devices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.resource.v1.AllocationResult;
 import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import io.binnacle.views.resource.v1.ResourceSlice;
 import java.time.Duration;
@@ -46,12 +51,29 @@ class DeviceAllocatorTest {
   private final List<ObjectValue> slices = new ArrayList<>();
   private final List<ObjectValue> claims = new ArrayList<>();
   private final List<ObjectValue> pending = new ArrayList<>();
-  private final DeviceSelectorEvaluator selectors =
-      new DeviceSelectorEvaluator(
-          prefix -> (_, device) -> device.text("name").orElseThrow().startsWith(prefix));
+  private final List<ObjectValue> rules = new ArrayList<>();
+  private final DeviceTaintRules taintRules =
+      new DeviceTaintRules(Optional.of(FakeInformer.of(DeviceTaintRule.TYPE, rules)));
+  private KubernetesVersion version = KubernetesRelease.of("1.36").defaults().version();
 
   /// Advances by a millisecond each time that it is read.
   private Instant now = Instant.EPOCH;
+
+  private DeviceSelectorEvaluator selectors() {
+    return new DeviceSelectorEvaluator(
+        prefix ->
+            (_, device) -> {
+              if (prefix.equals("missing")) {
+                throw SpiException.misconfigured("no such key: missing");
+              }
+              return device.text("name").orElseThrow().startsWith(prefix);
+            },
+        version);
+  }
+
+  private void useVersion(String minor) {
+    version = KubernetesRelease.of(minor).defaults().version();
+  }
 
   private void addSlice(String pool, int generation, int count, String spec) {
     slices.add(
@@ -92,7 +114,8 @@ class DeviceAllocatorTest {
         DeviceInformers.of(
             FakeInformer.of(ResourceClaim.TYPE, claims),
             FakeInformer.of(ResourceSlice.TYPE, slices),
-            FakeInformer.of(DeviceClass.TYPE, List.of(gpu)));
+            FakeInformer.of(DeviceClass.TYPE, List.of(gpu)),
+            taintRules);
     return new DeviceFilter(
         new PodDevices(
             PodInfo.of(Pod.of(ObjectValue.empty())),
@@ -100,9 +123,10 @@ class DeviceAllocatorTest {
             Map.of(),
             Optional.empty()),
         new DeviceInventory(objects, pending.stream().map(AllocationResult::of).toList()),
-        new DeviceMatcher(objects, selectors),
+        new DeviceMatcher(objects, selectors()),
         new BindingConditions(() -> now = now.plusMillis(1), Duration.ofMinutes(10)),
-        Duration.ofSeconds(10));
+        Duration.ofSeconds(10),
+        version);
   }
 
   /// Returns the allocated devices as `request=device`, or why there are none.
@@ -133,7 +157,7 @@ class DeviceAllocatorTest {
         .allocate(NODE)
         .orElseThrow()
         .getFirst()
-        .toResult(NODE, filter.matcher()::classSpec, RandomGenerator.getDefault())
+        .toResult(NODE, filter.matcher()::classSpec, RandomGenerator.getDefault(), version)
         .json();
   }
 
@@ -351,13 +375,87 @@ class DeviceAllocatorTest {
         DeviceInformers.of(
             FakeInformer.of(ResourceClaim.TYPE, claims),
             FakeInformer.of(ResourceSlice.TYPE, slices),
-            FakeInformer.of(DeviceClass.TYPE, List.of(deviceClass)));
+            FakeInformer.of(DeviceClass.TYPE, List.of(deviceClass)),
+            taintRules);
     DeviceCounter counter =
         new DeviceClassCounter(
             objects,
             new DeviceInventory(objects, pending.stream().map(AllocationResult::of).toList()),
-            selectors);
+            selectors());
     assertThat(counter.count("example.com/gpu", NODE)).isEqualTo(new DeviceCounter.Count(2, 1));
     assertThat(counter.count("example.com/other", NODE)).isEqualTo(DeviceCounter.Count.ZERO);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          deviceSelector: {device: a0},          | NoSchedule | r=a1
+          deviceSelector: {driver: d, pool: p},  | NoExecute  | cannot allocate all claims
+          deviceSelector: {},                    | NoSchedule | cannot allocate all claims
+          deviceSelector: {},                    | None       | r=a0
+          deviceSelector: {pool: q, device: a0}, | NoSchedule | r=a0
+          ''                                     | NoSchedule | r=a0
+          """)
+  void avoidsTheDevicesThatARuleTaints(String selector, String effect, String expected) {
+    addDevices(2);
+    rules.add(
+        TestCluster.parse("spec: {%s taint: {key: k, effect: %s}}".formatted(selector, effect)));
+    assertThat(outcome("count: 1")).isEqualTo(expected);
+    assertThat(outcome("tolerations: [{key: k, operator: Exists}]")).isEqualTo("r=a0");
+  }
+
+  @Test
+  void listsEachConfigurationOnceSince137() {
+    useVersion("1.37");
+    addDevices(2);
+    ObjectValue claim =
+        claim(
+            "c",
+            """
+            requests: [{name: r, exactly: {GPU}}, {name: s, firstAvailable: [{name: t, GPU}]}],
+            config: [{requests: [r, s/t], opaque: {driver: both}}, {requests: [s], opaque: {driver: one}}]
+            """);
+    assertThat(allocation(claim).objects("devices", "config"))
+        .map(config -> config.text("opaque", "driver").orElseThrow() + config.texts("requests"))
+        .containsExactly("class[]", "both[]", "one[s]");
+  }
+
+  @Test
+  void namesTheRequestAndTheDeviceInErrorsSince137() {
+    useVersion("1.37");
+    addDevices(1);
+    assertThatThrownBy(() -> outcome("count: 33"))
+        .hasMessageEndingWith(
+            "claim ns/c, request r: adding 33 devices exceeds the claim limit of 32, with 0 already"
+                + " accounted for");
+    assertThatThrownBy(() -> outcome("only:missing"))
+        .hasMessageContaining(
+            "claim ns/c: selector #0 on device d/p/a0: CEL runtime error: no such key: missing."
+                + " consider using CEL optional chaining");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.36, r=free", "1.37, cannot allocate all claims"})
+  void allDevicesIncludeThoseWithoutFreeCapacitySince137(String minor, String expected) {
+    useVersion(minor);
+    String shared = "allowMultipleAllocations: true, capacity: {speed: {value: '1'}}";
+    addDevices("devices: [{name: full, %s}, {name: free, %s}]".formatted(shared, shared));
+    addAllocated("device: full, shareID: x, consumedCapacity: {speed: '1'}");
+    assertThat(outcome("allocationMode: All")).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.36, 2Ki", "1.37, '2048'"})
+  void roundedCapacityHasTheFormatOfTheStepSince137(String minor, String expected) {
+    useVersion(minor);
+    addDevices(
+        """
+        devices: [{name: a, allowMultipleAllocations: true, capacity: {size: {value: 1M,
+          requestPolicy: {default: "0", validRange: {min: "0", step: "1024"}}}}}]
+        """);
+    assertThat(result("capacity: {requests: {size: 2k}}").text("consumedCapacity", "size"))
+        .contains(expected);
   }
 }

@@ -10,6 +10,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
+import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
@@ -48,14 +49,16 @@ class VolumePluginsTest {
   private final List<ObjectValue> volumes = new ArrayList<>();
   private final List<ObjectValue> classes = new ArrayList<>();
   private final List<ObjectValue> csiNodes = new ArrayList<>();
+  private final List<ObjectValue> csiDrivers = new ArrayList<>();
+  private final List<ObjectValue> capacities = new ArrayList<>();
   private final VolumeObjects objects =
       new VolumeObjects(
           FakeInformer.of(PersistentVolumeClaim.TYPE, claims),
           FakeInformer.of(PersistentVolume.TYPE, volumes),
           FakeInformer.of(StorageClass.TYPE, classes),
           FakeInformer.of(CSINode.TYPE, csiNodes),
-          FakeInformer.of(CSIDriver.TYPE, List.of()),
-          FakeInformer.of(CSIStorageCapacity.TYPE, List.of()),
+          FakeInformer.of(CSIDriver.TYPE, csiDrivers),
+          FakeInformer.of(CSIStorageCapacity.TYPE, capacities),
           _ -> List.of());
 
   private static void add(List<ObjectValue> objects, String name, String metadata, String fields) {
@@ -131,7 +134,7 @@ class VolumePluginsTest {
     addBound("", EBS);
     addUnbound("provisioner: kubernetes.io/aws-ebs");
     limitEbsVolumes(1);
-    SchedulingPlugin plugin = new NodeVolumeLimits(objects);
+    SchedulingPlugin plugin = new NodeVolumeLimits(objects, false);
     PodInfo other = pod("awsElasticBlockStore: {volumeID: vol-2}");
     assertThat(reasons(plugin, pod(volume), node(""))).isEmpty();
     assertThat(reasons(plugin, pod(volume), node("", other)))
@@ -145,7 +148,7 @@ class VolumePluginsTest {
     addBound("", "csi: {driver: ebs.csi.aws.com, volumeHandle: vol-1}");
     limitEbsVolumes(0);
     PodInfo pod = pod(claim("bound"));
-    assertThat(reasons(new NodeVolumeLimits(objects), pod, node("", pod))).isEmpty();
+    assertThat(reasons(new NodeVolumeLimits(objects, false), pod, node("", pod))).isEmpty();
   }
 
   @ParameterizedTest
@@ -256,5 +259,54 @@ class VolumePluginsTest {
     assertThat(cluster.usesOfClaim(new ObjectKey("", "data"))).isEqualTo(1);
     cluster.removePod(pod.uid());
     assertThat(cluster.usesOfClaim(new ObjectKey("", "data"))).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, false", "true, false, true", "false, true, true"})
+  void excludesNodesWithoutARequiredDriver(boolean gate, boolean required, boolean fits) {
+    addUnbound("provisioner: ebs.csi.aws.com");
+    add(
+        csiDrivers,
+        "ebs.csi.aws.com",
+        "",
+        "spec: {preventPodSchedulingIfMissing: %s}".formatted(required));
+    SchedulingPlugin plugin = new NodeVolumeLimits(objects, gate);
+    assertThat(reasons(plugin, pod(claim("unbound")), node("")))
+        .isEqualTo(
+            fits ? List.of() : List.of("ebs.csi.aws.com CSI driver is not installed on the node"));
+    limitEbsVolumes(1);
+    assertThat(reasons(plugin, pod(claim("unbound")), node(""))).isEmpty();
+  }
+
+  @Test
+  void scoresNodesByTheStorageThatAPodWouldUse() {
+    add(classes, "late", "", "volumeBindingMode: WaitForFirstConsumer, provisioner: csi");
+    add(
+        claims,
+        "data",
+        "",
+        "spec: {storageClassName: late, resources: {requests: {storage: 1Gi}}}");
+    add(csiDrivers, "csi", "", "spec: {storageCapacity: true}");
+    add(capacities, "all", "", "storageClassName: late, nodeTopology: {}, capacity: 10Gi");
+    add(
+        volumes,
+        "pv",
+        "",
+        "spec: {storageClassName: late, capacity: {storage: 4Gi}, %s}, status: {phase: Available}"
+            .formatted(affinity("zone")));
+    VolumeBinding plugin = new VolumeBinding(objects);
+    PodInfo pod = pod(claim("data"));
+    assertThat(plugin.scorer(pod, List.of(), new Cluster())).isEmpty();
+
+    NodeScorer byDefault =
+        plugin.withScoring(ObjectValue.empty()).scorer(pod, List.of(), new Cluster()).orElseThrow();
+    assertThat(byDefault.score(node("zone: a"))).as("the existing volume").isEqualTo(75);
+    assertThat(byDefault.score(node("zone: b"))).as("a new volume").isEqualTo(90);
+
+    ObjectValue packing =
+        TestCluster.parse("shape: [{utilization: 0, score: 0}, {utilization: 50, score: 10}]");
+    NodeScorer configured =
+        plugin.withScoring(packing).scorer(pod, List.of(), new Cluster()).orElseThrow();
+    assertThat(configured.score(node("zone: a"))).isEqualTo(50);
   }
 }
