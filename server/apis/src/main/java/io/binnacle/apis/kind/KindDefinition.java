@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -122,7 +123,7 @@ public record KindDefinition(
   ///
   /// @param errors the errors of the other rules, those in metadata included
   /// @param old the stored object; empty on creation
-  /// @return all errors
+  /// @return all errors; since 1.37, each of the given ones only once
   public List<FieldError> withDeclaredErrors(
       List<FieldError> errors, ObjectValue object, Optional<ObjectValue> old) {
     // Most declared rules only repeat other rules, so they accept what those accept.
@@ -132,7 +133,12 @@ public record KindDefinition(
     }
     List<FieldError> declared = new ArrayList<>();
     rules.validateDeclared(ValidatedField.root(object, declared).in(features), old);
-    return DeclaredRules.merge(errors, declared);
+    // These two groups have servers of their own upstream, which keep repeated errors.
+    boolean keepsRepeats =
+        Set.of("apiextensions.k8s.io", "apiregistration.k8s.io")
+            .contains(resource.address().group());
+    return DeclaredRules.merge(
+        keepsRepeats ? errors : errors.stream().distinct().toList(), declared);
   }
 
   /// Returns the warnings for a client that creates an object.

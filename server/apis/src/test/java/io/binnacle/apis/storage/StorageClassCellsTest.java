@@ -46,7 +46,8 @@ class StorageClassCellsTest {
   @Test
   void marksOnlyTheEffectiveDefaultOfAList() {
     CellPrinter printer = new StorageClassCells(true);
-    assertThat(names(printer.inList(CLASSES.stream()))).containsExactly("a", "c", "b (default)", "d");
+    assertThat(names(printer.inList(CLASSES.stream())))
+        .containsExactly("a", "c", "b (default)", "d");
     assertThat(names(printer)).containsExactly("a", "c", "b", "d");
   }
 }

@@ -54,14 +54,15 @@ enum KnownDifference {
     }
   },
 
-  /// Binnacle sets this default of a device's taint after mutating admission.
+  /// Binnacle sets this default of a device's taint after it has decoded the request.
   TAINT_TIME {
     @Override
     boolean explains(Difference difference, Sequence sequence) {
-      return sequence.target().resource().equals("resourceslices")
+      return sequence.target().resource().matches("resourceslices|devicetaintrules")
           && difference
               .signature()
-              .matches("(reviews.request.object|audit.requestObject).spec.devices.taints.timeAdded")
+              .matches(
+                  "(reviews.request.object|audit.requestObject).spec.(devices.taints|taint).timeAdded")
           && difference.binnacle().equals(Difference.ABSENT);
     }
   },

@@ -55,6 +55,8 @@ class KnownDifferenceTest {
             explain(
                 new Difference("reviews.0.request.object." + time, ABSENT, "1"), "resourceslices"))
         .contains(KnownDifference.TAINT_TIME);
+    Difference ofRule = new Difference("audit.1.requestObject.spec.taint.timeAdded", ABSENT, "1");
+    assertThat(explain(ofRule, "devicetaintrules")).contains(KnownDifference.TAINT_TIME);
     assertThat(explain(new Difference("stored." + time, ABSENT, "1"), "resourceslices")).isEmpty();
   }
 
