@@ -8,6 +8,7 @@ import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Optional;
 
 /// Reserves a suffix of names for the webhook configurations, policies and bindings that a server
 /// loads from files. An object that already has such a name can still be updated and deleted.
@@ -44,6 +45,11 @@ public final class StaticNames {
       @Override
       public void validateUpdate(ValidatedField object, ObjectValue old) {
         rules.validateUpdate(object, old);
+      }
+
+      @Override
+      public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+        rules.validateDeclared(object, old);
       }
 
       @Override

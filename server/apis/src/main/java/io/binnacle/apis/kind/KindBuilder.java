@@ -39,6 +39,7 @@ import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,7 +86,7 @@ public final class KindBuilder {
   private KindRules rules = _ -> {};
   private KindWarnings warnings = KindWarnings.NONE;
   private FieldLabels fieldLabels = FieldLabels.DEFAULT;
-  private Supplier<TablePrinter> printer = TablePrinters.DEFAULT;
+  private Function<KubernetesVersion, Supplier<TablePrinter>> printer = _ -> TablePrinters.DEFAULT;
 
   KindBuilder(GroupVersionKind kind, String plural, boolean namespaced) {
     this.kind = kind;
@@ -315,7 +316,7 @@ public final class KindBuilder {
   ///
   /// @param owner the class whose `.columns` file has the columns: see [TablePrinters]
   public KindBuilder table(Class<?> owner, CellPrinter cells) {
-    printer = TablePrinters.of(owner, cells);
+    printer = version -> TablePrinters.of(owner, cells, version);
     return this;
   }
 
@@ -352,7 +353,7 @@ public final class KindBuilder {
         warnings,
         withDefaults(Map.copyOf(resetFields), traits),
         fieldLabels,
-        printer,
+        printer.apply(features.version()),
         deletion,
         relatedWrites,
         operations);

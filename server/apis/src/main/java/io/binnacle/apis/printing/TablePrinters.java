@@ -1,11 +1,14 @@
 package io.binnacle.apis.printing;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.apimachinery.table.CellPrinter;
 import io.binnacle.apimachinery.table.Column;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -13,7 +16,8 @@ import java.util.function.Supplier;
 ///
 /// The columns of the class `PodKind` are in the file `PodKind.columns` of its package, as
 /// upstream's printers have them. A line is `name|type|format|priority|description`; the
-/// descriptions `$name` and `$age` stand for those of [Column].
+/// descriptions `$name` and `$age` stand for those of [Column]. A line can begin with one word of a
+/// [VersionRange].
 public final class TablePrinters {
   /// The printer of kinds that have none of their own: name and creation time.
   public static final Supplier<TablePrinter> DEFAULT =
@@ -24,13 +28,20 @@ public final class TablePrinters {
   private TablePrinters() {}
 
   public static Supplier<TablePrinter> of(Class<?> owner, CellPrinter cells) {
-    return new Lazy<>(() -> new TablePrinter(columns(owner), cells));
+    return of(owner, cells, KubernetesRelease.DEFAULT.version());
   }
 
-  private static List<Column> columns(Class<?> owner) {
+  /// Returns the printer with the columns of a version.
+  public static Supplier<TablePrinter> of(
+      Class<?> owner, CellPrinter cells, KubernetesVersion version) {
+    return new Lazy<>(() -> new TablePrinter(columns(owner, version), cells));
+  }
+
+  private static List<Column> columns(Class<?> owner, KubernetesVersion version) {
     return JarResource.text(owner, owner.getSimpleName() + ".columns")
         .lines()
-        .filter(line -> !line.startsWith("#"))
+        .filter(line -> !line.startsWith("#") && VersionRange.includes(line, version))
+        .map(line -> line.replaceFirst("^(since|until)=\\S+ ", ""))
         .map(TablePrinters::column)
         .toList();
   }

@@ -3,6 +3,7 @@ package io.binnacle.apis.printing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.table.Column;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.IncludeObject;
@@ -15,6 +16,7 @@ import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -110,6 +112,18 @@ class TablePrinterTest {
                 + "'status':'True'}],'nodeInfo':{'kubeletVersion':'v1.36.3'}}");
     assertThat(cells("nodes", node))
         .startsWith("n Ready,SchedulingDisabled control-plane,worker 60s v1.36.3 <none> <none>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.36, Name of the CSI driver", "1.37, driverName is the name of the CSI driver"})
+  void columnsFollowTheVersion(String version, String description) {
+    List<Column> columns =
+        Kinds.of(KubernetesRelease.of(version).defaults(), "volumeattributesclasses.storage.k8s.io")
+            .printer()
+            .get()
+            .columns();
+    assertThat(columns).extracting(Column::name).containsExactly("Name", "DriverName", "Age");
+    assertThat(columns.get(1).description()).startsWith(description);
   }
 
   @Test
