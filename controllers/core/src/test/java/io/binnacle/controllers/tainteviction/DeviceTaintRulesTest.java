@@ -48,7 +48,13 @@ class DeviceTaintRulesTest {
                     PODS,
                     """
                     metadata: {name: %s}
-                    spec: {nodeName: node, containers: [{name: main, image: none}], %s}
+                    spec:
+                      nodeName: node
+                      containers:
+                      - name: main
+                        image: none
+                        resources: {requests: {example.com/gpu: 1}, limits: {example.com/gpu: 1}}
+                      %s
                     """
                         .formatted(name, podSpec)))
             .uid();
@@ -142,6 +148,8 @@ class DeviceTaintRulesTest {
     assertThat(isDeleted("never")).isFalse();
     assertThat(progress("gpus"))
         .isEqualTo("False Completed: 2 pods evicted since starting the controller.");
+    // A restart of the controller resets the count, as in Kubernetes.
+    cluster.delete(RULES, "gpus", "");
   }
 
   @Test
@@ -171,6 +179,7 @@ class DeviceTaintRulesTest {
                 requestMappings: [{containerName: main, resourceName: example.com/gpu, requestName: gpu}]
             """);
     assertThat(isDeleted("implicit")).isTrue();
+    cluster.delete(RULES, "extended", "");
   }
 
   @Test

@@ -215,7 +215,7 @@ objects:
 - {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, roleRef: {kind: Role, name: a}, subjects: *subjects}
 
 - {apiVersion: resource.k8s.io/v1, kind: DeviceClass, spec: {selectors: [{cel: {expression: "true"}}]}}
-- {apiVersion: resource.k8s.io/v1, kind: DeviceTaintRule, spec: {deviceSelector: {pool: a}, taint: {key: a, effect: None}}}
+- {apiVersion: resource.k8s.io/v1, kind: DeviceTaintRule, spec: {deviceSelector: {pool: a}, taint: {key: a, effect: None, timeAdded: "2001-02-03T04:05:06Z"}}}
 - {apiVersion: resource.k8s.io/v1, kind: ResourceClaim, spec: *devices}
 - {apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate, spec: {spec: *devices}}
 - apiVersion: resource.k8s.io/v1
