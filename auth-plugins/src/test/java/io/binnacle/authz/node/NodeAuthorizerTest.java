@@ -9,10 +9,12 @@ import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +82,29 @@ class NodeAuthorizerTest {
     objects.synced = true;
     assertThat(authorizer.authorize(get(node, "configmaps")).reason())
         .isEqualTo("no relationship found between node 'n1' and this object");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"create, podcertificaterequests", "list, clustertrustbundles"})
+  void certificatesAndTrustBundlesNeedTheirGates(String verb, String resource) throws Exception {
+    UserInfo node = UserInfo.of("system:node:n1", "system:nodes");
+    ResourceAccess access =
+        new ResourceAccess(node, verb, "certificates.k8s.io", "v1", resource, "", "", "");
+    for (String version : List.of("1.36", "1.37")) {
+      for (boolean isEnabled : List.of(true, false)) {
+        KubernetesFeatures features =
+            KubernetesRelease.of(version)
+                .features(
+                    Map.of(
+                        "PodCertificateRequest", isEnabled,
+                        "ClusterTrustBundle", isEnabled,
+                        "ClusterTrustBundleProjection", isEnabled));
+
+        Decision decision = new NodeAuthorizer(new NoObjects(), features).authorize(access);
+
+        assertThat(decision instanceof Decision.Allow).as(version).isEqualTo(isEnabled);
+      }
+    }
   }
 
   private static ResourceAccess get(UserInfo user, String resource) {
