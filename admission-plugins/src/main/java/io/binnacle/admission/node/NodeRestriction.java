@@ -5,6 +5,8 @@ import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.MutatingAdmission;
+import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
@@ -23,7 +25,7 @@ import java.util.Set;
 /// The admission plugin NodeRestriction: limits the writes of a kubelet to the Node, Lease, CSINode
 /// and ResourceSlices of its own node, and to the pods on it with their claims, tokens and
 /// certificates. Thread-safe.
-public final class NodeRestriction implements ValidatingAdmission {
+public final class NodeRestriction implements MutatingAdmission, ValidatingAdmission {
   private static final String USER_PREFIX = "system:node:";
   private static final String NODES_GROUP = "system:nodes";
   private static final String LEASES_NAMESPACE = "kube-node-lease";
@@ -60,8 +62,25 @@ public final class NodeRestriction implements ValidatingAdmission {
         && RESTRICTED_RESOURCES.contains(resource.qualifiedResource());
   }
 
+  /// Checks TokenRequests, and changes nothing. In the validating phase, a request without an
+  /// audience already has the server's audiences, which no pod names.
+  @Override
+  public Mutation mutate(AdmissionRequest request) throws SpiException {
+    return isForToken(request) && verdict(request) instanceof Verdict.Denied denied
+        ? new Mutation.Denied(denied.status())
+        : new Mutation.Unchanged();
+  }
+
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
+    return isForToken(request) ? Verdict.allowed() : verdict(request);
+  }
+
+  private static boolean isForToken(AdmissionRequest request) {
+    return request.resource().qualifiedResource().equals("serviceaccounts");
+  }
+
+  private Verdict verdict(AdmissionRequest request) throws SpiException {
     UserInfo user = request.user();
     if (!user.name().startsWith(USER_PREFIX) || !user.inGroup(NODES_GROUP)) {
       return Verdict.allowed();

@@ -44,7 +44,7 @@
     volumes:
       - {name: secret, secret: {secretName: mounted}}
       - {name: config, configMap: {name: config}}
-      - {name: projected, projected: {sources: [{secret: {name: projected}}]}}
+      - {name: projected, projected: {sources: [{secret: {name: projected}}, {serviceAccountToken: {path: token}}]}}
       - {name: csi, csi: {driver: d, nodePublishSecretRef: {name: csi}}}
       - {name: claim, persistentVolumeClaim: {claimName: claim}}
       - name: scratch
