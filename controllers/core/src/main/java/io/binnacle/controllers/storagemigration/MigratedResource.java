@@ -98,10 +98,14 @@ record MigratedResource(ApiResource resource, ControllerClient client) {
   /// Rewrites the objects that have not been written since a resource version.
   ///
   /// @param isWanted returns false to end the pass early
-  Progress rewriteUpTo(String checkpoint, BooleanSupplier isWanted)
-      throws ApiFailure, InterruptedException {
+  Progress rewriteUpTo(String checkpoint, BooleanSupplier isWanted) throws InterruptedException {
     // Listed first, since a continue token could expire during the writes.
-    List<Listed> all = list();
+    List<Listed> all;
+    try {
+      all = list();
+    } catch (ApiFailure e) {
+      return Progress.failed(e);
+    }
     List<Listed> older =
         all.stream()
             .filter(
@@ -135,8 +139,7 @@ record MigratedResource(ApiResource resource, ControllerClient client) {
       }
     }
     String message = "%s has more than %d objects".formatted(resource.address(), MAX_OBJECTS);
-    throw new ApiFailure(
-        ErrorKind.UNAVAILABLE, ApiErrors.unavailable(message, ApiErrors.NO_RETRY_AFTER).status());
+    throw new ApiFailure(ErrorKind.CALLER, ApiErrors.badRequest(message).status());
   }
 
   private ObjectValue page(int limit, String token) throws ApiFailure {

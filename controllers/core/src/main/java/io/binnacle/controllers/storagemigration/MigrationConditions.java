@@ -11,6 +11,7 @@ final class MigrationConditions {
   private static final String RUNNING = "Running";
   private static final String SUCCEEDED = "Succeeded";
   private static final String FAILED = "Failed";
+  private static final String TRANSIENT = "; transient error: ";
   private static final String COMPLETED = "Migration completed";
 
   /// Longer messages of errors are cut, since a condition's message has a size limit.
@@ -28,6 +29,12 @@ final class MigrationConditions {
 
   static boolean isFinished(StorageVersionMigration migration) {
     return hasSucceeded(migration) || Conditions.isTrue(migration, FAILED);
+  }
+
+  static boolean reportsTransientError(StorageVersionMigration migration) {
+    return Conditions.find(migration, RUNNING)
+        .filter(running -> running.message().contains(TRANSIENT))
+        .isPresent();
   }
 
   static Instant startOf(StorageVersionMigration running) {
@@ -64,7 +71,7 @@ final class MigrationConditions {
     String message = String.valueOf(progress.failure().get().getMessage());
     String error = message.substring(0, Math.min(message.length(), LONGEST_ERROR));
     return progress.isRetriable()
-        ? running(migration, counts + "; transient error: " + error, now)
+        ? running(migration, counts + TRANSIENT + error, now)
         : failed(
             running(migration, counts, now),
             fraction + " not yet migrated. migration encountered unhandled error: " + error,

@@ -97,12 +97,7 @@ public final class StorageVersionMigrator implements TypedController {
     } else if (!migration.status().resourceVersion().isEmpty()) {
       rewrite(migration, resource, client);
     } else if (crd.isServedAsSpecified(resource)) {
-      String checkpoint = resource.currentVersion();
-      client.updateStatus(
-          MigratedResource.isComparable(checkpoint)
-              ? migration.withStatus(status -> status.withResourceVersion(checkpoint))
-              : MigrationConditions.failed(
-                  migration, resource.invalidVersion(checkpoint), clock.instant()));
+      setCheckpoint(migration, resource, client);
     } else {
       return awaitDiscovery(
           migration, "resource is not stored in the storage version of its CRD", client);
@@ -120,6 +115,23 @@ public final class StorageVersionMigrator implements TypedController {
     return new Result.Done();
   }
 
+  private void setCheckpoint(
+      StorageVersionMigration migration, MigratedResource resource, TypedClient client)
+      throws SpiException {
+    String checkpoint;
+    try {
+      checkpoint = resource.currentVersion();
+    } catch (ApiFailure e) {
+      report(Progress.failed(e), migration, client);
+      return;
+    }
+    client.updateStatus(
+        MigratedResource.isComparable(checkpoint)
+            ? migration.withStatus(status -> status.withResourceVersion(checkpoint))
+            : MigrationConditions.failed(
+                migration, resource.invalidVersion(checkpoint), clock.instant()));
+  }
+
   private void rewrite(
       StorageVersionMigration migration, MigratedResource resource, TypedClient client)
       throws SpiException, InterruptedException {
@@ -128,11 +140,18 @@ public final class StorageVersionMigrator implements TypedController {
             migration.status().resourceVersion(), () -> current(migration).isPresent());
     // Users may have changed its metadata meanwhile.
     Optional<StorageVersionMigration> current = current(migration);
-    if (current.isEmpty()) {
-      return;
+    if (current.isPresent()) {
+      report(progress, current.get().withTypeMeta(), client);
     }
-    client.updateStatus(
-        MigrationConditions.after(progress, current.get().withTypeMeta(), clock.instant()));
+  }
+
+  /// @throws SpiException the failure of the pass, if the pass should be repeated
+  private void report(Progress progress, StorageVersionMigration migration, TypedClient client)
+      throws SpiException {
+    // Each change of the status starts the next pass at once, instead of after the backoff.
+    if (!progress.isRetriable() || !MigrationConditions.reportsTransientError(migration)) {
+      client.updateStatus(MigrationConditions.after(progress, migration, clock.instant()));
+    }
     if (progress.isRetriable()) {
       throw progress.failure().orElseThrow();
     }
