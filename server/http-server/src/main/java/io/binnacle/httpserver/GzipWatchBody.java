@@ -14,8 +14,9 @@ import java.util.zip.Deflater;
 /// with 256 KiB of native memory. The batches are not separate gzip members, because some clients
 /// read only the first.
 final class GzipWatchBody implements WatchBody {
-  /// Smaller batches are not compressed. They are mostly single changes, which many watchers
-  /// receive at the same time. Must not exceed 65,535, the length of a stored block.
+  private static final int MAX_STORED_BLOCK_BYTES = 65_535;
+
+  /// Smaller batches are not worth a compressor.
   private static final int MIN_COMPRESSED_BYTES = 8 << 10;
 
   /// The magic number, the method "deflate", no flags, no time, and an unknown operating system.
@@ -25,6 +26,10 @@ final class GzipWatchBody implements WatchBody {
   private final CRC32 checksum = new CRC32();
   private long length;
 
+  /// Only the initial list is compressed. Many watchers receive each later change at the same time,
+  /// and would each compress it again.
+  private boolean hasCaughtUp;
+
   GzipWatchBody(WatchBody events) {
     this.events = events;
   }
@@ -33,6 +38,8 @@ final class GzipWatchBody implements WatchBody {
   public Batch take() {
     Batch batch = events.take();
     int size = batch.frames().stream().mapToInt(frame -> frame.length).sum();
+    boolean isInitial = !hasCaughtUp;
+    hasCaughtUp |= batch.next() == Next.LATER && length + size > 0;
     if (size == 0 && batch.next() != Next.END) {
       return batch;
     }
@@ -42,11 +49,10 @@ final class GzipWatchBody implements WatchBody {
     }
     length += size;
     batch.frames().forEach(checksum::update);
-    if (size >= MIN_COMPRESSED_BYTES) {
+    if (isInitial && size >= MIN_COMPRESSED_BYTES) {
       compress(batch.frames(), out);
     } else {
-      beginStoredBlock(size, /* isLast= */ false, out);
-      batch.frames().forEach(out::writeBytes);
+      batch.frames().forEach(frame -> store(frame, out));
       // Go's decoder holds data back until it reads an empty block.
       beginStoredBlock(0, /* isLast= */ false, out);
     }
@@ -73,6 +79,14 @@ final class GzipWatchBody implements WatchBody {
         written = deflater.deflate(buffer, 0, buffer.length, Deflater.SYNC_FLUSH);
         out.write(buffer, 0, written);
       } while (written == buffer.length);
+    }
+  }
+
+  private static void store(byte[] frame, ByteArrayOutputStream out) {
+    for (int start = 0; start < frame.length; start += MAX_STORED_BLOCK_BYTES) {
+      int size = Math.min(frame.length - start, MAX_STORED_BLOCK_BYTES);
+      beginStoredBlock(size, /* isLast= */ false, out);
+      out.write(frame, start, size);
     }
   }
 

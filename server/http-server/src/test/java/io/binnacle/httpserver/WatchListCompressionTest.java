@@ -88,7 +88,7 @@ class WatchListCompressionTest {
     ByteArrayOutputStream sent = new ByteArrayOutputStream();
     try (Inflater client = new Inflater(/* nowrap= */ true)) {
       for (byte[] frame : List.of(large, small, noise, large, small)) {
-        byte[] bytes = send(Next.LATER, frame, small);
+        byte[] bytes = send(Next.MORE, frame, small);
         int start = sent.size() == 0 ? HEADER_BYTES : 0;
         client.setInput(bytes, start, bytes.length - start);
         assertThat(client.inflate(new byte[200_000])).isEqualTo(frame.length + small.length);
@@ -103,6 +103,19 @@ class WatchListCompressionTest {
 
     assertThat(decode(sent.toByteArray())).isEqualTo(plain.toByteArray());
     assertThat(sent.size()).isLessThan(noise.length + large.length / 10);
+  }
+
+  @Test
+  void changesAfterTheInitialListAreNotCompressed() throws Exception {
+    byte[] large = new byte[100_000];
+    ByteArrayOutputStream sent = new ByteArrayOutputStream();
+    sent.writeBytes(send(Next.LATER, large));
+    assertThat(sent.size()).isLessThan(large.length / 10);
+
+    sent.writeBytes(send(Next.END, large));
+
+    assertThat(sent.size()).isGreaterThan(large.length);
+    assertThat(decode(sent.toByteArray())).isEqualTo(new byte[2 * large.length]);
   }
 
   @Test
