@@ -51,9 +51,13 @@ class DisabledApisTest {
                 all.resources().stream()
                     .filter(
                         resource -> List.of("", "apiextensions.k8s.io").contains(resource.group()))
-                    .filter(resource -> !resource.resource().equals("pods"))
+                    .filter(
+                        resource ->
+                            !List.of("pods", "persistentvolumeclaims")
+                                .contains(resource.resource()))
                     .collect(Collectors.toSet())),
             "deployment-controller",
+            "persistentvolumeclaim-protection-controller",
             "garbage-collector-controller");
   }
 
@@ -129,6 +133,15 @@ class DisabledApisTest {
     GroupVersionResource namespaces = GroupVersionResource.core("namespaces");
     cluster.client().create(namespaces, "", TestCluster.parse("metadata: {name: old}"));
     cluster.client().create(DEPLOYMENTS, "old", deployment());
+    String claim =
+        """
+        metadata: {name: data, finalizers: [kubernetes.io/pvc-protection]}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """;
+    cluster
+        .client()
+        .create(
+            GroupVersionResource.core("persistentvolumeclaims"), "old", TestCluster.parse(claim));
 
     cluster.client().delete(namespaces, new ObjectKey("", "old"), ObjectValue.empty());
 

@@ -141,7 +141,7 @@ final class ControllerRunner {
       }
       List<ChangeTrigger> triggers = controller.changeTriggers();
       if (!triggers.isEmpty() && enabled.isSkippedFor().test(triggers.getFirst().resource())) {
-        LOG.atDebug()
+        LOG.atInfo()
             .addKeyValue("controller", enabled.name())
             .addKeyValue("resource", triggers.getFirst().resource().qualifiedResource())
             .log("skipping a controller whose resource is disabled");

@@ -28,8 +28,17 @@ public record ControllerOptions(
   /// The controller that creates the ServiceAccount `default` in each namespace.
   public static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
 
-  /// The controller that deletes objects whose owners are gone.
-  public static final String GARBAGE_COLLECTOR = "garbage-collector-controller";
+  /// The controllers that also run if their resource is disabled. Stored objects of such a resource
+  /// stay in force and can be deleted with their namespace, so their status and their finalizers
+  /// need these. The others here work on many resources.
+  public static final Set<String> NEVER_SKIPPED =
+      Set.of(
+          "resourcequota-controller",
+          "disruption-controller",
+          "persistentvolumeclaim-protection-controller",
+          "garbage-collector-controller",
+          "addon-controller",
+          "kubeadm-controller");
 
   /// The controller that gives Ingresses a simulated address.
   public static final String HOLLOW_INGRESS = "hollow-ingress-controller";

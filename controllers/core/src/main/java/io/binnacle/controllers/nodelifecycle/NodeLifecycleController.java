@@ -94,8 +94,8 @@ public final class NodeLifecycleController implements TypedController {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        Triggers.onChange(Lease.TYPE, this::leaseChanged),
         Triggers.onChange(Node.TYPE, this::nodeChanged),
+        Triggers.onChange(Lease.TYPE, this::leaseChanged),
         Triggers.onChange(Pod.TYPE, this::podChanged));
   }
 

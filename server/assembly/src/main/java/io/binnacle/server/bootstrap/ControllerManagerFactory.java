@@ -85,10 +85,9 @@ final class ControllerManagerFactory {
                 factory.user(),
                 factory.fieldManager(),
                 factory.eventComponent(),
-                // The garbage collector works on all resources, whichever is its first.
                 resource ->
                     isDisabled(resource)
-                        && !choice.name().equals(ControllerOptions.GARBAGE_COLLECTOR),
+                        && !ControllerOptions.NEVER_SKIPPED.contains(choice.name()),
                 (informers, fence) ->
                     extensions.createController(
                         choice,
