@@ -1,5 +1,9 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.apimachinery.schema.ListSchema;
+import io.binnacle.apimachinery.schema.MapSchema;
+import io.binnacle.apimachinery.schema.Schema;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -31,6 +35,28 @@ public record GatedFields(String gate, List<List<String>> paths) {
             .toList());
   }
 
+  /// Returns the same feature with only the fields that a kind has in one Kubernetes version.
+  GatedFields within(StructSchema kind) {
+    return new GatedFields(gate, paths.stream().filter(path -> defines(kind, path)).toList());
+  }
+
+  private static boolean defines(Schema schema, List<String> path) {
+    if (path.isEmpty()) {
+      return true;
+    }
+    List<String> rest = path.subList(1, path.size());
+    return switch (schema) {
+      case StructSchema struct ->
+          struct
+              .field(name(path.getFirst()))
+              .filter(field -> defines(field.schema(), rest))
+              .isPresent();
+      case ListSchema list -> defines(list.element(), rest);
+      case MapSchema map -> defines(map.value(), rest);
+      default -> false;
+    };
+  }
+
   /// Returns the object without the feature's fields, unless the stored object has one of them.
   ///
   /// @param old the stored object; empty on creation
@@ -46,7 +72,12 @@ public record GatedFields(String gate, List<List<String>> paths) {
   }
 
   private boolean isUsedBy(ObjectValue object) {
-    return paths.stream().anyMatch(path -> has(object, path));
+    for (List<String> path : paths) {
+      if (has(object, path)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static List<String> steps(String path) {
@@ -59,7 +90,12 @@ public record GatedFields(String gate, List<List<String>> paths) {
     }
     List<String> rest = path.subList(1, path.size());
     if (path.getFirst().equals("*")) {
-      return children(value).stream().anyMatch(part -> has(part, rest));
+      for (Value part : children(value)) {
+        if (has(part, rest)) {
+          return true;
+        }
+      }
+      return false;
     }
     String name = name(path.getFirst());
     return value instanceof ObjectValue object

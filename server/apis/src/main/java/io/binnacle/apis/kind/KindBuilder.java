@@ -11,7 +11,9 @@ import static io.binnacle.kernel.operation.Verb.WATCH;
 
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.CellPrinter;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apis.conversion.Conversion;
@@ -326,6 +328,7 @@ public final class KindBuilder {
 
   /// Returns the definition for control planes with these features, whose version has the kind.
   public KindDefinition build(KubernetesFeatures features) {
+    StructSchema schema = BuiltInSchemas.of(features.version(), kind);
     return new KindDefinition(
         features,
         new ResourceDefinition(
@@ -338,7 +341,7 @@ public final class KindBuilder {
             shortNames,
             categories,
             subresources,
-            BuiltInSchemas.of(features.version(), kind),
+            schema,
             storagePath,
             storage),
         conversion,
@@ -346,7 +349,7 @@ public final class KindBuilder {
         deprecation,
         bind(strategy, traits),
         defaults,
-        gatedFields.stream().filter(fields -> !features.isEnabled(fields.gate())).toList(),
+        disabledFields(List.copyOf(gatedFields), features, schema),
         new MetadataRules(
             features.version(), namespaced, nameRule, qualifiedFinalizers, metadataChecks),
         rules,
@@ -357,6 +360,17 @@ public final class KindBuilder {
         deletion,
         relatedWrites,
         operations);
+  }
+
+  /// Lazy, because a start writes few kinds and reads the schemas of no others.
+  private static Supplier<List<GatedFields>> disabledFields(
+      List<GatedFields> gated, KubernetesFeatures features, StructSchema schema) {
+    return new Lazy<>(
+        () ->
+            gated.stream()
+                .filter(fields -> !features.isEnabled(fields.gate()))
+                .map(fields -> fields.within(schema))
+                .toList());
   }
 
   private static Function<ClusterLookups, Strategy> bind(

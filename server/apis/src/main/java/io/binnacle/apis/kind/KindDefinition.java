@@ -51,7 +51,7 @@ public record KindDefinition(
     Optional<String> deprecation,
     Function<ClusterLookups, Strategy> strategy,
     List<TypeDefault> defaults,
-    List<GatedFields> disabledFields,
+    Supplier<List<GatedFields>> disabledFields,
     MetadataRules metadata,
     KindRules rules,
     KindWarnings warnings,
@@ -63,7 +63,6 @@ public record KindDefinition(
     Map<Route, Function<ApiDependencies, Operation>> operations) {
   public KindDefinition {
     defaults = List.copyOf(defaults);
-    disabledFields = List.copyOf(disabledFields);
     operations = Map.copyOf(operations);
   }
 
@@ -88,7 +87,7 @@ public record KindDefinition(
   /// @param old the stored object; empty on creation
   public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
     ObjectValue result = object;
-    for (GatedFields fields : disabledFields) {
+    for (GatedFields fields : disabledFields.get()) {
       result = fields.drop(result, old);
     }
     return result;
