@@ -185,6 +185,15 @@ public final class BinnacleServer implements AutoCloseable {
           .addKeyValue("version", recorded)
           .log("starting again with the Kubernetes version of the store");
       try {
+        // The warnings so far were about another version.
+        var _ =
+            stopped
+                .options()
+                .selection()
+                .resolve(
+                    recorded,
+                    warning ->
+                        LOG.atWarn().addKeyValue("warning", warning).log("a flag is ignored"));
         parts = wiring.begin(stopped.options().forRelease(recorded));
       } catch (SpiException e) {
         throw StartException.of(e);

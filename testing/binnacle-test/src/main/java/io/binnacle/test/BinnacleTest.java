@@ -37,7 +37,7 @@ public @interface BinnacleTest {
   String kubernetesVersion() default "";
 
   /// The feature gates to set, for example `HPAScaleToZero=true`. The test fails if Binnacle cannot
-  /// honor one.
+  /// honor one, but `AllAlpha` and `AllBeta` skip such gates.
   String[] featureGates() default {};
 
   /// Additional flags of `binnacle dev`, for example `--enable-admission-plugins=ResourceQuota`.

@@ -39,11 +39,14 @@ final class RuntimeConfigFlag {
       parse(FlagItem.parse(value));
     }
     for (Rule rule : List.copyOf(rules.values())) {
-      if (rules.size() == 1 && rule.key().equals(ALL) && !rule.isEnabled()) {
-        reject(rule, "invalid runtime-config with only api/all=false");
-      } else if (!WILDCARDS.contains(rule.key())) {
+      if (!WILDCARDS.contains(rule.key())) {
         check(rule);
       }
+    }
+    // After the other rules, some of which may have been ignored.
+    Rule all = rules.get(ALL);
+    if (rules.size() == 1 && all != null && !all.isEnabled()) {
+      reject(all, "invalid runtime-config with only api/all=false");
     }
     warnOfPrereleases();
     Set<GroupVersionResource> served = new HashSet<>(features.resources());
@@ -55,7 +58,8 @@ final class RuntimeConfigFlag {
     if (item.key().equals("api/legacy")) {
       return;
     }
-    String key = item.key().replaceFirst("^(api/)?v1(?=/|$)", "/v1");
+    // As in kube-apiserver, only `/v1/pods` is one resource. `v1/pods` is the whole core group.
+    String key = item.key().replaceFirst("^(api/)?v1(/.*)?$", "/v1");
     String value = item.value().orElse("");
     Optional<Boolean> isEnabled = value.isEmpty() ? Optional.of(true) : item.asBoolean();
     String[] parts = key.split("/", -1);

@@ -14,6 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KubernetesSelectionTest {
   private static final KubernetesRelease V137 = KubernetesRelease.of("1.37");
@@ -152,13 +153,26 @@ class KubernetesSelectionTest {
           batch/v1/jobs,batch/v1=0 | v1 cronjobs
           batch/v1=false,batch/v1=true |
           autoscaling/v1 = false | v1 horizontalpodautoscalers
-          v1/podtemplates=false,api/v1/limitranges=false,/v1/componentstatuses=false | v1 podtemplates,v1 limitranges,v1 componentstatuses
+          /v1/podtemplates=false,/v1/limitranges=false | v1 podtemplates,v1 limitranges
+          v1=false,api/v1/configmaps=true |
           api/beta=false,api/alpha=false,api/ga=true,v1=true,api/legacy=false,extensions/v1beta1=false |
           """)
   void disablesResources(String config, String expected) throws SpiException {
     assertThat(disabled(selection("", config).resolve(V137, warnings::add)))
         .containsExactlyInAnyOrder(expected == null ? new String[0] : expected.split(","));
     assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"api/all=false,batch/v1beta1", "batch/v1beta1,api/all=false"})
+  void ignoredKeysNeverLeaveAServerWithoutApis(String config) throws SpiException {
+    KubernetesSelection strict = selection("", config);
+    KubernetesSelection lenient =
+        new KubernetesSelection(
+            strict.release(), strict.featureGates(), strict.runtimeConfig(), /* isLenient= */ true);
+
+    assertThat(lenient.resolve(V137, warnings::add)).isEqualTo(V137.defaults());
+    assertThat(warnings).hasSize(2);
   }
 
   @Test

@@ -56,7 +56,7 @@ record VersionCheck(ServerOptions options, Store store) {
     return KubernetesRelease.of(options.kubernetes().features());
   }
 
-  private void log(KubernetesRelease recorded) throws SpiException {
+  private void log(KubernetesRelease recorded) {
     Optional<KubernetesRelease> specified = options.selection().release();
     if (specified.isPresent() && !specified.get().equals(recorded)) {
       LOG.atWarn()
@@ -64,16 +64,6 @@ record VersionCheck(ServerOptions options, Store store) {
           .addKeyValue("served", recorded)
           .log("--kubernetes-version is ignored: it only sets the version of a new cluster");
     }
-    // Until now, these warnings could have been about the wrong version.
-    var _ =
-        options
-            .selection()
-            .resolve(
-                recorded,
-                warning ->
-                    LOG.atWarn()
-                        .addKeyValue("warning", warning)
-                        .log("feature gates and APIs set with a warning"));
     KubernetesFeatures features = options.kubernetes().features();
     LOG.atInfo()
         .addKeyValue("version", features.version().gitVersion())

@@ -75,7 +75,7 @@ public final class ExpectedVersion {
   private static Choice choice(
       KubernetesSelection selection, KubernetesRelease release, StartupManifests manifests)
       throws SpiException {
-    // The server logs the warnings when it knows the version.
+    // KubernetesSettings.check reports the warnings.
     KubernetesApi api = BuiltInApis.of(selection.resolve(release, _ -> {}));
     return new Choice(api, manifests.checkedFor(api));
   }

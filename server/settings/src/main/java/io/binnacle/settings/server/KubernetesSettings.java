@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.features.FlagProblems;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.apimachinery.features.KubernetesSelection.Items;
+import io.binnacle.apis.KubernetesApi;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.settings.Configuration;
@@ -53,7 +54,8 @@ public final class KubernetesSettings {
     var _ = release(configuration, warnings);
     // Otherwise, startup need not wait here until another thread has loaded the kinds.
     if (configuration.isSet(Setting.FEATURE_GATES) || configuration.isSet(Setting.RUNTIME_CONFIG)) {
-      var _ = ExpectedVersion.choose(configuration, StartupManifests.NONE);
+      KubernetesApi fitting = ExpectedVersion.choose(configuration, StartupManifests.NONE).api();
+      var _ = of(configuration).resolve(KubernetesRelease.of(fitting.features()), warnings);
     }
   }
 

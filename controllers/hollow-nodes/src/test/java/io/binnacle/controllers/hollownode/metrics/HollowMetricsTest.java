@@ -290,7 +290,7 @@ class HollowMetricsTest {
   @Test
   void isNotServedIfPodsAreDisabled(@TempDir Path other) throws Exception {
     KubernetesFeatures features =
-        KubernetesSelection.of(Optional.empty(), List.of(), List.of("v1/pods=false"))
+        KubernetesSelection.of(Optional.empty(), List.of(), List.of("/v1/pods=false"))
             .resolve(KubernetesRelease.DEFAULT, _ -> {});
     try (TestCluster server = TestCluster.start(other, features, "hollow-metrics-controller")) {
       assertThat(send(server, "GET", API + "/pods", JSON).status()).isEqualTo(404);

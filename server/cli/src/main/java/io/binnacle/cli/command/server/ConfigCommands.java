@@ -108,7 +108,6 @@ public final class ConfigCommands {
       Configuration configuration, ServerOptions options, CommandEnvironment environment)
       throws SpiException {
     KubernetesRelease fitting = KubernetesRelease.of(options.kubernetes().features());
-    var _ = options.selection().resolve(fitting, environment::warn);
     if (!fitting.equals(ExpectedVersion.of(configuration))) {
       environment.warn(
           "the server starts with these feature gates, APIs and manifests only if its store is of"

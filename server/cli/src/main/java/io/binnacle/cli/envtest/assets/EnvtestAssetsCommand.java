@@ -1,5 +1,7 @@
 package io.binnacle.cli.envtest.assets;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.ShellWords;
@@ -8,6 +10,7 @@ import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
+import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
@@ -27,6 +30,7 @@ public final class EnvtestAssetsCommand {
     Path folder = arguments.path(FOLDER.name()).toAbsolutePath().normalize();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
+    warnOfUnsupportedFeatures(configuration, environment);
     try {
       Optional<Path> kubectl =
           AssetsFolder.startingJava(
@@ -42,5 +46,16 @@ public final class EnvtestAssetsCommand {
     }
     environment.out().println("export KUBEBUILDER_ASSETS=" + ShellWords.quoted(folder));
     return ExitStatus.CLEAN;
+  }
+
+  /// Tests rarely show the warnings of `kube-apiserver`. These are no errors, because a test can
+  /// select another version.
+  private static void warnOfUnsupportedFeatures(
+      Configuration configuration, CommandEnvironment environment) throws SpiException {
+    KubernetesSelection given = KubernetesSettings.of(configuration);
+    var _ =
+        new KubernetesSelection(
+                given.release(), given.featureGates(), given.runtimeConfig(), /* isLenient= */ true)
+            .resolve(given.release().orElse(KubernetesRelease.DEFAULT), environment::warn);
   }
 }

@@ -49,14 +49,15 @@ final class KubernetesFlags {
         ownVariables.put(setting.variable(), variable);
       }
     }
-    if (given.isEmpty() && ownVariables.isEmpty()) {
-      return List.of();
-    }
     Optional<ConfigurationFile> file =
         configFile.isEmpty()
             ? Optional.empty()
             : Optional.of(ConfigurationFile.read(configFile.get()));
-    if (!Configuration.of(given, ownVariables, file).isSet(Setting.UNSUPPORTED_FEATURES)) {
+    Configuration specified = Configuration.of(given, ownVariables, file);
+    if (KubernetesSettings.ALL.stream().noneMatch(specified::isSet)) {
+      return List.of();
+    }
+    if (!specified.isSet(Setting.UNSUPPORTED_FEATURES)) {
       given.put(Setting.UNSUPPORTED_FEATURES, KubernetesSettings.WARN);
     }
     Optional<KubernetesRelease> release =
