@@ -2,11 +2,13 @@ package io.binnacle.distribution.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.distribution.server.Served;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -70,10 +73,19 @@ class GoldenIT {
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb", external = true)
   void answersAsKubeApiserverDid(Arrangement arrangement) throws Exception {
+    replay(arrangement, TestRun.current().kubernetes().orElse("1.36"));
+  }
+
+  @Test
+  void answersAsKubeApiserverOfTheLatestVersionDid() throws Exception {
+    replay(Arrangement.alone("memory"), KubernetesRelease.LATEST.toString());
+  }
+
+  private void replay(Arrangement arrangement, String version) throws Exception {
     List<String> missed = new ArrayList<>();
-    try (Served server = arrangement.start(folder)) {
+    try (Served server = arrangement.start(folder, "--kubernetes-version=" + version)) {
       for (Goal goal : GOALS) {
-        Path cases = cases(goal, server);
+        Path cases = cases(goal, version, server);
         Path report = folder.resolve(goal.file() + ".txt");
         Process replay = startReplay(server, cases, report);
         assertThat(replay.waitFor(5, TimeUnit.MINUTES)).as("%s ends", cases).isTrue();
@@ -114,8 +126,13 @@ class GoldenIT {
     return cases;
   }
 
-  private Path cases(Goal goal, Served server) throws Exception {
+  /// A case replaces an earlier one with its name.
+  private Path cases(Goal goal, String version, Served server) throws Exception {
     String recorded = Files.readString(GOLDEN.resolve(goal.file() + ".jsonl"));
+    Path changed = GOLDEN.resolve(version).resolve(goal.file() + ".jsonl");
+    if (Files.exists(changed)) {
+      recorded += Files.readString(changed);
+    }
     return Files.writeString(
         folder.resolve(goal.file() + ".jsonl"), RecordedCases.of(recorded, server));
   }
