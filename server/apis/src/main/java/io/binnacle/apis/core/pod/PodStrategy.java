@@ -157,9 +157,14 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
         : pod.withoutAt("spec", "ephemeralContainers");
   }
 
-  /// Returns the stored object with the field managers of the changed one.
+  /// Returns the stored object with the field managers of the changed one. A changed grace period
+  /// is left for validation to reject.
   private static ObjectValue withFieldManagersOf(ObjectValue old, ObjectValue changed) {
-    return ManagedFields.withEntries(old, new ListValue(ManagedFields.entries(changed)));
+    ObjectValue pod = ManagedFields.withEntries(old, new ListValue(ManagedFields.entries(changed)));
+    return changed
+        .at("metadata", "deletionGracePeriodSeconds")
+        .map(seconds -> pod.withAt(seconds, "metadata", "deletionGracePeriodSeconds"))
+        .orElse(pod);
   }
 
   /// `/resize` changes only the `resources` of a pod, and `resources` and `resizePolicy` of its
