@@ -31,7 +31,8 @@ final class WebhookExemptions {
         && (isServerLease(request) || isJoinToken(request));
   }
 
-  /// Webhooks from files also restrict `system:masters`, so only the servers themselves are exempt.
+  /// Webhooks from files also restrict `system:masters`, so only the servers' user is exempt. An
+  /// administrator can impersonate it; policies from files have no exemption.
   static boolean isExemptFromStaticWebhooks(AdmissionRequest request) {
     return request.user().name().equals(SERVER_USER) && isExempt(request);
   }

@@ -84,7 +84,7 @@ public final class PatchOperation implements Operation {
     Optional<ParsedDocument> checked =
         checksSyntaxFirst ? Optional.of(checkSyntax(body)) : Optional.empty();
     target.request().audit().patched(body);
-    // Parsed on first use: a missing object is reported before errors of the patch.
+    // Built on first use: a missing object is reported before the errors that remain.
     AtomicReference<Optional<Patch>> patch = new AtomicReference<>(Optional.empty());
     ObjectView view = target.view();
     ObjectWriter.Update update =

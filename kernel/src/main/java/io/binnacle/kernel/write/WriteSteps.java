@@ -256,9 +256,13 @@ public final class WriteSteps {
     ObjectValue stored = object.withAt(Value.of("1"), "metadata", "resourceVersion");
     throwIfAny(
         target,
-        resource.validateUpdate(
-            new ObjectUpdate("", stored, stored, stored, stored),
-            target.updateStrategy().validate(stored, stored, context)));
+        resource
+            .validateUpdate(
+                new ObjectUpdate("", stored, stored, stored, stored),
+                target.updateStrategy().validate(stored, stored, context))
+            .stream()
+            .distinct()
+            .toList());
   }
 
   /// Validates a changed object, and warns of what is valid but questionable.

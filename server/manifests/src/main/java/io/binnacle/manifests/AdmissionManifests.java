@@ -68,7 +68,7 @@ final class AdmissionManifests {
     return catalog
         .ofKind(object.type())
         .flatMap(found -> catalog.findServed(found.address()))
-        .orElseThrow(() -> object.error("kind", "this kind is disabled"));
+        .orElseThrow();
   }
 
   private static ObjectValue decode(ManifestObject object, ServedResource resource)

@@ -1,5 +1,8 @@
 package io.binnacle.cel.value;
 
+import io.binnacle.spi.value.Bytes;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -132,12 +135,16 @@ final class UnorderedList extends CelList {
     return key instanceof CelError ? CelNull.NULL : key;
   }
 
-  /// Strings and numbers are comparable, so that a hash map stays fast if their hashes collide.
+  /// Returns a comparable key for a scalar, so that a hash map stays fast if their hashes collide.
   private static Object plain(CelValue value) {
     return switch (value) {
       case CelString(String text) -> text;
       case CelInt(long number) -> number;
       case CelDouble(double number) -> number;
+      case CelBytes(Bytes bytes) -> bytes;
+      case CelDuration(long nanos) -> Duration.ofNanos(nanos);
+      case CelTimestamp(long seconds, int nanos, int offset) ->
+          Instant.ofEpochSecond(seconds, nanos) + " " + offset;
       default -> value;
     };
   }

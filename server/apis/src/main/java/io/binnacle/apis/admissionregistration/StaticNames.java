@@ -53,6 +53,11 @@ public final class StaticNames {
       }
 
       @Override
+      public boolean hasStricterDeclaredRules() {
+        return rules.hasStricterDeclaredRules();
+      }
+
+      @Override
       public void validateSubresourceUpdate(
           String subresource, ValidatedField object, ObjectValue old) {
         rules.validateSubresourceUpdate(subresource, object, old);

@@ -90,7 +90,9 @@ public final class ConfiguredAuthorizers {
     String type = AuthorizationConfiguration.typeOf(choice.name());
     String name = type.toLowerCase(Locale.ROOT);
     Authorizer authorizer = extensions.start(ExtensionPoint.AUTHORIZATION, choice);
-    return metrics.withCounters(type, name, NamedAuthorizer.of(name, authorizer, features));
+    // kube-apiserver calls the webhook of --authorization-mode "default".
+    String inReasons = name.equals("webhook") ? "default" : name;
+    return metrics.withCounters(type, name, NamedAuthorizer.of(inReasons, authorizer, features));
   }
 
   /// Reads the file and returns its authorizers in their order. Those of the last valid file remain

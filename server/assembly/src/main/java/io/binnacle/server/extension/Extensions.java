@@ -333,7 +333,7 @@ public final class Extensions implements AutoCloseable {
         webhook ->
             new CompiledMatchConditions(
                 options.kubernetes().features().version(), webhook, authorization),
-        options.kubernetes().catalog());
+        options.kubernetes().completeCatalog());
   }
 
   @Override

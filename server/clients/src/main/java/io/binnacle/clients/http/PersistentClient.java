@@ -23,7 +23,7 @@ public final class PersistentClient {
   private final boolean resolvesEachRequest;
   private final ConnectionPool pool = new ConnectionPool();
 
-  /// Finds the address for a new connection.
+  /// Finds the address to connect to.
   @FunctionalInterface
   public interface AddressResolver {
     /// Returns a host, unresolved, and a port.

@@ -79,7 +79,8 @@ public final class VersionRecord {
 
   /// Records the version of a store that was [#isUndecided], unless another server has decided
   /// meanwhile. A server decides for [#UNRECORDED] by its first write, which enables
-  /// [ClusterDefault#CONTROLLERS]. So every server must [#read] the record after that write.
+  /// [ClusterDefault#CONTROLLERS]. So every server must [#read] the record after that write. An
+  /// ephemeral server makes no such write, so its store must not be shared by other versions.
   public static void propose(Store store, KubernetesRelease release) throws StorageException {
     List<Change> puts =
         entries(release, 1).stream()
