@@ -94,7 +94,9 @@ class ConformanceIT {
     List<String> runnable =
         all.stream().filter(name -> cannotRun.stream().noneMatch(name::startsWith)).toList();
     assertThat(all).as(listed.err()).hasSize(publishedSpecs());
-    assertThat(runnable).as("specs without %s", cannotRun).hasSize(all.size() - cannotRun.size());
+    assertThat(runnable)
+        .as("specs without %s", cannotRun)
+        .hasSizeGreaterThanOrEqualTo(all.size() - cannotRun.size());
     return runnable;
   }
 

@@ -55,9 +55,10 @@ public final class ObservedServer implements AutoCloseable {
   }
 
   /// Starts the built jar with [#flags], and with the token issuer that kube-apiserver has.
-  public static Served startBinnacle(Path folder) throws Exception {
+  public static Served startBinnacle(Path folder, String... more) throws Exception {
     List<String> flags = new ArrayList<>(flags(folder));
     flags.add("--service-account-issuer=https://127.0.0.1");
+    flags.addAll(List.of(more));
     return Arrangement.alone("memory").start(folder, flags.toArray(String[]::new));
   }
 

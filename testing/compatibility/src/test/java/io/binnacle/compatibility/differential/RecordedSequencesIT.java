@@ -20,9 +20,19 @@ class RecordedSequencesIT {
       throws Exception {
     List<Sequence> sequences = new ArrayList<>(table("kinds.jsonl.gz"));
     sequences.addAll(table("regressions.jsonl.gz"));
+    play(sequences, "1.36", folder);
+  }
+
+  @Test
+  void theKindsThatKubernetes137AddsOrChangesBehaveAsTheyDoThere(@TempDir Path folder)
+      throws Exception {
+    play(table("kinds-1.37.jsonl.gz"), "1.37", folder);
+  }
+
+  private static void play(List<Sequence> sequences, String version, Path folder) throws Exception {
     Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
 
-    try (Served server = ObservedServer.startBinnacle(folder);
+    try (Served server = ObservedServer.startBinnacle(folder, "--kubernetes-version=" + version);
         ObservedServer observed =
             new ObservedServer(folder, server.address(), server.authority())) {
       Schedule.run(
