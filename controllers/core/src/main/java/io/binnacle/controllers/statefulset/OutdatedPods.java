@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revision, Instant now) {
   /// Returns the pods, the one with the highest ordinal first.
   List<Pod> next(KubernetesFeatures features) {
-    if (!FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)) {
+    // Without `rollingUpdate`, a pod that is deleted out of order returns with the old template.
+    if (!FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)
+        || !rules.set().spec().updateStrategy().rollingUpdate().isPresent()) {
       return nextInOrder().stream().toList();
     }
     List<Pod> outdated =

@@ -76,7 +76,9 @@ record StatefulPods(TypedClient client, StatefulSetRules rules, VolumeClaims cla
       return;
     }
     try {
-      client.delete(pod);
+      if (!client.delete(pod)) {
+        return;
+      }
     } catch (ApiFailure e) {
       recordFailure("Delete", pod, e);
       throw e;

@@ -91,7 +91,7 @@ public final class DeviceTaintEvictionController implements TypedController {
     } else if (before.map(DeviceTaintRule::spec).equals(after.map(DeviceTaintRule::spec))) {
       return List.of();
     }
-    // The rule comes first, so that its status shows the pods before they are evicted.
+    // The rule comes first, so that its status usually shows the pods before they are evicted.
     List<ObjectKey> keys = new ArrayList<>(after.map(DeviceTaintRule::key).stream().toList());
     Stream.concat(before.stream(), after.stream())
         .filter(DeviceTaints::evicts)

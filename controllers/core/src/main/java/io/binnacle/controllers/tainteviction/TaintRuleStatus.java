@@ -64,6 +64,7 @@ final class TaintRuleStatus {
     }
     Condition wanted = conditionOf(rule);
     if (current.isEmpty() || !Conditions.has(rule, wanted)) {
+      // The message is required, so it must be written even if it is empty.
       Condition dated =
           wanted
               .withMessage(wanted.message())

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -85,6 +86,16 @@ class OutdatedPodsTest {
     List<Pod> next = new OutdatedPods(rules, pods(pods), "new", Instant.EPOCH).next(features);
 
     assertThat(next.stream().map(Pod::name).collect(Collectors.joining(" "))).isEqualTo(expected);
+  }
+
+  @Test
+  void keepsTheOrderIfTheStrategyHasNoRollingUpdate() {
+    OutdatedPods outdated =
+        new OutdatedPods(rules(3, "{type: RollingUpdate}"), pods("oOO"), "new", Instant.EPOCH);
+
+    assertThat(outdated.next(KubernetesRelease.of("1.37").defaults()))
+        .map(Pod::name)
+        .containsExactly("2");
   }
 
   @ParameterizedTest

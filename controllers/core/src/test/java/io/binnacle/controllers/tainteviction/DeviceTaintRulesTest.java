@@ -148,7 +148,7 @@ class DeviceTaintRulesTest {
     assertThat(isDeleted("never")).isFalse();
     assertThat(progress("gpus"))
         .isEqualTo("False Completed: 2 pods evicted since starting the controller.");
-    // A restart of the controller resets the count, as in Kubernetes.
+    // The restart after each test would reset the count, and thereby change the rule.
     cluster.delete(RULES, "gpus", "");
   }
 

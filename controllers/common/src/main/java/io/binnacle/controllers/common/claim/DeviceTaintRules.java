@@ -33,10 +33,15 @@ public record DeviceTaintRules(Optional<TypedInformer<DeviceTaintRule>> informer
 
   /// Whether a rule taints a device. An empty selector selects all devices, and an absent one none.
   public static boolean selects(DeviceTaintRule rule, String driver, String pool, String device) {
+    return selectsPool(rule, driver, pool)
+        && rule.spec().deviceSelector().device().orElse(device).equals(device);
+  }
+
+  /// Whether a rule taints any device that a pool could have.
+  public static boolean selectsPool(DeviceTaintRule rule, String driver, String pool) {
     DeviceTaintSelector selector = rule.spec().deviceSelector();
     return selector.isPresent()
         && selector.driver().orElse(driver).equals(driver)
-        && selector.pool().orElse(pool).equals(pool)
-        && selector.device().orElse(device).equals(device);
+        && selector.pool().orElse(pool).equals(pool);
   }
 }

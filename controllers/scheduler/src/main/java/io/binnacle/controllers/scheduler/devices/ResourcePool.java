@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
@@ -58,10 +59,14 @@ record ResourcePool(
             .filter(slice -> generation(slice) == generation)
             .map(ResourceSlice::spec)
             .toList();
+    List<DeviceTaintRule> rules =
+        taintRules.stream()
+            .filter(rule -> DeviceTaintRules.selectsPool(rule, id.driver(), id.name()))
+            .toList();
     List<Device> devices =
         specs.stream()
             .flatMap(spec -> Device.allOf(id, spec).stream())
-            .map(device -> device.taintedBy(taintRules))
+            .map(device -> rules.isEmpty() ? device : device.taintedBy(rules))
             .toList();
     List<CounterSet> sets = specs.stream().flatMap(spec -> spec.sharedCounters().stream()).toList();
     Map<String, ResourceList> counterSets = new HashMap<>();
