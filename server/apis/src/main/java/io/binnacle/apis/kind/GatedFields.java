@@ -47,10 +47,9 @@ public record GatedFields(String gate, List<List<String>> paths) {
     List<String> rest = path.subList(1, path.size());
     return switch (schema) {
       case StructSchema struct ->
-          struct
-              .field(name(path.getFirst()))
-              .filter(field -> defines(field.schema(), rest))
-              .isPresent();
+          struct.fields().stream()
+              .filter(field -> List.of("*", field.name()).contains(name(path.getFirst())))
+              .anyMatch(field -> defines(field.schema(), rest));
       case ListSchema list -> defines(list.element(), rest);
       case MapSchema map -> defines(map.value(), rest);
       default -> false;

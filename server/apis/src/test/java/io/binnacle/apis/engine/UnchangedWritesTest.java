@@ -6,11 +6,14 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.defaults.Defaulter;
+import io.binnacle.apis.golden.FactTables;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.write.PatchOperation;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
@@ -35,27 +38,28 @@ class UnchangedWritesTest {
           .map(
               file ->
                   DynamicTest.dynamicTest(
-                      file.getFileName().toString(), () -> sendBack(base(file))))
+                      file.getFileName().toString(), () -> sendBack(table(file))))
           .toList()
           .stream();
     }
   }
 
-  private static ObjectValue base(Path file) throws IOException, MalformedException {
-    ObjectValue table = (ObjectValue) YamlReader.parse(Files.readString(file)).value();
-    return table.object("base").orElseThrow();
+  private static ObjectValue table(Path file) throws IOException, MalformedException {
+    return (ObjectValue) YamlReader.parse(Files.readString(file)).value();
   }
 
-  private static void sendBack(ObjectValue object) throws Exception {
+  private static void sendBack(ObjectValue table) throws Exception {
+    ObjectValue object = table.object("base").orElseThrow();
+    KubernetesFeatures features = FactTables.features(table, ObjectValue.empty());
     GroupVersionKind kind =
         GroupVersionKind.of(
             object.text("apiVersion").orElseThrow(), object.text("kind").orElseThrow());
-    ResourceDefinition resource = EngineFixture.CATALOG.ofKind(kind).orElseThrow();
+    ResourceDefinition resource = BuiltInApis.of(features).catalog().ofKind(kind).orElseThrow();
     String root = kind.group().isEmpty() ? "/api/v1" : "/apis/" + kind.apiVersion();
     String space =
         object.text("metadata", "namespace").map(name -> "/namespaces/" + name).orElse("");
     String collection = root + space + "/" + resource.address().resource();
-    try (EngineFixture engine = new EngineFixture()) {
+    try (EngineFixture engine = new EngineFixture(features)) {
       if (!space.isEmpty()) {
         engine.send(
             "POST /api/v1/namespaces",
