@@ -50,7 +50,9 @@ class FieldPathsTest {
           // KubeSchedulerConfiguration and the arguments of its plugins.
           "io.binnacle.controllers.scheduler.configuration.",
           "io.binnacle.controllers.scheduler.extender.",
+          "io.binnacle.controllers.scheduler.framework.UtilizationShape",
           "io.binnacle.controllers.scheduler.queue.PodBackoff",
+          "io.binnacle.controllers.scheduler.volumes.VolumeBinding",
           "io.binnacle.controllers.scheduler.plugins.ResourceScore");
 
   /// The key of a label, an annotation or a Secret's data, such as `tls.crt`, or a patch directive.

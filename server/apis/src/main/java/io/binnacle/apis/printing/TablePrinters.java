@@ -27,8 +27,9 @@ public final class TablePrinters {
 
   private TablePrinters() {}
 
+  /// Returns a printer whose columns are the same in all versions.
   public static Supplier<TablePrinter> of(Class<?> owner, CellPrinter cells) {
-    return of(owner, cells, KubernetesRelease.DEFAULT.version());
+    return of(owner, cells, KubernetesRelease.LATEST.version());
   }
 
   /// Returns the printer with the columns of a version.
