@@ -244,7 +244,9 @@ def record(server: Connection, file: Path, only_changed: bool) -> None:
             print(json.dumps(recorded, separators=(",", ":")), flush=True)
 
 
-def replay(server: Connection, files: dict[Path, list[JsonObject]], only: str, ignored: set[str], verbose: bool) -> bool:
+def replay(
+    server: Connection, files: dict[Path, list[JsonObject]], only: str, ignored: set[str], verbose: bool
+) -> bool:
     """Returns whether every selected case passed."""
     passed = failed = 0
     for file, cases in files.items():
@@ -270,8 +272,8 @@ def main() -> int:
     parser.add_argument("--ignore", default="", metavar="KEY,...", help="do not compare these keys, at any depth")
     parser.add_argument("--verbose", action="store_true", help="print every difference of a failing case")
     parser.add_argument("--record", type=Path, metavar="FILE", help="print FILE's cases with this server's responses")
-    parser.add_argument("--changed", action="store_true", help="with --record, omit cases whose responses are as in FILE")
-    parser.add_argument("--kubernetes", default="", metavar="VERSION", help="expect the responses of this later version")
+    parser.add_argument("--changed", action="store_true", help="with --record, omit the unchanged cases")
+    parser.add_argument("--kubernetes", default="", metavar="VERSION", help="expect the responses of this version")
     parser.add_argument("files", nargs="*", type=Path, help="case files (default: all in this script's directory)")
     options = parser.parse_args()
 
