@@ -1,12 +1,12 @@
 package io.binnacle.cel.value;
 
+import static io.binnacle.cel.value.ElementIndex.elements;
+
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A JSON list with a schema, followed by the elements that an expression added to it. If its
@@ -54,32 +54,17 @@ final class TypedList extends CelList {
     if (schema.hasCelElements() && isSet()) {
       return new UnorderedList(this, schema).equalTo(list);
     }
-    CelValue result =
-        size() == list.size() ? Outcomes.whileTrue(size(), matching(list)) : CelBool.FALSE;
-    boolean needsAllKeys = schema.hasCelElements() && schema.kind() == ValueSchema.Kind.KEYED_LIST;
-    return result == CelBool.TRUE && needsAllKeys ? CelBool.of(hasOnlyKeysOf(list)) : result;
-  }
-
-  /// Returns false if the other list repeats an element in place of one that this list has.
-  private boolean hasOnlyKeysOf(CelList other) {
-    ElementIndex index = new ElementIndex(schema, items, added);
-    return elements(other).map(index::find).distinct().count()
-        == elements(this).map(index::find).distinct().count();
-  }
-
-  /// Returns the test whether this list has the counterpart of another's element at an index.
-  private IntFunction<CelValue> matching(CelList other) {
-    if (schema.kind() == ValueSchema.Kind.LIST) {
-      return i -> get(i).equalTo(other.get(i));
+    if (size() != list.size()) {
+      return CelBool.FALSE;
     }
-    ElementIndex index = new ElementIndex(schema, items, added);
-    return i -> {
-      CelValue element = other.get(i);
-      Optional<Integer> position = index.find(element);
-      return position.isEmpty() || isSet()
-          ? CelBool.of(position.isPresent())
-          : get(position.get()).equalTo(element);
-    };
+    if (schema.kind() == ValueSchema.Kind.LIST) {
+      return Outcomes.whileTrue(size(), i -> get(i).equalTo(list.get(i)));
+    }
+    ElementIndex index = ElementIndex.byJson(this, schema, items, added);
+    CelValue result = Outcomes.whileTrue(size(), i -> index.hasEqual(list.get(i)));
+    return result == CelBool.TRUE && schema.hasCelElements()
+        ? CelBool.of(index.isCoveredBy(list))
+        : result;
   }
 
   @Override
@@ -100,28 +85,13 @@ final class TypedList extends CelList {
     if (schema.kind() == ValueSchema.Kind.LIST) {
       return new TypedList(items, Stream.concat(added.stream(), elements(list)).toList(), schema);
     }
-    ElementIndex index = new ElementIndex(schema, items, added);
     // Any element of a map may be replaced, so that none stays JSON.
     List<CelValue> tail = new ArrayList<>(isSet() ? added : elements(this).toList());
-    for (CelValue element : elements(list).toList()) {
-      Optional<Integer> position = index.find(element);
-      if (position.isEmpty()) {
-        tail.add(element);
-        if (isSet()) {
-          index.add(element);
-        }
-      } else if (!isSet()) {
-        tail.set(position.get(), element);
-      }
-    }
+    ElementIndex.byJson(this, schema, items, added).merge(list, tail);
     return new TypedList(isSet() ? items : ListValue.empty(), tail, schema);
   }
 
   private boolean isSet() {
     return schema.kind() == ValueSchema.Kind.SET;
-  }
-
-  private static Stream<CelValue> elements(CelList list) {
-    return IntStream.range(0, list.size()).mapToObj(list::get);
   }
 }
