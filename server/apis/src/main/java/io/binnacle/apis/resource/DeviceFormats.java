@@ -38,21 +38,16 @@ final class DeviceFormats {
   }
 
   static void checkPool(ValidatedField name) {
-    if (!name.requireNonEmpty()) {
-      return;
-    }
-    if (NameRules.bytes(name.text()) > DeviceNameRules.MAX_POOL_LENGTH) {
-      name.reportTooLong(DeviceNameRules.MAX_POOL_LENGTH);
-    }
-    String[] segments = name.text().split("/", -1);
-    for (int i = 0; i < segments.length; i++) {
-      String prefix = "segment " + i + ": ";
-      if (segments[i].isEmpty()) {
-        name.reportInvalid(prefix + "must not be empty");
-      } else {
-        checkSubdomain(segments[i], prefix, name);
-      }
-    }
+    DeviceNameRules.checkPool(
+        name,
+        (position, segment) -> {
+          String prefix = "segment " + position + ": ";
+          if (segment.isEmpty()) {
+            name.reportInvalid(prefix + "must not be empty");
+          } else {
+            checkSubdomain(segment, prefix, name);
+          }
+        });
   }
 
   /// Validates the name of an attribute with its domain, unless the field is absent.
@@ -60,25 +55,18 @@ final class DeviceFormats {
     if (!name.isPresent()) {
       return;
     }
-    String[] parts = name.text().split("/", -1);
-    if (parts.length == 1) {
-      DeviceNameRules.checkIdentifier(parts[0], name);
+    DeviceNameRules.checkQualified(
+        name.text(), name, "prefix", "name", domain -> checkDomain(domain, name));
+    if (!name.text().contains("/")) {
       name.reportInvalid(DeviceNameRules.NOT_FULLY_QUALIFIED);
-    } else if (parts.length == 2) {
-      if (parts[0].isEmpty()) {
-        name.reportInvalid("prefix must not be empty", ValidatedField.NO_VALUE);
-      } else {
-        if (NameRules.bytes(parts[0]) > LONGEST_DOMAIN) {
-          name.reportTooLong(LONGEST_DOMAIN);
-        }
-        checkSubdomain(parts[0], "prefix: ", name);
-      }
-      if (parts[1].isEmpty()) {
-        name.reportInvalid("name must not be empty", ValidatedField.NO_VALUE);
-      } else {
-        DeviceNameRules.checkIdentifier(parts[1], name);
-      }
     }
+  }
+
+  private static void checkDomain(String domain, ValidatedField reported) {
+    if (NameRules.bytes(domain) > LONGEST_DOMAIN) {
+      reported.reportTooLong(LONGEST_DOMAIN);
+    }
+    checkSubdomain(domain, "prefix: ", reported);
   }
 
   private static void checkSubdomain(String part, String prefix, ValidatedField reported) {

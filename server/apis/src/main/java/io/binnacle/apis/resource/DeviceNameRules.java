@@ -7,11 +7,14 @@ import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Validates the names of pools, devices and attributes, and the IDs of device shares.
 final class DeviceNameRules {
-  static final int MAX_POOL_LENGTH = 253;
+  private static final int MAX_POOL_LENGTH = 253;
   static final String NOT_FULLY_QUALIFIED =
       "a fully qualified name must be a domain and a name separated by a slash";
   private static final int MAX_IDENTIFIER_LENGTH = 32;
@@ -30,34 +33,56 @@ final class DeviceNameRules {
   }
 
   static void checkPool(ValidatedField name) {
+    checkPool(
+        name,
+        (_, part) ->
+            NameRules.dnsSubdomain(part)
+                .forEach(error -> name.reportInvalid(error, FieldError.quote(part))));
+  }
+
+  /// @param checkSegment gets the position and the text of each part between slashes
+  static void checkPool(ValidatedField name, BiConsumer<Integer, String> checkSegment) {
     if (!name.requireNonEmpty()) {
       return;
     }
     if (NameRules.bytes(name.text()) > MAX_POOL_LENGTH) {
       name.reportTooLong(MAX_POOL_LENGTH);
     }
-    for (String part : name.text().split("/", -1)) {
-      for (String error : NameRules.dnsSubdomain(part)) {
-        name.reportInvalid(error, FieldError.quote(part));
-      }
-    }
+    String[] segments = name.text().split("/", -1);
+    IntStream.range(0, segments.length).forEach(i -> checkSegment.accept(i, segments[i]));
   }
 
   /// Validates a name with an optional domain.
   ///
   /// @param reported the field that errors are reported on
   static void checkQualified(String name, ValidatedField reported) {
+    checkQualified(
+        name,
+        reported,
+        "the domain",
+        "the name",
+        domain -> CsiDriverNameRules.check(reported.withValue(Value.of(domain))));
+  }
+
+  /// @param first what messages call the domain
+  /// @param second what they call the rest
+  static void checkQualified(
+      String name,
+      ValidatedField reported,
+      String first,
+      String second,
+      Consumer<String> checkDomain) {
     String[] parts = name.split("/", -1);
     if (parts.length == 1) {
       checkIdentifier(name, reported);
     } else if (parts.length == 2) {
       if (parts[0].isEmpty()) {
-        reported.reportInvalid("the domain must not be empty", "\"\"");
+        reported.reportInvalid(first + " must not be empty", "\"\"");
       } else {
-        CsiDriverNameRules.check(reported.withValue(Value.of(parts[0])));
+        checkDomain.accept(parts[0]);
       }
       if (parts[1].isEmpty()) {
-        reported.reportInvalid("the name must not be empty", "\"\"");
+        reported.reportInvalid(second + " must not be empty", "\"\"");
       } else {
         checkIdentifier(parts[1], reported);
       }
@@ -72,7 +97,7 @@ final class DeviceNameRules {
     }
   }
 
-  static void checkIdentifier(String name, ValidatedField reported) {
+  private static void checkIdentifier(String name, ValidatedField reported) {
     if (NameRules.bytes(name) > MAX_IDENTIFIER_LENGTH) {
       reported.reportTooLong(MAX_IDENTIFIER_LENGTH);
     }
