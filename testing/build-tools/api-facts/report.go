@@ -53,8 +53,11 @@ func printReport(before, after *release) {
 	for _, area := range watchedCode {
 		r.code(area.topic, area.directories)
 	}
-	fmt.Printf("\nNot handled: %d. To read a change: diff -ru %s/DIRECTORY %s/DIRECTORY\n",
-		r.unhandled, before.path("k8s.io/kubernetes"), after.path("k8s.io/kubernetes"))
+	fmt.Println("\nA directory starts with the name of its module. To read the changes, run for example:")
+	for _, directory := range []string{"k8s.io/kubernetes/pkg/apis", "k8s.io/apiserver/pkg/cel"} {
+		fmt.Println("  diff -ru", before.path(directory), after.path(directory))
+	}
+	fmt.Printf("\nNot handled: %d\n", r.unhandled)
 }
 
 func (r *report) mark(isHandled bool) string {
@@ -108,16 +111,18 @@ func fieldNames(lines []string) map[string]bool {
 // gates lists the gates that are new or have another default. For the latter, it lists the packages that read them.
 func (r *report) gates() {
 	fmt.Println("\nFeature gates")
-	classified := wordsIn(
-		repository+"lib/apimachinery/src/main/java/io/binnacle/apimachinery/features/FeatureGate.java",
-		resources+"features/gate-support.txt")
+	implemented := wordsIn(repository + "lib/apimachinery/src/main/java/io/binnacle/apimachinery/features/FeatureGate.java")
+	support := readFile(resources + "features/gate-support.txt")
 	readers := r.gateReaders()
 	for _, name := range slices.Sorted(maps.Keys(r.after.gates)) {
 		facts := strings.Fields(r.after.gates[name][0])
 		wasEnabled := r.before.gates[name] != nil && strings.Fields(r.before.gates[name][0])[2] == "true"
 		isChanged := (facts[2] == "true") != wasEnabled
 		if isChanged || r.before.gates[name] == nil {
-			fmt.Printf("  %s=%s (%s)%s\n", name, facts[2], facts[1], r.mark(classified[name]))
+			// A gate that is fixed at its former default is not handled.
+			classification := regexp.MustCompile(`(?m)^` + name + `\s+(IRRELEVANT|FIXED\s+` + facts[2] + `)`)
+			isHandled := implemented[name] || classification.MatchString(support)
+			fmt.Printf("  %s=%s (%s)%s\n", name, facts[2], facts[1], r.mark(isHandled))
 		}
 		if isChanged {
 			for _, directory := range slices.Compact(readers[name]) {
@@ -207,15 +212,13 @@ func goFiles(r *release, directory string) map[string]string {
 	return files
 }
 
-func wordsIn(roots ...string) map[string]bool {
+func wordsIn(root string) map[string]bool {
 	words := map[string]bool{}
-	for _, root := range roots {
-		forEachFile(root, func(file string) {
-			for _, word := range identifier.FindAllString(readFile(file), -1) {
-				words[word] = true
-			}
-		})
-	}
+	forEachFile(root, func(file string) {
+		for _, word := range identifier.FindAllString(readFile(file), -1) {
+			words[word] = true
+		}
+	})
 	return words
 }
 
