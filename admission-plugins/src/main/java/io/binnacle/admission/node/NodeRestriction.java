@@ -77,7 +77,8 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
   }
 
   private static boolean isForToken(AdmissionRequest request) {
-    return request.resource().qualifiedResource().equals("serviceaccounts");
+    return request.resource().qualifiedResource().equals("serviceaccounts")
+        && request.subresource().equals("token");
   }
 
   private Verdict verdict(AdmissionRequest request) throws SpiException {
@@ -122,7 +123,7 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
   private static void checkCsiNode(String node, AdmissionRequest request) throws Refusal {
     checkName(node, request, "CSINode");
     if (request.subresource().equals("status")) {
-      // The gate is always disabled here.
+      // Binnacle cannot enable the gate CSIVolumeHealth.
       throw Refusal.of(request, "CSIVolumeHealth feature gate is disabled");
     }
   }

@@ -196,7 +196,7 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
 
   private Decision csiNode(String node, ResourceAccess access) {
     if (features.version().isAtLeast(1, 37) && !access.subresource().isEmpty()) {
-      // The gate is always disabled here.
+      // Binnacle cannot enable the gate CSIVolumeHealth.
       return noOpinion(
           access.subresource().equals("status")
               ? "CSINode status access requires CSIVolumeHealth feature"

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
 /// An overload can end with a [VersionRange]. Immutable and thread-safe.
 final class FunctionTable {
   private static final Map<KubernetesVersion, FunctionTable> BY_VERSION = new ConcurrentHashMap<>();
-  private static final Pattern RANGE = Pattern.compile(" (since|until)=\\S+");
 
   /// The functions that only expressions for patches can call.
   static final List<CelFunctionDecl> FOR_PATCHES =
@@ -142,7 +140,7 @@ final class FunctionTable {
     int end = closingParenthesis(line, id.length() + 1);
     List<CelType> arguments =
         TypeText.split(line.substring(id.length() + 2, end)).stream().map(TypeText::parse).toList();
-    CelType result = TypeText.parse(RANGE.matcher(line.substring(end + 1)).replaceAll("").strip());
+    CelType result = TypeText.parse(VersionRange.without(line.substring(end + 1)));
     return id.startsWith(".")
         ? CelOverloadDecl.newMemberOverload(id.substring(1), result, arguments)
         : CelOverloadDecl.newGlobalOverload(id, result, arguments);

@@ -37,27 +37,12 @@ public final class StartupManifests {
     this.warnings = List.copyOf(warnings);
   }
 
-  /// Reads and checks files and directories.
-  ///
-  /// @throws SpiException for the first mistake
-  public static StartupManifests read(List<Path> paths, KubernetesApi kubernetes)
-      throws SpiException {
-    return readUnchecked(paths).checkedFor(kubernetes);
-  }
-
-  static StartupManifests read(List<Path> paths, KubernetesApi kubernetes, ManifestFiles files)
-      throws SpiException {
-
-    return readUnchecked(paths, files).checkedFor(kubernetes);
-  }
-
   /// Reads files and directories. Only the result of [#checkedFor] has objects to load.
   public static StartupManifests readUnchecked(List<Path> paths) throws SpiException {
     return readUnchecked(paths, new ManifestFiles(System.in, "kubectl"));
   }
 
-  private static StartupManifests readUnchecked(List<Path> paths, ManifestFiles files)
-      throws SpiException {
+  static StartupManifests readUnchecked(List<Path> paths, ManifestFiles files) throws SpiException {
     List<String> warnings = new ArrayList<>();
     List<ManifestObject> written = new ArrayList<>();
     for (Path path : paths) {

@@ -73,8 +73,9 @@ class StartupManifestsTest {
   }
 
   private StartupManifests read(String text) throws Exception {
-    return StartupManifests.read(
-        List.of(Files.writeString(folder.resolve("m.yaml"), text)), BuiltInApis.defaults());
+    return StartupManifests.readUnchecked(
+            List.of(Files.writeString(folder.resolve("m.yaml"), text)))
+        .checkedFor(BuiltInApis.defaults());
   }
 
   private static List<String> names(StartupManifests manifests) {
@@ -101,14 +102,16 @@ class StartupManifestsTest {
         {"apiVersion": "v1", "kind": "SecretList", "items": [{"metadata": {"name": "b"}}]}
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "n"}}
         """);
-    assertThat(names(StartupManifests.read(List.of(folder), BuiltInApis.defaults())))
+    assertThat(
+            names(
+                StartupManifests.readUnchecked(List.of(folder)).checkedFor(BuiltInApis.defaults())))
         .containsExactly("n", "a", "b");
   }
 
   private static StartupManifests readWithoutKubectl(Path path, String input) throws Exception {
     InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
-    return StartupManifests.read(
-        List.of(path), BuiltInApis.defaults(), new ManifestFiles(in, "no-such-kubectl"));
+    return StartupManifests.readUnchecked(List.of(path), new ManifestFiles(in, "no-such-kubectl"))
+        .checkedFor(BuiltInApis.defaults());
   }
 
   @Test

@@ -4,8 +4,8 @@ import io.binnacle.spi.SpiException;
 
 /// Compiles expressions on one set of variables. Thread-safe.
 ///
-/// Expressions have the functions and macros that kube-apiserver 1.36 offers in its configuration
-/// files. Compiling takes milliseconds: do it when the configuration is read, not for each request.
+/// Expressions have the functions and macros that kube-apiserver offers in its configuration files.
+/// Compiling takes milliseconds: do it when the configuration is read, not for each request.
 ///
 /// ```java
 /// ExpressionCompiler compiler =

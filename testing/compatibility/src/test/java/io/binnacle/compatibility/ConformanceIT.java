@@ -94,9 +94,11 @@ class ConformanceIT {
     List<String> runnable =
         all.stream().filter(name -> cannotRun.stream().noneMatch(name::startsWith)).toList();
     assertThat(all).as(listed.err()).hasSize(publishedSpecs());
+    // The default version lacks some of these specs.
+    int fewest = TestRun.current().kubernetes().isPresent() ? cannotRun.size() : 1;
     assertThat(runnable)
         .as("specs without %s", cannotRun)
-        .hasSizeGreaterThanOrEqualTo(all.size() - cannotRun.size());
+        .hasSizeBetween(all.size() - cannotRun.size(), all.size() - fewest);
     return runnable;
   }
 

@@ -142,8 +142,8 @@ public record BuiltInController<C extends Record>(
         requirement);
   }
 
-  /// Returns a controller that runs only where a feature gate is enabled or a resource is served.
-  public BuiltInController<C> onlyIf(Predicate<KubernetesFeatures> condition) {
+  /// Returns a controller that runs only where a built-in resource is served.
+  public BuiltInController<C> onlyIfServed(ResourceType<?> type) {
     return new BuiltInController<>(
         name,
         configType,
@@ -153,12 +153,7 @@ public record BuiltInController<C extends Record>(
         serviceAccount,
         eventComponent,
         isOnByDefault,
-        requirement.and(condition));
-  }
-
-  /// Returns a controller that runs only where a built-in resource is served.
-  public BuiltInController<C> onlyIfServed(ResourceType<?> type) {
-    return onlyIf(features -> features.serves(type.resource()));
+        requirement.and(features -> features.serves(type.resource())));
   }
 
   @Override

@@ -76,9 +76,7 @@ record StatefulPods(TypedClient client, StatefulSetRules rules, VolumeClaims cla
       return;
     }
     try {
-      if (!client.delete(pod)) {
-        return;
-      }
+      client.delete(pod);
     } catch (ApiFailure e) {
       recordFailure("Delete", pod, e);
       throw e;

@@ -1,4 +1,4 @@
-/// The functions that CEL expressions can call in Kubernetes 1.36: those of CEL itself, of cel-go's
+/// The functions that CEL expressions can call in Kubernetes: those of CEL itself, of cel-go's
 /// extensions and of Kubernetes' libraries. Pure.
 @NullMarked
 package io.binnacle.cel.library;

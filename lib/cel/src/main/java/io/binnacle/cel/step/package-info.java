@@ -1,5 +1,5 @@
 /// Evaluates CEL expressions that were compiled to trees of steps, with the semantics and the costs
-/// of cel-go and of the CEL libraries of Kubernetes 1.36. Pure.
+/// of cel-go and of the CEL libraries of Kubernetes. Pure.
 @NullMarked
 package io.binnacle.cel.step;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates the rules and match conditions that select the requests for a webhook or policy, as
-/// `validateRuleWithOperations` and `validateMatchConditions` of Kubernetes 1.36 do.
+/// `validateRuleWithOperations` and `validateMatchConditions` of Kubernetes do.
 final class AdmissionMatchRules {
   private static final List<String> OPERATIONS =
       List.of("*", "CONNECT", "CREATE", "DELETE", "UPDATE");

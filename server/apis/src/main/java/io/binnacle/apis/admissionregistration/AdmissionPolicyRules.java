@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Validates admission policies, as `ValidateValidatingAdmissionPolicy` and
-/// `ValidateMutatingAdmissionPolicy` of Kubernetes 1.36 do.
+/// `ValidateMutatingAdmissionPolicy` of Kubernetes do.
 ///
 /// @param mutating whether the rules are for MutatingAdmissionPolicies, not for
 ///   ValidatingAdmissionPolicies

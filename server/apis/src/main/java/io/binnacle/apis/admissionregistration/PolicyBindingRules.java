@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Validates bindings of admission policies, as `ValidateValidatingAdmissionPolicyBinding` and
-/// `ValidateMutatingAdmissionPolicyBinding` of Kubernetes 1.36 do.
+/// `ValidateMutatingAdmissionPolicyBinding` of Kubernetes do.
 ///
 /// @param mutating whether the rules are for MutatingAdmissionPolicyBindings, not for
 ///   ValidatingAdmissionPolicyBindings

@@ -8,7 +8,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 
 /// Validates `clientConfig` of webhooks, as `ValidateWebhookURL` and `ValidateWebhookService` of
-/// Kubernetes 1.36 do.
+/// Kubernetes do.
 public final class WebhookClientRules {
   private static final String FORM = "; desired format: https://host[/path]";
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Validates webhook configurations, as `ValidateMutatingWebhookConfiguration` and
-/// `ValidateValidatingWebhookConfiguration` of Kubernetes 1.36 do.
+/// `ValidateValidatingWebhookConfiguration` of Kubernetes do.
 final class WebhookRules implements KindRules {
 
   @Override

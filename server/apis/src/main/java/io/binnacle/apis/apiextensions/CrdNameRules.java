@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Validates the names in a CustomResourceDefinition, as `ValidateCustomResourceDefinitionNames` of
-/// Kubernetes 1.36 does.
+/// Kubernetes does.
 final class CrdNameRules {
   private CrdNameRules() {}
 

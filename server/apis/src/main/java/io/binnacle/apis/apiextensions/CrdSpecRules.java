@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Validates the specification of a CustomResourceDefinition in the internal version, as
-/// `validateCustomResourceDefinitionSpec` of Kubernetes 1.36 does.
+/// `validateCustomResourceDefinitionSpec` of Kubernetes does.
 ///
 /// @param schemaOptions which rules apply to schemas
 /// @param conversionRules the rules for the conversion

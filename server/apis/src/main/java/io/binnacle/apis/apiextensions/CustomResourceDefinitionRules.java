@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Validates CustomResourceDefinitions, as `ValidateCustomResourceDefinition` and
-/// `ValidateCustomResourceDefinitionUpdate` of Kubernetes 1.36 do.
+/// `ValidateCustomResourceDefinitionUpdate` of Kubernetes do.
 public final class CustomResourceDefinitionRules implements KindRules {
 
   @Override

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates the selectable fields of CustomResourceDefinitions, as
-/// `ValidateCustomResourceSelectableFields` of Kubernetes 1.36 does.
+/// `ValidateCustomResourceSelectableFields` of Kubernetes does.
 final class SelectableFieldRules {
   private static final int MAX_FIELDS = 8;
 

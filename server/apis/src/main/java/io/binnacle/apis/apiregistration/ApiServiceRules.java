@@ -9,7 +9,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Base64;
 import java.util.List;
 
-/// Validates APIServices, as `ValidateAPIService` of Kubernetes 1.36 does.
+/// Validates APIServices, as `ValidateAPIService` of Kubernetes does.
 final class ApiServiceRules implements KindRules {
   private static final int MAX_GROUP_PRIORITY = 20000;
   private static final int MAX_VERSION_PRIORITY = 1000;

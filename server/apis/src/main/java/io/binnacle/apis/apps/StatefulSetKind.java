@@ -61,7 +61,8 @@ public final class StatefulSetKind {
         .gatedFields(GatedPodFields.at("spec.template.spec"))
         .gatedFields(
             GatedFields.of(
-                "MaxUnavailableStatefulSet", "spec.updateStrategy.rollingUpdate.maxUnavailable"))
+                FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET,
+                "spec.updateStrategy.rollingUpdate.maxUnavailable"))
         .nameRule(ObjectNameRule.DNS_LABEL)
         .rules(new StatefulSetRules())
         .warnings(

@@ -11,8 +11,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
-/// Validates HorizontalPodAutoscalers, as `ValidateHorizontalPodAutoscaler` of Kubernetes 1.36
-/// does. Objects of `autoscaling/v1` are converted to v2, their storage version, before they are
+/// Validates HorizontalPodAutoscalers, as `ValidateHorizontalPodAutoscaler` of Kubernetes does.
+/// Objects of `autoscaling/v1` are converted to v2, their storage version, before they are
 /// validated.
 public final class HpaRules implements KindRules {
   private static final int MAX_WINDOW_SECONDS = 3600;

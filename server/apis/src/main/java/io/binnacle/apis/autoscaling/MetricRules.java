@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Validates the metrics of HorizontalPodAutoscalers, as `validateMetricSpec` of Kubernetes 1.36
-/// does.
+/// Validates the metrics of HorizontalPodAutoscalers, as `validateMetricSpec` of Kubernetes does.
 final class MetricRules {
   private static final List<String> TYPES =
       List.of("ContainerResource", "External", "Object", "Pods", "Resource");

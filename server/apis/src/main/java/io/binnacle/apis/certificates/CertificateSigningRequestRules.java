@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Validates CertificateSigningRequests and their updates, as
-/// `ValidateCertificateSigningRequestCreate` and its counterparts for updates in Kubernetes 1.36
-/// do.
+/// `ValidateCertificateSigningRequestCreate` and its counterparts for updates in Kubernetes do.
 final class CertificateSigningRequestRules implements KindRules {
   private static final int MIN_EXPIRATION_SECONDS = 600;
   private static final List<String> USAGES =

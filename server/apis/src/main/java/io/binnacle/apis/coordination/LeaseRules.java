@@ -5,7 +5,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import java.util.List;
 
-/// Validates Leases, as `ValidateLeaseSpec` of Kubernetes 1.36 does.
+/// Validates Leases, as `ValidateLeaseSpec` of Kubernetes does.
 final class LeaseRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {

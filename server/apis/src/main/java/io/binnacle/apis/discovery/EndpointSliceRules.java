@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Validates EndpointSlices, as `ValidateEndpointSlice` of Kubernetes 1.36 does.
+/// Validates EndpointSlices, as `ValidateEndpointSlice` of Kubernetes does.
 final class EndpointSliceRules implements KindRules {
   private static final List<String> ADDRESS_TYPES = List.of("FQDN", "IPv4", "IPv6");
   private static final int MAX_PORTS = 20000;

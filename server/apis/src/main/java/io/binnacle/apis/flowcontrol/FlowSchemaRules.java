@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Validates FlowSchemas, as `ValidateFlowSchema` of Kubernetes 1.36 does.
+/// Validates FlowSchemas, as `ValidateFlowSchema` of Kubernetes does.
 final class FlowSchemaRules implements KindRules {
   private static final int MAX_PRECEDENCE = 10000;
   private static final List<String> VERBS =

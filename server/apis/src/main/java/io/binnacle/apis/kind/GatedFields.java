@@ -1,5 +1,6 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.schema.ListSchema;
 import io.binnacle.apimachinery.schema.MapSchema;
 import io.binnacle.apimachinery.schema.Schema;
@@ -24,6 +25,10 @@ public record GatedFields(String gate, List<List<String>> paths) {
   ///   ends in `?` is dropped too if nothing is left in it.
   public static GatedFields of(String gate, String... paths) {
     return new GatedFields(gate, Arrays.stream(paths).map(GatedFields::steps).toList());
+  }
+
+  public static GatedFields of(FeatureGate gate, String... paths) {
+    return of(gate.gateName(), paths);
   }
 
   /// Returns the same feature for an object that has its fields below a path.

@@ -6,7 +6,7 @@ import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Validates IngressClasses, as `ValidateIngressClass` of Kubernetes 1.36 does.
+/// Validates IngressClasses, as `ValidateIngressClass` of Kubernetes does.
 final class IngressClassRules implements KindRules {
   private static final int MAX_CONTROLLER_LENGTH = 250;
 

@@ -14,8 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Validates Ingresses, as `ValidateIngressCreate` and `ValidateIngressUpdate` of Kubernetes 1.36
-/// do.
+/// Validates Ingresses, as `ValidateIngressCreate` and `ValidateIngressUpdate` of Kubernetes do.
 final class IngressRules implements KindRules {
   private static final List<String> PATH_TYPES =
       List.of("Exact", "ImplementationSpecific", "Prefix");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Validates IPAddresses and ServiceCIDRs, as `ValidateIPAddress` and `ValidateServiceCIDR` of
-/// Kubernetes 1.36 do.
+/// Kubernetes do.
 final class IpAddressAndServiceCidrRules {
   private IpAddressAndServiceCidrRules() {}
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Validates NetworkPolicies, as `ValidateNetworkPolicy` of Kubernetes 1.36 does.
+/// Validates NetworkPolicies, as `ValidateNetworkPolicy` of Kubernetes does.
 final class NetworkPolicyRules implements KindRules {
   private static final List<String> TYPES = List.of("Ingress", "Egress");
 

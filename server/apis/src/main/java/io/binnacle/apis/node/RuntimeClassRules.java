@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Validates RuntimeClasses, as `ValidateRuntimeClass` of Kubernetes 1.36 does.
+/// Validates RuntimeClasses, as `ValidateRuntimeClass` of Kubernetes does.
 public final class RuntimeClassRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {

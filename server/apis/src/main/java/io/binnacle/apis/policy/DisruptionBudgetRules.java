@@ -11,7 +11,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Validates PodDisruptionBudgets, as `ValidatePodDisruptionBudget` of Kubernetes 1.36 does.
+/// Validates PodDisruptionBudgets, as `ValidatePodDisruptionBudget` of Kubernetes does.
 public final class DisruptionBudgetRules implements KindRules {
   private static final Pattern AT_MOST_ALL = Pattern.compile("0*+(100|\\d{0,2})%");
 

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 ///
 /// The columns of the class `PodKind` are in the file `PodKind.columns` of its package, as
 /// upstream's printers have them. A line is `name|type|format|priority|description`; the
-/// descriptions `$name` and `$age` stand for those of [Column]. A line can begin with one word of a
-/// [VersionRange].
+/// descriptions `$name` and `$age` stand for those of [Column]. A line can begin with the words of
+/// a [VersionRange].
 public final class TablePrinters {
   /// The printer of kinds that have none of their own: name and creation time.
   public static final Supplier<TablePrinter> DEFAULT =
@@ -42,7 +42,11 @@ public final class TablePrinters {
     return JarResource.text(owner, owner.getSimpleName() + ".columns")
         .lines()
         .filter(line -> !line.startsWith("#") && VersionRange.includes(line, version))
-        .map(line -> line.replaceFirst("^(since|until)=\\S+ ", ""))
+        .map(
+            line ->
+                line.startsWith("since=") || line.startsWith("until=")
+                    ? VersionRange.without(line)
+                    : line)
         .map(TablePrinters::column)
         .toList();
   }

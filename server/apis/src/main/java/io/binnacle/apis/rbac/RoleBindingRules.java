@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Validates RoleBindings and ClusterRoleBindings, as `ValidateRoleBinding` and
-/// `ValidateClusterRoleBinding` of Kubernetes 1.36 do.
+/// `ValidateClusterRoleBinding` of Kubernetes do.
 ///
 /// @param namespaced whether it validates RoleBindings, not ClusterRoleBindings
 record RoleBindingRules(boolean namespaced) implements KindRules {

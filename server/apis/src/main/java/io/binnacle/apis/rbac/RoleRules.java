@@ -6,8 +6,7 @@ import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Validates Roles and ClusterRoles, as `ValidateRole` and `ValidateClusterRole` of Kubernetes 1.36
-/// do.
+/// Validates Roles and ClusterRoles, as `ValidateRole` and `ValidateClusterRole` of Kubernetes do.
 ///
 /// @param namespaced whether it validates Roles, not ClusterRoles
 record RoleRules(boolean namespaced) implements KindRules {

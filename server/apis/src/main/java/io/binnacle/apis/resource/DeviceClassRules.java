@@ -6,7 +6,7 @@ import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Validates DeviceClasses, as `ValidateDeviceClass` of Kubernetes 1.36 does.
+/// Validates DeviceClasses, as `ValidateDeviceClass` of Kubernetes does.
 final class DeviceClassRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {

@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
 /// Validates ResourceClaims, as `ValidateResourceClaim`, `ValidateResourceClaimUpdate` and
-/// `ValidateResourceClaimStatusUpdate` of Kubernetes 1.36 do.
+/// `ValidateResourceClaimStatusUpdate` of Kubernetes do.
 final class ResourceClaimRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {

@@ -7,7 +7,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
-/// Validates ResourceClaimTemplates, as `ValidateResourceClaimTemplate` of Kubernetes 1.36 does.
+/// Validates ResourceClaimTemplates, as `ValidateResourceClaimTemplate` of Kubernetes does.
 final class ResourceClaimTemplateRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// Validates ResourceSlices, as `ValidateResourceSlice` of Kubernetes 1.36 does.
+/// Validates ResourceSlices, as `ValidateResourceSlice` of Kubernetes does.
 final class ResourceSliceRules implements KindRules {
   static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
   private static final int MAX_DEVICES = 128;

@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
 
-/// Validates PriorityClasses, as `ValidatePriorityClass` of Kubernetes 1.36 does.
+/// Validates PriorityClasses, as `ValidatePriorityClass` of Kubernetes does.
 public final class PriorityClassRules implements KindRules {
   private static final long MAX_USER_PRIORITY = 1_000_000_000;
   private static final Map<String, Long> SYSTEM_PRIORITIES =

@@ -50,7 +50,8 @@ public final class CsiDriverKind {
                         "storage.v1.CSIDriverSpec",
                         "preventPodSchedulingIfMissing",
                         Value.of(false))))
-        .gatedFields(GatedFields.of("VolumeLimitScaling", "spec.preventPodSchedulingIfMissing"))
+        .gatedFields(
+            GatedFields.of(FeatureGate.VOLUME_LIMIT_SCALING, "spec.preventPodSchedulingIfMissing"))
         .rules(new CsiDriverRules())
         .warnings(new CsiDriverWarnings())
         .table(CsiDriverKind.class, CsiDriverKind::cells);

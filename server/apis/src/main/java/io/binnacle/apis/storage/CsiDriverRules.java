@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Validates CSIDrivers, as `ValidateCSIDriver` of Kubernetes 1.36 does.
+/// Validates CSIDrivers, as `ValidateCSIDriver` of Kubernetes does.
 final class CsiDriverRules implements KindRules {
   private static final long MIN_TOKEN_SECONDS = 600;
   private static final long MAX_TOKEN_SECONDS = 1L << 32;

@@ -11,7 +11,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Validates CSINodes, as `ValidateCSINode` of Kubernetes 1.36 does.
+/// Validates CSINodes, as `ValidateCSINode` of Kubernetes does.
 final class CsiNodeRules implements KindRules {
   private static final int MAX_ID_LENGTH = 256;
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Validates StorageClasses, as `ValidateStorageClass` of Kubernetes 1.36 does.
+/// Validates StorageClasses, as `ValidateStorageClass` of Kubernetes does.
 final class StorageClassRules implements KindRules {
   private static final int MAX_PARAMETERS = 512;
   private static final int MAX_BYTES = 256 * 1024;

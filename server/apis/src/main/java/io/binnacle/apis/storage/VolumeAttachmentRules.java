@@ -12,7 +12,7 @@ import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Validates VolumeAttachments, as `ValidateVolumeAttachment` of Kubernetes 1.36 does.
+/// Validates VolumeAttachments, as `ValidateVolumeAttachment` of Kubernetes does.
 final class VolumeAttachmentRules implements KindRules {
   private static final int MAX_METADATA_BYTES = 256 * 1024;
   private static final int MAX_MESSAGE_LENGTH = 1024;

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 
-/// Validates node selectors: `ValidateNodeSelector` of Kubernetes 1.36.
+/// Validates node selectors: `ValidateNodeSelector` of Kubernetes.
 public final class NodeSelectorRules {
   private NodeSelectorRules() {}
 

@@ -32,7 +32,7 @@ public record ServerRuntime(
   public static ServerRuntime create(
       ServerOptions options, ServerEnvironment environment, HostProcess process) {
     Metrics metrics = new Metrics(MetricHelp.load());
-    metrics.showVersion(ServerVersion.labels(options.kubernetes().catalog().features().version()));
+    metrics.showVersion(ServerVersion.labels(options.kubernetes().features().version()));
     BackgroundTasks background = new BackgroundTasks();
     ServerLifecycle lifecycle = new ServerLifecycle();
     lifecycle.closeAt(ShutdownStage.BACKGROUND_TASKS, background);

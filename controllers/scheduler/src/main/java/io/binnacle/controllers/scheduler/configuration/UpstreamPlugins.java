@@ -50,8 +50,7 @@ final class UpstreamPlugins {
 
   UpstreamPlugins(KubernetesVersion version) {
     for (String line : TABLE.lines().filter(row -> VersionRange.includes(row, version)).toList()) {
-      List<String> words =
-          Stream.of(line.split(" ", -1)).filter(word -> !word.contains("=")).toList();
+      List<String> words = List.of(VersionRange.without(line).split(" ", -1));
       points
           .computeIfAbsent(words.getFirst(), _ -> new ArrayList<>())
           .addAll(words.subList(1, words.size()));

@@ -8,7 +8,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Validates ConfigMaps, as `ValidateConfigMap` of Kubernetes 1.36 does.
+/// Validates ConfigMaps, as `ValidateConfigMap` of Kubernetes does.
 final class ConfigMapRules implements KindRules {
   static final int MAX_BYTES = 1024 * 1024;
 

@@ -10,7 +10,7 @@ import io.binnacle.spi.value.Value;
 import java.util.Base64;
 import java.util.List;
 
-/// Validates Secrets, as `ValidateSecret` of Kubernetes 1.36 does.
+/// Validates Secrets, as `ValidateSecret` of Kubernetes does.
 final class SecretRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {

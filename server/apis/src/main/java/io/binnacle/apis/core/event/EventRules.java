@@ -10,7 +10,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
-/// Validates Events, as `ValidateEventCreate` and `ValidateEventUpdate` of Kubernetes 1.36 do.
+/// Validates Events, as `ValidateEventCreate` and `ValidateEventUpdate` of Kubernetes do.
 ///
 /// @param eventsGroup whether the rules are for the group `events.k8s.io`. It has stricter rules,
 ///   and names fields differently, but error messages contain the names of the core group

@@ -7,7 +7,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Validates the finalizers in the specification of a Namespace, as `ValidateNamespace` of
-/// Kubernetes 1.36 does.
+/// Kubernetes does.
 final class NamespaceRules implements KindRules {
   private static final List<String> STANDARD =
       List.of("kubernetes", "orphan", "foregroundDeletion");

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Validates Nodes, as `ValidateNode` and `ValidateNodeUpdate` of Kubernetes 1.36 do.
+/// Validates Nodes, as `ValidateNode` and `ValidateNodeUpdate` of Kubernetes do.
 final class NodeRules implements KindRules {
   private static final Pattern FEATURE =
       Pattern.compile("[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*+");

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Validates the status of a pod's resource claims, as `validatePodResourceClaimStatuses` and
-/// `validatePodExtendedResourceClaimStatus` of Kubernetes 1.36 do.
+/// `validatePodExtendedResourceClaimStatus` of Kubernetes do.
 final class PodResourceClaimStatusRules {
   private PodResourceClaimStatusRules() {}
 

@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.kind.GatedFields;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,8 +11,10 @@ public final class GatedPodFields {
       List.of(
           inContainers("ContainerStopSignals", "lifecycle?.stopSignal"),
           GatedFields.of(
-              "ClusterTrustBundleProjection", "volumes.*.projected.sources.*.clusterTrustBundle"),
-          GatedFields.of("PodCertificateRequest", "volumes.*.projected.sources.*.podCertificate"),
+              FeatureGate.CLUSTER_TRUST_BUNDLE_PROJECTION,
+              "volumes.*.projected.sources.*.clusterTrustBundle"),
+          GatedFields.of(
+              FeatureGate.POD_CERTIFICATE_REQUEST, "volumes.*.projected.sources.*.podCertificate"),
           GatedFields.of("GenericWorkload", "schedulingGroup"),
           GatedFields.of("EvictionRequestAPI", "evictionResponders"),
           GatedFields.of("EmptyDirVolumeMode", "volumes.*.emptyDir.mode"),

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates the metadata in templates of PersistentVolumeClaims and ResourceClaims, which may only
-/// set labels and annotations, as `ValidateTemplateObjectMeta` of Kubernetes 1.36 does.
+/// set labels and annotations, as `ValidateTemplateObjectMeta` of Kubernetes does.
 public final class TemplateMetadataRules {
   /// Fields that are pointers or slices in Go, and must be nil: zero or an empty list is an error
   /// too.

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Validates LimitRanges, as `ValidateLimitRange` of Kubernetes 1.36 does.
+/// Validates LimitRanges, as `ValidateLimitRange` of Kubernetes does.
 final class LimitRangeRules implements KindRules {
   private static final List<String> TYPES = List.of("Pod", "Container", "PersistentVolumeClaim");
   private static final String NO_DEFAULTS = "may not be specified when `type` is 'Pod'";

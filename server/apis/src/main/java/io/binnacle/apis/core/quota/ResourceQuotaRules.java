@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Validates ResourceQuotas, as `ValidateResourceQuota` of Kubernetes 1.36 does.
+/// Validates ResourceQuotas, as `ValidateResourceQuota` of Kubernetes does.
 final class ResourceQuotaRules implements KindRules {
   private static final Set<String> SCOPES =
       Set.of(

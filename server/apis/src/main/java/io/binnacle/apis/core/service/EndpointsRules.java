@@ -8,7 +8,7 @@ import io.binnacle.apis.validation.PortRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
-/// Validates Endpoints, as `ValidateEndpoints` of Kubernetes 1.36 does.
+/// Validates Endpoints, as `ValidateEndpoints` of Kubernetes does.
 final class EndpointsRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {

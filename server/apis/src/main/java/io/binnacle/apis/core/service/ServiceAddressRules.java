@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Validates the cluster IPs and IP families of Services, as
-/// `ValidateServiceClusterIPsRelatedFields` of Kubernetes 1.36 does.
+/// `ValidateServiceClusterIPsRelatedFields` of Kubernetes does.
 public final class ServiceAddressRules {
   private ServiceAddressRules() {}
 

@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Validates Services, as `validateService` of Kubernetes 1.36 does.
+/// Validates Services, as `validateService` of Kubernetes does.
 final class ServiceRules implements KindRules {
   private static final List<String> TYPES =
       List.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");

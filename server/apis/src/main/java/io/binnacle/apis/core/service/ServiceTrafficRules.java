@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Validates traffic policies, source ranges and health check ports: the second half of
-/// `validateService` of Kubernetes 1.36.
+/// `validateService` of Kubernetes.
 final class ServiceTrafficRules {
   private static final String SOURCE_RANGES =
       "service.beta.kubernetes.io/load-balancer-source-ranges";

@@ -5,7 +5,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Checks that the immutable fields of a Service are unchanged: the part of `ValidateServiceUpdate`
-/// of Kubernetes 1.36 that compares the new Service with the stored one.
+/// of Kubernetes that compares the new Service with the stored one.
 final class ServiceUpdateRules {
   private static final String IMMUTABLE = "may not change once set";
 

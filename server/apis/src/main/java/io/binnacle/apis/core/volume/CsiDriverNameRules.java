@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.Locale;
 
-/// Validates the names of CSI drivers: `ValidateCSIDriverName` of Kubernetes 1.36.
+/// Validates the names of CSI drivers: `ValidateCSIDriverName` of Kubernetes.
 public final class CsiDriverNameRules {
   private static final int LONGEST = 63;
 

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.regex.Pattern;
 
 /// Validates the iSCSI source of a persistent volume, as `validateISCSIPersistentVolumeSource` of
-/// Kubernetes 1.36 does.
+/// Kubernetes does.
 final class IscsiRules {
   private static final Pattern IQN =
       Pattern.compile("iqn\\.\\d{4}-\\d{2}\\.([a-zA-Z0-9\\-.]+)(:[^,;*&$|\\s]+)$");

@@ -10,7 +10,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Validates PersistentVolumeClaims and volume claim templates, as `ValidatePersistentVolumeClaim`
-/// and `ValidatePersistentVolumeClaimUpdate` of Kubernetes 1.36 do.
+/// and `ValidatePersistentVolumeClaimUpdate` of Kubernetes do.
 public final class PersistentVolumeClaimRules implements KindRules {
   static final List<String> ACCESS_MODES =
       List.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");

@@ -8,7 +8,7 @@ import java.math.RoundingMode;
 import java.util.List;
 
 /// Validates the status of PersistentVolumeClaims, as `ValidatePersistentVolumeClaimStatusUpdate`
-/// of Kubernetes 1.36 does.
+/// of Kubernetes does.
 final class PersistentVolumeClaimStatusRules {
   private static final List<String> RESIZE_STATUSES =
       List.of(

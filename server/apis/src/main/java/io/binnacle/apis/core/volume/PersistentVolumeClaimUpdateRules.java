@@ -11,8 +11,8 @@ import java.math.BigDecimal;
 import java.util.Optional;
 
 /// Checks that the immutable fields of a PersistentVolumeClaim are unchanged: the part of
-/// `ValidatePersistentVolumeClaimUpdate` of Kubernetes 1.36 that compares the new claim with the
-/// stored one.
+/// `ValidatePersistentVolumeClaimUpdate` of Kubernetes that compares the new claim with the stored
+/// one.
 final class PersistentVolumeClaimUpdateRules {
   private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Validates PersistentVolumes, as `ValidatePersistentVolume` and `ValidatePersistentVolumeUpdate`
-/// of Kubernetes 1.36 do.
+/// of Kubernetes do.
 public final class PersistentVolumeRules implements KindRules {
   private static final List<String> RECLAIM_POLICIES = List.of("Delete", "Recycle", "Retain");
   private static final String INLINE = "in the context of inline volumes";

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Validates the volume source of a PersistentVolume, as `ValidatePersistentVolumeSpec` of
-/// Kubernetes 1.36 does.
+/// Kubernetes does.
 final class PersistentVolumeSourceRules {
   /// The sources in the order in which upstream validates them.
   private static final List<String> SOURCES =
