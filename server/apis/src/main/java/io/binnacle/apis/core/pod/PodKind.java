@@ -90,8 +90,8 @@ public final class PodKind {
                 "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"),
             GatedFields.of("CSIVolumeHealth", "status.volumeHealth"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
-        .metadataChecks("ephemeralcontainers", AS_NEW)
-        .metadataChecks("resize", AS_NEW)
+        .metadataChecks("ephemeralcontainers", AS_CHANGED, AS_NEW)
+        .metadataChecks("resize", AS_CHANGED, AS_NEW)
         .rules(new PodRules())
         .warnings(new PodKindWarnings())
         .resetFields(
