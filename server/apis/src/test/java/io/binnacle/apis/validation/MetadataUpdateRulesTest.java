@@ -26,7 +26,7 @@ class MetadataUpdateRulesTest {
     "deployments.apps, status, LFL LQ",
     "pods, '', LFL LQ GLFQ",
     "pods, status, LFL LQ",
-    "pods, resize, LFL GLFQ",
+    "pods, resize, LFL LQ GLFQ",
     "jobs.batch, '', LFL GLFQ LQ",
     "clusterroles.rbac.authorization.k8s.io, '', LFL LFQ LQ",
     "persistentvolumes, '', LFL GLFQ GLFQ",
