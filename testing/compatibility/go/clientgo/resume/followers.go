@@ -144,11 +144,11 @@ func (f *followers) different(final map[string]string) string {
 		if why := each.different(final); why != "" {
 			return why
 		}
-		if why := each.sight.behind(); why != "" {
+		if why := each.sight.behind(each.gaps()); why != "" {
 			return why
 		}
 	}
-	return f.resumed.sight.behind()
+	return f.resumed.sight.behind(false)
 }
 
 func (f *followers) tell() {

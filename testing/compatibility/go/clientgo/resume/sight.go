@@ -90,12 +90,16 @@ func (s *sight) change(object *corev1.ConfigMap, seen kind, gaps bool) {
 }
 
 // behind tells of an object whose last step was not seen, if there is one.
-func (s *sight) behind() string {
+//
+// After gaps, the follower cannot know of a deleted object that was created and deleted again in between.
+func (s *sight) behind(gaps bool) string {
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	for name, step := range s.seen {
 		if begun := s.ledger.begun(name); step < begun {
-			if last, _ := s.ledger.what(name, begun); s.missing[name] && last == deleted {
+			seen, _ := s.ledger.what(name, step)
+			isAbsent := s.missing[name] || gaps && seen == deleted
+			if last, _ := s.ledger.what(name, begun); isAbsent && last == deleted {
 				continue
 			}
 			return fmt.Sprintf("%s has seen step %d of %s, of which %d were written", s.who, step, name, begun)
