@@ -117,9 +117,20 @@ func eventOf(o object) event {
 		Name:      get[string](o, "involvedObject", "name"),
 		Type:      get[string](o, "type"),
 		Reason:    get[string](o, "reason"),
-		Message:   aggregation.ReplaceAllString(get[string](o, "message"), ""),
+		Message:   withSortedPods(aggregation.ReplaceAllString(get[string](o, "message"), "")),
 		Component: cmp.Or(get[string](o, "source", "component"), get[string](o, "reportingComponent")),
 	}
+}
+
+var waitingPods = regexp.MustCompile(`^waiting for pods (\S+) to be scheduled$`)
+
+// withSortedPods sorts the pods that a claim waits for. Kubernetes lists them in the order of a hash map.
+func withSortedPods(message string) string {
+	match := waitingPods.FindStringSubmatch(message)
+	if match == nil {
+		return message
+	}
+	return strings.Replace(message, match[1], strings.Join(slices.Sorted(strings.SplitSeq(match[1], ",")), ","), 1)
 }
 
 // aliases maps the random words in names to words that are the same in both clusters.
