@@ -54,11 +54,11 @@ type table struct {
 	structs blocks
 }
 
-// schemaTable lists the structs of the stable APIs with their fields.
+// schemaTable lists the structs of the stable and beta APIs with their fields.
 func schemaTable(r *release) blocks {
 	t := table{sources: newSources(r), structs: blocks{}}
 	readJSON(r.path("k8s.io/kubernetes/api/openapi-spec/swagger.json"), &t.api)
-	for _, name := range append(t.api.stableTypes(), unpublished...) {
+	for _, name := range append(t.api.stableAndBetaTypes(), unpublished...) {
 		t.add(parseTypeName(name))
 	}
 	return t.structs
@@ -203,8 +203,8 @@ func (t *table) typeOf(declared declaration, expression ast.Expr) string {
 	if _, isStruct := named.definition.(*ast.StructType); !isStruct {
 		return t.typeOf(named, named.definition)
 	}
-	t.add(name)
-	return "=" + name.String()
+	t.add(named.typeName)
+	return "=" + named.String()
 }
 
 // isSliceInMessage reports whether a type is a named slice that protobuf encodes as a message around its items.

@@ -31,6 +31,7 @@ type declaration struct {
 	definition ast.Expr
 	doc        *ast.CommentGroup
 	imports    map[string]string
+	isAlias    bool
 }
 
 // unconverted returns x for T(x).
@@ -66,11 +67,15 @@ func newSources(r *release) *sources {
 	return &sources{r, map[string]bool{}, map[typeName]declaration{}, map[typeName]string{}, map[string][]declaration{}}
 }
 
+// find follows an alias, such as that of a beta type for a stable one.
 func (s *sources) find(name typeName) declaration {
 	s.parsePackage(name.pkg)
 	found, exists := s.types[name]
 	if !exists {
 		log.Fatalf("%s declares no type %s", name.pkg, name.name)
+	}
+	if found.isAlias {
+		return s.find(found.resolve(found.definition))
 	}
 	return found
 }
@@ -122,7 +127,7 @@ func (s *sources) addFile(pkg string, file *ast.File) {
 	for node := range ast.Preorder(file) {
 		if literal, isLiteral := node.(*ast.CompositeLit); isLiteral {
 			if _, isMap := literal.Type.(*ast.MapType); isMap {
-				s.maps[pkg] = append(s.maps[pkg], declaration{typeName{pkg: pkg}, literal, nil, imports})
+				s.maps[pkg] = append(s.maps[pkg], declaration{typeName{pkg: pkg}, literal, nil, imports, false})
 			}
 		}
 	}
@@ -135,7 +140,7 @@ func (s *sources) addFile(pkg string, file *ast.File) {
 			switch spec := spec.(type) {
 			case *ast.TypeSpec:
 				name := typeName{pkg, spec.Name.Name}
-				s.types[name] = declaration{name, spec.Type, group.Doc, imports}
+				s.types[name] = declaration{name, spec.Type, group.Doc, imports, spec.Assign.IsValid()}
 			case *ast.ValueSpec:
 				for i, value := range spec.Values {
 					if literal, isLiteral := unconverted(value).(*ast.BasicLit); isLiteral {

@@ -24,15 +24,15 @@ type swagger struct {
 }
 
 var (
-	prerelease = regexp.MustCompile(`\.v\d+(alpha|beta)\d+\.`)
+	alpha      = regexp.MustCompile(`\.v\d+alpha\d+\.`)
 	collection = regexp.MustCompile(`^/(?:api|apis/[^/]+)/v\w+/(?:namespaces/\{namespace\}/)?([a-z]+)$`)
 )
 
-func (s swagger) stableTypes() []string {
+func (s swagger) stableAndBetaTypes() []string {
 	var names []string
 	for name := range s.Definitions {
 		// A Patch stands for the body of a request, and has no fields.
-		if !prerelease.MatchString(name) && !strings.HasSuffix(name, ".meta.v1.Patch") {
+		if !alpha.MatchString(name) && !strings.HasSuffix(name, ".meta.v1.Patch") {
 			names = append(names, name)
 		}
 	}

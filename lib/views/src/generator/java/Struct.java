@@ -39,7 +39,7 @@ record Struct(String name, List<String> facts, List<Field> fields) {
   }
 
   /// Reads the structs and fields of all Kubernetes versions. Where versions differ, the newest
-  /// counts. Fields of alpha and beta types are left out, because a view is never removed.
+  /// counts. Alpha and beta types and their fields are left out, because a view is never removed.
   static Map<String, Struct> readAll(Path table) throws IOException {
     Map<String, Struct> structs = new LinkedHashMap<>();
     List<Field> fields = new ArrayList<>();
@@ -49,12 +49,16 @@ record Struct(String name, List<String> facts, List<Field> fields) {
         Struct earlier = structs.get(words.get(1));
         fields = earlier == null ? new ArrayList<>() : earlier.fields();
         structs.put(words.get(1), new Struct(words.get(1), words.subList(2, words.size()), fields));
-      } else if (!line.startsWith("#")
-          && !words.get(1).matches(".*\\.v\\d+(alpha|beta)\\d+\\..*")) {
+      } else if (!line.startsWith("#") && !isPrerelease(words.get(1))) {
         add(new Field(words.get(0), words.get(1), words.subList(3, words.size())), fields);
       }
     }
+    structs.keySet().removeIf(Struct::isPrerelease);
     return structs;
+  }
+
+  private static boolean isPrerelease(String type) {
+    return type.matches(".*\\.v\\d+(alpha|beta)\\d+\\..*");
   }
 
   private static void add(Field field, List<Field> fields) {

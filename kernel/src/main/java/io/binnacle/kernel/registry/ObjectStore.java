@@ -45,7 +45,7 @@ public final class ObjectStore implements AutoCloseable {
   private static final int INTERNAL_ERROR = 500;
 
   private final Store store;
-  private final OutdatedValues outdatedValues;
+  private final StaleStoredValues outdatedValues;
   private final HistoricalReads history;
   private final ObjectCommitter committer;
 
@@ -66,14 +66,14 @@ public final class ObjectStore implements AutoCloseable {
       Collection<StoredResource> resources,
       StorageMetrics metrics,
       ServerTime time) {
-    this(backend, resources, new RecentChanges(), OutdatedValues.NONE, metrics, time);
+    this(backend, resources, new RecentChanges(), StaleStoredValues.NONE, metrics, time);
   }
 
   public ObjectStore(
       StorageBackend backend,
       Collection<StoredResource> resources,
       RecentChanges recentChanges,
-      OutdatedValues outdatedValues,
+      StaleStoredValues outdatedValues,
       StorageMetrics metrics,
       ServerTime time) {
     this.store = backend.store();

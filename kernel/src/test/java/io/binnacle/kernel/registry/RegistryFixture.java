@@ -50,7 +50,7 @@ public final class RegistryFixture implements AutoCloseable {
             backend,
             List.of(new StoredResource(GIZMOS, StorageConversion.none())),
             new RecentChanges(1_000L * RECENT_CHANGES),
-            OutdatedValues.NONE,
+            StaleStoredValues.NONE,
             metrics,
             ServerTime.system());
     made.start();

@@ -1,6 +1,6 @@
 package io.binnacle.doctor;
 
-import io.binnacle.apimachinery.features.ChangedFeatures;
+import io.binnacle.apimachinery.features.NonDefaultFeatures;
 import io.binnacle.cluster.doctor.SharedSettings;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.QuotaSetting;
@@ -82,8 +82,8 @@ final class ComparedSettings {
   private void addApi() {
     KubernetesFeatures features = options.kubernetes().features();
     put("the Kubernetes version", features.version().majorMinor());
-    putAll("--feature-gates", ChangedFeatures.gates(features));
-    putAll("disabled APIs", ChangedFeatures.disabledApis(features));
+    putAll("--feature-gates", NonDefaultFeatures.gates(features));
+    putAll("disabled APIs", NonDefaultFeatures.disabledApis(features));
     put("--service-cluster-ip-range", options.serviceClusterIpRange());
     put("--service-node-port-range", options.resources().nodePorts().toString());
     put("--event-ttl", options.resources().eventTtl().toSeconds() + "s");

@@ -98,13 +98,14 @@ record MigratedResource(ApiResource resource, ControllerClient client) {
   /// Rewrites the objects that have not been written since a resource version.
   ///
   /// @param isWanted returns false to end the pass early
-  Progress rewriteUpTo(String checkpoint, BooleanSupplier isWanted) throws InterruptedException {
+  MigrationProgress rewriteUpTo(String checkpoint, BooleanSupplier isWanted)
+      throws InterruptedException {
     // Listed first, since a continue token could expire during the writes.
     List<Listed> all;
     try {
       all = list();
     } catch (ApiFailure e) {
-      return Progress.failed(e);
+      return MigrationProgress.failed(e);
     }
     List<Listed> older =
         all.stream()
@@ -121,7 +122,7 @@ record MigratedResource(ApiResource resource, ControllerClient client) {
       done += outcome.succeeded();
       failure = outcome.failure();
     }
-    return new Progress(older.size() - done, all.size(), failure);
+    return new MigrationProgress(older.size() - done, all.size(), failure);
   }
 
   private List<Listed> list() throws ApiFailure {

@@ -56,7 +56,7 @@ final class MigrationConditions {
 
   /// Returns the migration after a pass over its objects.
   static StorageVersionMigration after(
-      Progress progress, StorageVersionMigration migration, Instant now) {
+      MigrationProgress progress, StorageVersionMigration migration, Instant now) {
     String fraction = progress.remaining() + "/" + progress.total();
     String counts =
         progress.remaining() > 0

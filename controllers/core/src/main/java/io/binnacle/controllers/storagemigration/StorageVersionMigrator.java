@@ -122,7 +122,7 @@ public final class StorageVersionMigrator implements TypedController {
     try {
       checkpoint = resource.currentVersion();
     } catch (ApiFailure e) {
-      report(Progress.failed(e), migration, client);
+      report(MigrationProgress.failed(e), migration, client);
       return;
     }
     client.updateStatus(
@@ -135,7 +135,7 @@ public final class StorageVersionMigrator implements TypedController {
   private void rewrite(
       StorageVersionMigration migration, MigratedResource resource, TypedClient client)
       throws SpiException, InterruptedException {
-    Progress progress =
+    MigrationProgress progress =
         resource.rewriteUpTo(
             migration.status().resourceVersion(), () -> current(migration).isPresent());
     // Users may have changed its metadata meanwhile.
@@ -146,7 +146,8 @@ public final class StorageVersionMigrator implements TypedController {
   }
 
   /// @throws SpiException the failure of the pass, if the pass should be repeated
-  private void report(Progress progress, StorageVersionMigration migration, TypedClient client)
+  private void report(
+      MigrationProgress progress, StorageVersionMigration migration, TypedClient client)
       throws SpiException {
     // Each change of the status starts the next pass at once, instead of after the backoff.
     if (!progress.isRetriable() || !MigrationConditions.reportsTransientError(migration)) {

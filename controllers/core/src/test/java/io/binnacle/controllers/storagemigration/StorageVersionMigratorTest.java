@@ -220,7 +220,9 @@ class StorageVersionMigratorTest {
 
     StorageVersionMigration migration =
         MigrationConditions.after(
-            new Progress(2, 5, Optional.of(failure)), new StorageVersionMigration(), Instant.EPOCH);
+            new MigrationProgress(2, 5, Optional.of(failure)),
+            new StorageVersionMigration(),
+            Instant.EPOCH);
 
     Condition last = migration.status().conditions().getLast();
     assertThat(last.type()).isEqualTo(lastCondition);

@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.features;
 import io.binnacle.apimachinery.features.GateDefinition.Stage;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesFeatures;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,7 +106,9 @@ final class FeatureGatesFlag {
     Optional<KubernetesRelease> other =
         KubernetesRelease.ALL.stream()
             .filter(each -> each.gates().containsKey(unknown))
-            .findFirst();
+            .min(
+                Comparator.comparingInt(
+                    each -> Math.abs(each.version().minor() - release.version().minor())));
     return other.isPresent()
         ? "; it exists in Kubernetes " + other.get() + ", but not in " + release
         : "; \"binnacle kubernetes gates\" lists the gates";

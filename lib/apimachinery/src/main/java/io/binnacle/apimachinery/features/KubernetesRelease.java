@@ -82,7 +82,7 @@ public final class KubernetesRelease {
     return resources.get();
   }
 
-  /// Returns the schemas of the stable kinds, and of the types in them.
+  /// Returns the schemas of the stable and beta kinds, and of the types in them.
   public SchemaSet schemas() {
     return BuiltInSchemas.of(version);
   }

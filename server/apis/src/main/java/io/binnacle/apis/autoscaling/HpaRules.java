@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -53,11 +53,11 @@ public final class HpaRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    DeclaredRules.requireAtLeast(
+    DeclarativeValidation.requireAtLeast(
         object.field("spec", "minReplicas"), lowestMinReplicas(object, old));
     ValidatedField maximum = object.field("spec", "maxReplicas");
     if (maximum.requireNonEmpty()) {
-      DeclaredRules.requireAtLeast(maximum, 1);
+      DeclarativeValidation.requireAtLeast(maximum, 1);
     }
   }
 

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
-import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -37,7 +37,7 @@ final class EndpointSliceRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    if (DeclaredRules.requireImmutable(object, old, "addressType")) {
+    if (DeclarativeValidation.requireImmutable(object, old, "addressType")) {
       object.field("addressType").requireOneOf(ADDRESS_TYPES);
     }
     for (ValidatedField endpoint : object.field("endpoints").items()) {

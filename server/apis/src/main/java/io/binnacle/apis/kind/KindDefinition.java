@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.defaults.TypeDefault;
-import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.catalog.StorageConversion;
@@ -136,7 +136,7 @@ public record KindDefinition(
     boolean keepsRepeats =
         Set.of("apiextensions.k8s.io", "apiregistration.k8s.io")
             .contains(resource.address().group());
-    return DeclaredRules.merge(
+    return DeclarativeValidation.merge(
         keepsRepeats ? errors : errors.stream().distinct().toList(), declared);
   }
 

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
-import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -26,7 +26,7 @@ final class IpAddressAndServiceCidrRules {
 
       @Override
       public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-        if (DeclaredRules.requireImmutable(object, old, "spec", "parentRef")) {
+        if (DeclarativeValidation.requireImmutable(object, old, "spec", "parentRef")) {
           object.field("spec", "parentRef", "resource").requireNonEmpty();
           object.field("spec", "parentRef", "name").requireNonEmpty();
         }

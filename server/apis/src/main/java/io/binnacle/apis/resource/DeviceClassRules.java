@@ -26,7 +26,7 @@ final class DeviceClassRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    DeviceTags.checkClass(object, old);
+    DeviceDeclarativeValidation.checkClass(object, old);
   }
 
   private static void checkAllButSelectors(ValidatedField spec) {

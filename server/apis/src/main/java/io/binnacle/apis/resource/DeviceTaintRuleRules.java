@@ -8,8 +8,8 @@ import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
-/// Validates DeviceTaintRules, as upstream's `ValidateDeviceTaintRule` does. [DeviceTags] validates
-/// the effect.
+/// Validates DeviceTaintRules, as upstream's `ValidateDeviceTaintRule` does.
+/// [DeviceDeclarativeValidation] validates the effect.
 final class DeviceTaintRuleRules implements KindRules {
 
   private static final int MAX_CONDITIONS = 8;
@@ -36,7 +36,7 @@ final class DeviceTaintRuleRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    DeviceTags.checkTaintRule(object, old);
+    DeviceDeclarativeValidation.checkTaintRule(object, old);
   }
 
   @Override

@@ -29,7 +29,7 @@ final class ResourceClaimRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    DeviceTags.checkClaim(object, old);
+    DeviceDeclarativeValidation.checkClaim(object, old);
   }
 
   @Override

@@ -30,7 +30,7 @@ final class ResourceClaimTemplateRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    DeviceTags.checkTemplate(object, old);
+    DeviceDeclarativeValidation.checkTemplate(object, old);
   }
 
   @Override

@@ -38,7 +38,7 @@ final class ResourceSliceRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    DeviceTags.checkSlice(object, old);
+    DeviceDeclarativeValidation.checkSlice(object, old);
   }
 
   private static void check(ValidatedField spec, ObjectValue old) {

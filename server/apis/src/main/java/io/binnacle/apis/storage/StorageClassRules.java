@@ -3,7 +3,7 @@ package io.binnacle.apis.storage;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -57,7 +57,7 @@ final class StorageClassRules implements KindRules {
     object.field("provisioner").requireNonEmpty();
     for (String member :
         List.of("provisioner", "parameters", "reclaimPolicy", "volumeBindingMode")) {
-      DeclaredRules.checkImmutable(object, old, member);
+      DeclarativeValidation.checkImmutable(object, old, member);
     }
   }
 

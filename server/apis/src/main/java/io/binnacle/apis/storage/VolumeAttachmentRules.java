@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.core.volume.GoPersistentVolumeSpec;
 import io.binnacle.apis.core.volume.PersistentVolumeRules;
-import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -48,9 +48,9 @@ final class VolumeAttachmentRules implements KindRules {
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
     if (old.isEmpty()) {
-      DeclaredRules.checkDriverName(object.field("spec", "attacher"));
+      DeclarativeValidation.checkDriverName(object.field("spec", "attacher"));
     }
-    DeclaredRules.checkImmutable(object, old, "spec");
+    DeclarativeValidation.checkImmutable(object, old, "spec");
   }
 
   private static ObjectValue goStruct(ValidatedField spec) {

@@ -16,8 +16,8 @@ public interface KindRules {
     validateCreate(object);
   }
 
-  /// Validates a new or changed object by the [DeclaredRules] that Kubernetes enforces since 1.37.
-  /// Report errors in the order of the fields in the Go type.
+  /// Validates a new or changed object by the [DeclarativeValidation] that Kubernetes enforces
+  /// since 1.37. Report errors in the order of the fields in the Go type.
   ///
   /// @param old the stored object; empty on creation
   default void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {}

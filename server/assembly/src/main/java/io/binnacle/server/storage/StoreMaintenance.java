@@ -21,7 +21,7 @@ import io.binnacle.encryption.EncryptedStore;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.Reencryption;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.kernel.registry.OutdatedValues;
+import io.binnacle.kernel.registry.StaleStoredValues;
 import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
@@ -103,10 +103,10 @@ public final class StoreMaintenance {
 
   /// Returns the objects that a write without changes encrypts again, as storage version migrations
   /// need after a key rotation.
-  OutdatedValues outdatedValues(KubernetesVersion version) {
+  StaleStoredValues outdatedValues(KubernetesVersion version) {
     return version.isAtLeast(1, 37)
         ? new Reencryption(storage.store(), encryption)::isOutdated
-        : OutdatedValues.NONE;
+        : StaleStoredValues.NONE;
   }
 
   /// Returns the handler of the paths for operators, such as backups.

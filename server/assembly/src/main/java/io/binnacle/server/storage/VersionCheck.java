@@ -1,7 +1,7 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.apimachinery.features.ChangedFeatures;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.NonDefaultFeatures;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.options.ServerOptions;
@@ -67,8 +67,8 @@ record VersionCheck(ServerOptions options, Store store) {
     KubernetesFeatures features = options.kubernetes().features();
     LOG.atInfo()
         .addKeyValue("version", features.version().gitVersion())
-        .addKeyValue("featureGates", String.join(",", ChangedFeatures.gates(features)))
-        .addKeyValue("disabledApis", String.join(",", ChangedFeatures.disabledApis(features)))
+        .addKeyValue("featureGates", String.join(",", NonDefaultFeatures.gates(features)))
+        .addKeyValue("disabledApis", String.join(",", NonDefaultFeatures.disabledApis(features)))
         .log("serving Kubernetes");
   }
 }

@@ -4,7 +4,7 @@ import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
 import io.binnacle.cli.command.cluster.FormatFlag;
-import io.binnacle.cli.command.kubernetes.ReleaseCommands;
+import io.binnacle.cli.command.kubernetes.KubernetesVersionCommands;
 import java.util.List;
 
 /// The commands about Kubernetes versions and feature gates.
@@ -20,7 +20,8 @@ final class KubernetesCommandTable {
                     "versions",
                     "List the Kubernetes versions that --kubernetes-version accepts.",
                     CommandSettings.NONE,
-                    (_, arguments, environment) -> ReleaseCommands.versions(arguments, environment),
+                    (_, arguments, environment) ->
+                        KubernetesVersionCommands.versions(arguments, environment),
                     FormatFlag.PARAMETER)
                 .withExample("List the versions", "binnacle kubernetes versions"),
             command(
@@ -28,7 +29,7 @@ final class KubernetesCommandTable {
                     "List the feature gates of a version, and which of them can be set. Shows"
                         + " the state that each has in a new cluster with the same flags.",
                     CommandSettings.KUBERNETES,
-                    ReleaseCommands::gates,
+                    KubernetesVersionCommands::gates,
                     FormatFlag.PARAMETER)
                 .withExample(
                     "List the gates of Kubernetes 1.37",

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Describes how the features of a control plane differ from the defaults of its version. Pure.
-public final class ChangedFeatures {
+public final class NonDefaultFeatures {
 
-  private ChangedFeatures() {}
+  private NonDefaultFeatures() {}
 
   /// Returns the gates that do not have their default value, as `NAME=VALUE`, sorted.
   public static List<String> gates(KubernetesFeatures features) {

@@ -8,14 +8,14 @@ import java.util.Optional;
 ///
 /// @param remaining how many objects may still be stored in an outdated form
 /// @param failure what ended the pass early
-record Progress(int remaining, int total, Optional<SpiException> failure) {
+record MigrationProgress(int remaining, int total, Optional<SpiException> failure) {
   private static final int EXPIRED_CONTINUE_TOKEN = 410;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int FIRST_SERVER_ERROR = 500;
 
   /// Returns the result of a pass that could not list the objects.
-  static Progress failed(ApiFailure failure) {
-    return new Progress(0, 0, Optional.of(failure));
+  static MigrationProgress failed(ApiFailure failure) {
+    return new MigrationProgress(0, 0, Optional.of(failure));
   }
 
   /// Whether the pass failed for a reason that can go away, unlike a rejected object.

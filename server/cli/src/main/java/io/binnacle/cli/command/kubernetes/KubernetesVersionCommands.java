@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Locale;
 
 /// Lists the Kubernetes versions that this jar serves, and their feature gates.
-public final class ReleaseCommands {
-  private ReleaseCommands() {}
+public final class KubernetesVersionCommands {
+  private KubernetesVersionCommands() {}
 
   public static int versions(Arguments arguments, CommandEnvironment environment)
       throws SpiException {

@@ -8,8 +8,8 @@ import io.binnacle.spi.value.Bytes;
 /// Thread-safe.
 
 @FunctionalInterface
-public interface OutdatedValues {
-  OutdatedValues NONE = (_, _) -> false;
+public interface StaleStoredValues {
+  StaleStoredValues NONE = (_, _) -> false;
 
   /// Returns whether writing the value of a key again would change what the store keeps.
   boolean contains(Bytes key, ReadOptions options) throws StorageException;

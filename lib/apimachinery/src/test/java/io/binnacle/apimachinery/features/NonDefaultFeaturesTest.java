@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ChangedFeaturesTest {
+class NonDefaultFeaturesTest {
   @Test
   void listsOnlyWhatDiffersFromTheDefaultsOfTheVersion() throws Exception {
     KubernetesFeatures features =
@@ -17,8 +17,8 @@ class ChangedFeaturesTest {
                 List.of("batch/v1=false", "apps/v1/daemonsets=false"))
             .resolve(KubernetesRelease.of("1.37"), _ -> {});
 
-    assertThat(ChangedFeatures.gates(features)).containsExactly("HPAGeneration=false");
-    assertThat(ChangedFeatures.disabledApis(features))
+    assertThat(NonDefaultFeatures.gates(features)).containsExactly("HPAGeneration=false");
+    assertThat(NonDefaultFeatures.disabledApis(features))
         .containsExactly("apps/v1/daemonsets", "batch/v1");
   }
 }

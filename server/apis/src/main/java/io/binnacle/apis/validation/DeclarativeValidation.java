@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 
 /// The rules that upstream declares by tags on its API types, for [KindRules#validateDeclared].
 /// They repeat rules of the kind with more general messages. Pure.
-public final class DeclaredRules {
+public final class DeclarativeValidation {
   private static final int LONGEST_DRIVER_NAME = 63;
 
-  private DeclaredRules() {}
+  private DeclarativeValidation() {}
 
   /// Checks that a number is not below a limit; an absent one is fine.
   public static void requireAtLeast(ValidatedField number, long least) {

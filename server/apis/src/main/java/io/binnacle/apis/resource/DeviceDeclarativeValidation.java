@@ -10,33 +10,33 @@ import static io.binnacle.apis.resource.ResourceClaimStatusRules.MAX_BINDING_CON
 import static io.binnacle.apis.resource.ResourceClaimStatusRules.MAX_CONSUMERS;
 import static io.binnacle.apis.resource.ResourceClaimStatusRules.MAX_RESULTS;
 import static io.binnacle.apis.resource.ResourceSliceRules.EFFECTS;
-import static io.binnacle.apis.validation.DeclaredRules.checkImmutable;
-import static io.binnacle.apis.validation.DeclaredRules.checkList;
-import static io.binnacle.apis.validation.DeclaredRules.checkUniqueList;
-import static io.binnacle.apis.validation.DeclaredRules.isNewOrChanged;
+import static io.binnacle.apis.validation.DeclarativeValidation.checkImmutable;
+import static io.binnacle.apis.validation.DeclarativeValidation.checkList;
+import static io.binnacle.apis.validation.DeclarativeValidation.checkUniqueList;
+import static io.binnacle.apis.validation.DeclarativeValidation.isNewOrChanged;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.apis.validation.DeclaredRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /// The declarative validation of the kinds in `resource.k8s.io/v1`.
-final class DeviceTags {
+final class DeviceDeclarativeValidation {
 
   private static final List<String> ATTRIBUTE_VALUES =
       List.of("int", "bool", "string", "version", "ints", "bools", "strings", "versions");
 
-  private DeviceTags() {}
+  private DeviceDeclarativeValidation() {}
 
   static void checkClass(ValidatedField object, Optional<ObjectValue> old) {
     ValidatedField spec = object.field("spec");
     if (isNewOrChanged(object, old, "spec")) {
       spec.field("selectors").requireMaxSize(MAX_SELECTORS);
-      checkList(spec.field("config"), MAX_CONFIGURATIONS, DeviceTags::checkOpaque);
+      checkList(spec.field("config"), MAX_CONFIGURATIONS, DeviceDeclarativeValidation::checkOpaque);
       spec.field("extendedResourceName").checkIfPresent(DeviceFormats::extendedResourceName);
     }
   }
@@ -67,14 +67,14 @@ final class DeviceTags {
           status.field("devices"),
           Integer.MAX_VALUE,
           device -> ResourceClaimStrategy.deviceId(device.object()),
-          DeviceTags::checkDeviceStatus);
+          DeviceDeclarativeValidation::checkDeviceStatus);
     }
   }
 
   static void checkSlice(ValidatedField object, Optional<ObjectValue> old) {
     ValidatedField spec = object.field("spec");
     if (isNewOrChanged(object, old, "spec", "devices")) {
-      spec.field("devices").items().forEach(DeviceTags::checkDevice);
+      spec.field("devices").items().forEach(DeviceDeclarativeValidation::checkDevice);
     }
     if (isNewOrChanged(object, old, "spec", "sharedCounters")) {
       checkCounterSets(spec.field("sharedCounters"), ResourceSliceRules.MAX_COUNTER_SETS, "name");
@@ -92,7 +92,11 @@ final class DeviceTags {
   }
 
   private static void checkDevices(ValidatedField devices) {
-    checkUniqueList(devices.field("requests"), MAX_REQUESTS, key("name"), DeviceTags::checkRequest);
+    checkUniqueList(
+        devices.field("requests"),
+        MAX_REQUESTS,
+        key("name"),
+        DeviceDeclarativeValidation::checkRequest);
     checkList(
         devices.field("constraints"),
         MAX_CONSTRAINTS,
@@ -101,7 +105,10 @@ final class DeviceTags {
           DeviceFormats.checkFullyQualified(constraint.field("matchAttribute"));
           DeviceFormats.checkFullyQualified(constraint.field("distinctAttribute"));
         });
-    checkList(devices.field("config"), MAX_CONFIGURATIONS, DeviceTags::checkConfiguration);
+    checkList(
+        devices.field("config"),
+        MAX_CONFIGURATIONS,
+        DeviceDeclarativeValidation::checkConfiguration);
   }
 
   private static void checkRequest(ValidatedField request) {
@@ -139,7 +146,7 @@ final class DeviceTags {
 
   private static void checkOpaque(ValidatedField configuration) {
     if (configuration.field("opaque").isPresent()) {
-      DeclaredRules.checkDriverName(configuration.field("opaque", "driver"));
+      DeclarativeValidation.checkDriverName(configuration.field("opaque", "driver"));
     }
   }
 
@@ -152,7 +159,7 @@ final class DeviceTags {
         devices.field("results"),
         MAX_RESULTS,
         result -> {
-          DeclaredRules.checkDriverName(result.field("driver"));
+          DeclarativeValidation.checkDriverName(result.field("driver"));
           DeviceFormats.checkPool(result.field("pool"));
           checkTolerations(result);
           checkBindingConditions(result);
@@ -182,7 +189,8 @@ final class DeviceTags {
     ValidatedField attributes = device.field("attributes");
     attributes
         .keys()
-        .forEach(name -> DeclaredRules.checkUnion(attributes.entry(name), ATTRIBUTE_VALUES));
+        .forEach(
+            name -> DeclarativeValidation.checkUnion(attributes.entry(name), ATTRIBUTE_VALUES));
     checkCounterSets(device.field("consumesCounters"), DeviceRules.MAX_CONSUMPTIONS, "counterSet");
     device.field("taints").items().forEach(t -> t.field("effect").checkRequiredEnum(EFFECTS));
     checkBindingConditions(device);
