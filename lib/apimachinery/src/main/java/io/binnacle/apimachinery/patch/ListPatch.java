@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.patch;
 
 import static io.binnacle.apimachinery.patch.StrategicMergePatch.DIRECTIVE;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 /// A stored list and the list that a strategic merge patch has for it. Items correspond if they
 /// have the same identity: an object's merge key, or a scalar itself.
 record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
+  /// Each change copies its item, so many changes of one item would take quadratic time.
+  private static final int MOST_CHANGES_OF_AN_ITEM = 32;
 
   /// Returns the patched list. Without the strategy `merge`, the patch replaces the list.
   List<Value> apply() {
@@ -79,8 +82,15 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
     List<Value> changes = patch.stream().filter(v -> !StrategicMergePatch.hasDirective(v)).toList();
     List<Value> items = new ArrayList<>(survivors);
     Map<Value, Integer> slots = positions(survivors, /* isKeyed= */ true);
+    Map<Value, Integer> counts = new HashMap<>();
     for (Value change : changes) {
-      Integer slot = slots.putIfAbsent(identity(change, /* isKeyed= */ true), items.size());
+      Value key = identity(change, /* isKeyed= */ true);
+      if (counts.merge(key, 1, Integer::sum) > MOST_CHANGES_OF_AN_ITEM) {
+        throw ApiErrors.tooLarge(
+            "a list in a strategic merge patch has more than %d items with the same %s"
+                .formatted(MOST_CHANGES_OF_AN_ITEM, meta.mergeKey()));
+      }
+      Integer slot = slots.putIfAbsent(key, items.size());
       if (slot == null) {
         items.add(change);
       } else {

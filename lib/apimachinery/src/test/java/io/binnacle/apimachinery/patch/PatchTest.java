@@ -136,6 +136,18 @@ class PatchTest {
   }
 
   @Test
+  void aStrategicMergePatchRepeatsAMergeKeyAtMost32Times() {
+    ObjectValue pod = object("{'spec':{'containers':[{'name':'a'}]}}");
+    String repeated = "{'spec':{'containers':[" + "{'name':'a'},".repeat(32);
+
+    assertThat(StrategicMergePatch.apply(pod, object(repeated + "{'name':'b'}]}}"), POD))
+        .isEqualTo(object("{'spec':{'containers':[{'name':'a'},{'name':'b'}]}}"));
+    assertThatThrownBy(
+            () -> StrategicMergePatch.apply(pod, object(repeated + "{'name':'a'}]}}"), POD))
+        .hasMessageEndingWith("has more than 32 items with the same name");
+  }
+
+  @Test
   void aJsonPatchHasTenThousandOperationsAtMost() {
     String operation = "{'op':'add','path':'/a','value':1}";
     assertThatThrownBy(
