@@ -253,6 +253,13 @@ final class HttpExchange {
     if (!CONTENT_LENGTH.matcher(length.get()).matches()) {
       throw new ProtocolException("bad Content-Length \"" + length.get() + "\"");
     }
+    for (Header header : headers) {
+      // With another length, the rest of this response would pass for the next one.
+      if (header.name().equalsIgnoreCase("Content-Length")
+          && !header.value().equals(length.get())) {
+        throw new ProtocolException("message cannot contain multiple Content-Length headers");
+      }
+    }
     return new FixedLengthBody(in, Long.parseLong(length.get()));
   }
 }

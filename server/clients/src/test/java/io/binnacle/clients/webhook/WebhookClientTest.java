@@ -106,6 +106,15 @@ class WebhookClientTest {
   }
 
   @Test
+  void aResponseWithTwoLengthsIsRejected() throws Exception {
+    try (TestWebhook webhook =
+        TestWebhook.start(TestWebhook.answering(200, "Content-Length: 2\r\n", "{}{}"))) {
+      assertThatThrownBy(() -> call(webhook.clientConfig()))
+          .hasMessageContaining("message cannot contain multiple Content-Length headers");
+    }
+  }
+
+  @Test
   void aWebhookThatAsksForTimeIsAskedAgain() throws Exception {
     AtomicInteger requests = new AtomicInteger();
     Handler busyAtFirst =
