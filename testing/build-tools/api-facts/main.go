@@ -49,8 +49,8 @@ func main() {
 		}
 		writeFile(resources+file, header+merged.String())
 	}
+	writeTestModules(releases)
 	if last := len(releases) - 1; last > 0 {
-		writeTestModule(releases[last])
 		printReport(releases[last-1], releases[last])
 	}
 }

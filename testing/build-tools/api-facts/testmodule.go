@@ -12,6 +12,26 @@ import (
 
 const testPrograms = repository + "testing/compatibility/go/"
 
+// writeTestModules leaves a module in versions/ for each release but the one that the test programs themselves require.
+func writeTestModules(releases []*release) {
+	defaultModule := readFile(testPrograms + "controlplane/go.mod")
+	needed := map[string]bool{}
+	for _, each := range releases {
+		if !strings.Contains(defaultModule, "k8s.io/kubernetes v"+each.minor()+".") {
+			writeTestModule(each)
+			needed[each.minor()] = true
+		}
+	}
+	files, _ := filepath.Glob(testPrograms + "versions/*")
+	for _, file := range files {
+		if !needed[strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))] {
+			if err := os.Remove(file); err != nil {
+				log.Fatal(err)
+			}
+		}
+	}
+}
+
 // writeTestModule writes the go.mod and go.sum with which the compatibility tests build upstream's programs for a
 // release, unless they exist.
 func writeTestModule(r *release) {
@@ -32,7 +52,7 @@ func writeTestModule(r *release) {
 	upstream := readFile(r.path("k8s.io/kubernetes/go.mod"))
 	module := "module compatibility/kubernetes\n\n" + regexp.MustCompile(`(?m)^go .*\n`).FindString(upstream) +
 		"\nrequire " + requirement + "\nrequire (\n"
-	for _, staged := range regexp.MustCompile(`(\S+) => \./staging`).FindAllStringSubmatch(upstream, -1) {
+	for _, staged := range regexp.MustCompile(`(?m)^\t(k8s\.io/\S+) v0\.0\.0$`).FindAllStringSubmatch(upstream, -1) {
 		module += fmt.Sprintf("\t%s %s\n", staged[1], r.stagingVersion())
 	}
 	writeFile(filepath.Join(directory, "go.mod"), module+")\n")
@@ -46,7 +66,7 @@ func writeTestModule(r *release) {
 	}
 }
 
-// copyProgram omits the files that a build tag limits to an earlier release, because go mod tidy ignores such tags.
+// copyProgram omits the files that a build tag limits to the default release, because go mod tidy ignores such tags.
 func copyProgram(from, to string) {
 	if err := os.CopyFS(to, os.DirFS(from)); err != nil {
 		log.Fatal(err)

@@ -12,6 +12,7 @@ import re
 import sys
 import uuid
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
@@ -20,6 +21,8 @@ from apiclient import Connection, Json, JsonObject, Response, at
 COMPARED_FIELDS = ("status", "answer", "warning", "contentType")
 DIFFERENCES_SHOWN = 4
 MAX_TEXT_LENGTH = 2000
+# The version of the files in this directory. In older versions, Binnacle keeps its wording.
+BASE_VERSION = (1, 36)
 
 # Placeholders, each with the JSON keys whose values it replaces because they vary between runs or builds.
 VOLATILE_KEYS = {
@@ -211,18 +214,48 @@ def differences(want: Json, got: Json, path: str = "") -> Iterator[str]:
         yield f"{path}: want {json.dumps(want)[:200]} got {json.dumps(got)[:200]}"
 
 
-def check_case(server: Connection, case: JsonObject, ignored: set[str]) -> list[str]:
+def without_wording(value: Json) -> Json:
+    """Removes descriptions, the messages of failures, and the order and repetitions of their causes."""
+    if isinstance(value, list):
+        return [without_wording(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    if value.get("status") == "Failure":
+        failure = without(value, {"message"})
+        if causes := at(failure, "/details/causes"):
+            failure["details"]["causes"] = sorted({f"{c.get('field')}: {c.get('reason')}" for c in causes})
+        return failure
+    if "columnDefinitions" in value:
+        value = {**value, "columnDefinitions": without(value["columnDefinitions"], {"description"})}
+    return {key: without_wording(item) for key, item in value.items()}
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """Compares the responses in two recordings of a case."""
+
+    ignored_keys: set[str]
+    ignores_wording: bool
+
+    def compared_part(self, step: JsonObject) -> Json:
+        part = {field: without(step.get(field), self.ignored_keys) for field in COMPARED_FIELDS}
+        return without_wording(part) if self.ignores_wording else part
+
+    def differences(self, want: JsonObject, got: JsonObject) -> list[str]:
+        return [
+            f"step {number} {recorded['do']}: {difference}"
+            for number, (recorded, actual) in enumerate(zip(want["steps"], got["steps"], strict=True), start=1)
+            for difference in differences(self.compared_part(recorded), self.compared_part(actual))
+        ]
+
+
+def check_case(server: Connection, case: JsonObject, comparison: Comparison) -> list[str]:
     """Returns the differences between this server's responses and the recorded ones."""
     try:
         replayed = run_case(server, case)
     except Exception as error:  # A broken connection or a malformed response fails this case only.
         return [f"no answer: {error!r}"]
-    found = []
-    for number, (recorded, actual) in enumerate(zip(case["steps"], replayed["steps"], strict=True), start=1):
-        want = {field: without(recorded.get(field), ignored) for field in COMPARED_FIELDS}
-        got = {field: without(actual.get(field), ignored) for field in COMPARED_FIELDS}
-        found += [f"step {number} {recorded['do']}: {difference}" for difference in differences(want, got)]
-    return found
+    return comparison.differences(case, replayed)
 
 
 def read_cases(file: Path) -> list[JsonObject]:
@@ -237,15 +270,15 @@ def cases_of_version(file: Path, version: str) -> list[JsonObject]:
     return list({case["name"]: case for case in cases}.values())
 
 
-def record(server: Connection, file: Path, only_changed: bool) -> None:
+def record(server: Connection, file: Path, only_changed: bool, comparison: Comparison) -> None:
     for case in read_cases(file):
         recorded = run_case(server, case)
-        if not only_changed or recorded != case:
+        if not only_changed or comparison.differences(case, recorded):
             print(json.dumps(recorded, separators=(",", ":")), flush=True)
 
 
 def replay(
-    server: Connection, files: dict[Path, list[JsonObject]], only: str, ignored: set[str], verbose: bool
+    server: Connection, files: dict[Path, list[JsonObject]], only: str, comparison: Comparison, verbose: bool
 ) -> bool:
     """Returns whether every selected case passed."""
     passed = failed = 0
@@ -253,7 +286,7 @@ def replay(
         for case in cases:
             if not re.search(only, case["name"]):
                 continue
-            found = check_case(server, case, ignored)
+            found = check_case(server, case, comparison)
             if not found:
                 passed += 1
                 continue
@@ -278,13 +311,14 @@ def main() -> int:
     options = parser.parse_args()
 
     server = Connection(options.kubeconfig)
+    is_older = bool(options.kubernetes) and tuple(map(int, options.kubernetes.split("."))) < BASE_VERSION
+    comparison = Comparison(set(options.ignore.split(",")) - {""}, ignores_wording=is_older)
     if options.record:
-        record(server, options.record, options.changed)
+        record(server, options.record, options.changed, comparison)
         return 0
     files = options.files or sorted(Path(__file__).resolve().parent.glob("*.jsonl"))
-    ignored = set(options.ignore.split(",")) - {""}
     cases = {file: cases_of_version(file, options.kubernetes) for file in files}
-    return 0 if replay(server, cases, options.only, ignored, options.verbose) else 1
+    return 0 if replay(server, cases, options.only, comparison, options.verbose) else 1
 
 
 if __name__ == "__main__":

@@ -28,6 +28,7 @@ public final class ObservedServer implements AutoCloseable {
   private final ApiClient administrator;
   private final Webhooks webhooks;
   private final AuditLog auditLog;
+  private final ErrorWording wording;
   private final BlockingQueue<String> idleUsers = new LinkedBlockingQueue<>(USERS);
   private final AtomicInteger sessions = new AtomicInteger(100_000);
 
@@ -67,6 +68,7 @@ public final class ObservedServer implements AutoCloseable {
   public ObservedServer(Path folder, String address, Path ca) throws Exception {
     HttpClient http = TestHttp.client(ca);
     administrator = new ApiClient(http, address, ADMINISTRATOR);
+    wording = ErrorWording.of(administrator.get("/version"));
     webhooks = new Webhooks(folder, administrator);
     auditLog = new AuditLog(folder.resolve(AUDIT_LOG));
   }
@@ -86,7 +88,8 @@ public final class ObservedServer implements AutoCloseable {
     }
     ApiClient client = new ApiClient(administrator.http(), administrator.address(), user);
     String name = "seq" + sessions.incrementAndGet();
-    try (Session session = new Session(name, target, client, administrator, webhooks, auditLog)) {
+    try (Session session =
+        new Session(name, target, client, administrator, webhooks, auditLog, wording)) {
       return steps.apply(session);
     } finally {
       idleUsers.add(user);
