@@ -9,7 +9,7 @@ import java.util.Set;
 /// The settings that a command's help lists. Every command accepts all settings, so that the same
 /// flags can be passed to each.
 record CommandSettings(Set<Setting<?>> listed) {
-  private static final int MAX_ON_ONE_SCREEN = 10;
+  private static final int MAX_ON_ONE_SCREEN = 16;
 
   /// For commands that show or check the configuration.
   static final CommandSettings ALL = new CommandSettings(Set.copyOf(Setting.values()));
