@@ -193,7 +193,9 @@ public final class BinnacleServer implements AutoCloseable {
                 .resolve(
                     recorded,
                     warning ->
-                        LOG.atWarn().addKeyValue("warning", warning).log("a flag is ignored"));
+                        LOG.atWarn()
+                            .addKeyValue("warning", warning)
+                            .log("ignoring an item of --feature-gates or --runtime-config"));
         parts = wiring.begin(stopped.options().forRelease(recorded));
       } catch (SpiException e) {
         throw StartException.of(e);

@@ -144,7 +144,9 @@ final class ControllerRunner {
         LOG.atInfo()
             .addKeyValue("controller", enabled.name())
             .addKeyValue("resource", triggers.getFirst().resource().qualifiedResource())
-            .log("skipping a controller whose resource is disabled");
+            .log(
+                "skipping a controller whose resource is disabled; to run it, enable the resource with --runtime-config"
+                    + " and its gate with --feature-gates, in a Kubernetes version that has it");
         isSkipped = true;
         return;
       }

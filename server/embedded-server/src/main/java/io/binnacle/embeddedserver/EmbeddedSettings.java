@@ -65,7 +65,11 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
     }
     KubernetesSettings.check(
         configuration,
-        warning -> LOG.atWarn().addKeyValue("warning", warning).log("a flag is ignored"));
+        warning ->
+            LOG.atWarn()
+                .addKeyValue("warning", warning)
+                .log(
+                    "ignoring an item of --kubernetes-version, --feature-gates or --runtime-config"));
     PluginRegistry plugins = PluginFolder.load(configuration, environment);
     try {
       EnabledExtensions.checkSections(configuration, plugins);
