@@ -1,7 +1,9 @@
 package io.binnacle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.testing.ReservedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -44,5 +46,22 @@ class StoreVersionTest {
       assertThat(minorVersion(server)).isEqualTo("36");
     }
     assertThat(hint).doesNotExist();
+  }
+
+  @Test
+  void theVersionOfTheStoreRulesOutRealNodes() throws Exception {
+    ServerHere.start(scratch, "--store", "h2", "--kubernetes-version", "1.35", "--controllers=-*")
+        .close();
+
+    assertThatThrownBy(
+            () ->
+                ServerHere.start(
+                        scratch,
+                        "--real-nodes",
+                        "--bind-address=127.0.0.1",
+                        "--secure-port=" + ReservedPorts.next())
+                    .close())
+        .hasMessageContaining("--real-nodes: real nodes need Kubernetes 1.36 or later")
+        .hasMessageContaining("the cluster's version is 1.35");
   }
 }

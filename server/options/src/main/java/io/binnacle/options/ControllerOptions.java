@@ -17,11 +17,14 @@ import java.util.stream.Stream;
 /// @param admissionByDefault the admission plugins that come with the controllers in `byDefault`
 /// @param simulation the controllers of a cluster with the default `SIMULATION`, which replace
 ///   those of the same name; empty if this server neither records nor follows that default
+/// @param realNodesSource the flag, variable or key that prepares the cluster for real nodes; empty
+///   if none does
 public record ControllerOptions(
     List<ExtensionChoice> enabled,
     List<ExtensionChoice> byDefault,
     List<ExtensionChoice> admissionByDefault,
-    Optional<List<ExtensionChoice>> simulation) {
+    Optional<List<ExtensionChoice>> simulation,
+    Optional<String> realNodesSource) {
   /// The controller with which the server serves `metrics.k8s.io` for hollow nodes.
   public static final String HOLLOW_METRICS = "hollow-metrics-controller";
 
@@ -50,12 +53,12 @@ public record ControllerOptions(
     simulation = simulation.map(List::copyOf);
   }
 
-  /// Options that do not depend on the default `SIMULATION`.
+  /// Options that do not depend on the default `SIMULATION`, and are not for real nodes.
   public ControllerOptions(
       List<ExtensionChoice> enabled,
       List<ExtensionChoice> byDefault,
       List<ExtensionChoice> admissionByDefault) {
-    this(enabled, byDefault, admissionByDefault, Optional.empty());
+    this(enabled, byDefault, admissionByDefault, Optional.empty(), Optional.empty());
   }
 
   public boolean isEmpty() {

@@ -8,6 +8,7 @@ import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.audit.AuditOptions;
 import io.binnacle.cluster.maintenance.MaintenanceOptions;
+import io.binnacle.cluster.release.RealNodeVersions;
 import io.binnacle.httpserver.TlsPolicy;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.manifests.StartupManifests;
@@ -152,8 +153,11 @@ public record ServerOptions(
 
   /// Returns these options for a store of another Kubernetes version than the expected one.
   ///
-  /// @throws SpiException if the gates, APIs or manifests do not fit that version
+  /// @throws SpiException if the gates, APIs, manifests or real nodes do not fit that version
   public ServerOptions forRelease(KubernetesRelease release) throws SpiException {
+    if (controllers.realNodesSource().isPresent()) {
+      RealNodeVersions.require(release, controllers.realNodesSource().get());
+    }
     KubernetesApi other = BuiltInApis.of(selection.resolve(release, _ -> {}));
     return with(selection, other, manifests.checkedFor(other));
   }

@@ -26,6 +26,7 @@ import static io.binnacle.settings.SettingType.oneOf;
 import static io.binnacle.settings.SettingType.repeated;
 import static io.binnacle.settings.SettingType.text;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.name.ImageRepository;
 import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.cluster.join.MemberName;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All settings: each is a flag, an environment variable and a key of the configuration file.
@@ -90,8 +92,14 @@ public final class Setting<T> implements Comparable<Setting<?>> {
   public static final Setting<String> KUBERNETES_VERSION =
       common(Topic.GENERAL, "kubernetes-version", text("VERSION"))
           .help(
-              "Kubernetes version of a new cluster: 1.36, 1.37, latest or go.mod. Defaults to 1.36."
-                  + " go.mod selects the version of k8s.io/api in the nearest go.mod. An existing"
+              "Kubernetes version of a new cluster: "
+                  + KubernetesRelease.ALL.stream()
+                      .map(Object::toString)
+                      .collect(Collectors.joining(", "))
+                  + ". Defaults to "
+                  + KubernetesRelease.DEFAULT
+                  + ". Also accepts latest, and go.mod"
+                  + " for the version of k8s.io/api in the nearest go.mod. An existing"
                   + " cluster keeps its version. The flag is also called --emulated-version.");
   public static final Setting<List<String>> FEATURE_GATES =
       flag(Topic.GENERAL, "feature-gates", list("NAME=BOOL"))
@@ -427,7 +435,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
                   + " listens on 0.0.0.0; enables the Node authorizer, bootstrap tokens, pod CIDR"
                   + " allocation and the add-ons; connects to kubelets by InternalIP and verifies"
                   + " them against the cluster CA; simulates no nodes or load balancers. Explicit"
-                  + " settings take precedence.");
+                  + " settings take precedence. Requires Kubernetes 1.36 or later.");
   public static final Setting<String> CLUSTER_CIDR =
       flag(Topic.REAL_NODES, "cluster-cidr", text("CIDR[,CIDR]").orElse("10.244.0.0/16"))
           .help(

@@ -88,7 +88,8 @@ final class ControllerSettings {
         selection.enabled,
         selection.byDefault,
         selection.admissionByDefault(),
-        selection.simulation(nodes));
+        selection.simulation(nodes),
+        RealNodeSettings.source(configuration));
   }
 
   /// Returns the controllers that differ in a new `dev` cluster; empty for other servers.

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.KubernetesApi;
+import io.binnacle.cluster.release.RealNodeVersions;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.server.storage.OfflineStore;
@@ -12,6 +13,7 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// Predicts the Kubernetes version of a server's store, which decides what is served, but opens
 /// only after the server is wired. A server whose prediction was wrong wires itself again.
@@ -45,16 +47,15 @@ public final class ExpectedVersion {
     return VersionHint.read(data).orElse(hasCluster ? VersionRecord.UNRECORDED : ofNewStore);
   }
 
-  /// Returns the API of the expected version. If the gates, APIs or manifests fit only another
+  /// Returns the API of the expected version. If the settings or manifests fit only another
   /// version, which the store may have after all, returns the API of that one.
   ///
   /// @throws SpiException why they do not fit the expected version
   static Choice choose(Configuration configuration, StartupManifests manifests)
       throws SpiException {
-    KubernetesSelection selection = KubernetesSettings.of(configuration);
     KubernetesRelease expected = of(configuration);
     try {
-      return choice(selection, expected, manifests);
+      return choice(configuration, expected, manifests);
     } catch (SpiException misfit) {
       if (startsEmpty(configuration)) {
         throw misfit;
@@ -62,7 +63,7 @@ public final class ExpectedVersion {
       for (KubernetesRelease other : KubernetesRelease.ALL.reversed()) {
         try {
           if (!other.equals(expected)) {
-            return choice(selection, other, manifests);
+            return choice(configuration, other, manifests);
           }
         } catch (SpiException alsoMisfit) {
           misfit.addSuppressed(alsoMisfit);
@@ -73,8 +74,13 @@ public final class ExpectedVersion {
   }
 
   private static Choice choice(
-      KubernetesSelection selection, KubernetesRelease release, StartupManifests manifests)
+      Configuration configuration, KubernetesRelease release, StartupManifests manifests)
       throws SpiException {
+    Optional<String> realNodes = RealNodeSettings.source(configuration);
+    if (realNodes.isPresent()) {
+      RealNodeVersions.require(release, realNodes.get());
+    }
+    KubernetesSelection selection = KubernetesSettings.of(configuration);
     // KubernetesSettings.check reports the warnings.
     KubernetesApi api = BuiltInApis.of(selection.resolve(release, _ -> {}));
     return new Choice(api, manifests.checkedFor(api));

@@ -53,7 +53,9 @@ public final class KubernetesSettings {
       throws SpiException {
     var _ = release(configuration, warnings);
     // Otherwise, startup need not wait here until another thread has loaded the kinds.
-    if (configuration.isSet(Setting.FEATURE_GATES) || configuration.isSet(Setting.RUNTIME_CONFIG)) {
+    if (configuration.isSet(Setting.FEATURE_GATES)
+        || configuration.isSet(Setting.RUNTIME_CONFIG)
+        || RealNodeSettings.source(configuration).isPresent()) {
       KubernetesApi fitting = ExpectedVersion.choose(configuration, StartupManifests.NONE).api();
       var _ = of(configuration).resolve(KubernetesRelease.of(fitting.features()), warnings);
     }

@@ -35,6 +35,18 @@ final class RealNodeSettings {
 
   private RealNodeSettings() {}
 
+  /// Returns the flag, variable or key that prepares the cluster for real nodes; empty if none
+  /// does.
+  static Optional<String> source(Configuration configuration) {
+    if (configuration.isTrue(Setting.REAL_NODES)) {
+      return Optional.of(configuration.sourceOf(Setting.REAL_NODES));
+    }
+    return configuration.list(Setting.CONTROLLERS).stream()
+        .filter(Set.of(KUBEADM, ADDON)::contains)
+        .findFirst()
+        .map(name -> configuration.sourceOf(Setting.CONTROLLERS) + ": " + name);
+  }
+
   /// Checks that the settings do not contradict each other.
   ///
   /// @return warnings about settings that may keep nodes from working

@@ -113,6 +113,26 @@ class KubernetesSettingsTest {
         .hasMessageContaining("unrecognized feature gate: HPAGeneration");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1.34, --real-nodes, --real-nodes",
+    "1.35, --real-nodes, --real-nodes",
+    "1.35, --controllers=addon-controller, --controllers: addon-controller"
+  })
+  void aNewClusterWithRealNodesNeedsALaterVersion(String version, String flag, String source)
+      throws SpiException {
+    Configuration configuration =
+        configuration(
+            "--data-dir=" + directory,
+            "--kubernetes-version=" + version,
+            flag,
+            "--unsupported-features=warn");
+
+    assertThatThrownBy(() -> KubernetesSettings.check(configuration, warnings::add))
+        .hasMessageStartingWith(source + ": real nodes need Kubernetes 1.36 or later")
+        .hasMessageContaining("the cluster's version is " + version);
+  }
+
   @Test
   void aRestoredServerDoesNotInheritTheVersion() throws SpiException {
     assertThat(

@@ -108,11 +108,12 @@ public final class ConfigCommands {
       Configuration configuration, ServerOptions options, CommandEnvironment environment)
       throws SpiException {
     KubernetesRelease fitting = KubernetesRelease.of(options.kubernetes().features());
-    if (!fitting.equals(ExpectedVersion.of(configuration))) {
+    KubernetesRelease expected = ExpectedVersion.of(configuration);
+    if (!fitting.equals(expected)) {
       environment.warn(
-          "the server starts with these feature gates, APIs and manifests only if its store is of"
-              + " Kubernetes "
-              + fitting);
+          ("the feature gates, APIs, manifests or --real-nodes do not fit Kubernetes %s; the server starts only if"
+                  + " its store is of a version that they fit, such as %s")
+              .formatted(expected, fitting));
     }
   }
 
