@@ -44,7 +44,7 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
   @Override
   public void start() throws SpiException {
     for (RelationObserver observer : RelationObserver.forAllResources(relations)) {
-      if (features.serves(observer.resource())) {
+      if (features.servesAnyVersionOf(observer.resource())) {
         watches.add(objects.follow(observer.resource(), observer));
       }
     }

@@ -1,21 +1,21 @@
 package io.binnacle.kernel.admission;
 
-import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.schema.StructSchema;
-import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.patch.JsonPatch;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.kernel.catalog.KindSchemas;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
+import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -110,7 +110,8 @@ public final class AdmissionObjectConverter {
     List<EquivalentResource> equivalents = new ArrayList<>();
     for (ServedResource other : served.equivalents(requested.get().definition())) {
       ResourceDefinition definition = other.definition();
-      if (!definition.address().equals(resource)) {
+      if (!definition.address().equals(resource)
+          && served.enabled().findServed(definition.address()).isPresent()) {
         kind(definition, subresource)
             .ifPresent(kind -> equivalents.add(new EquivalentResource(definition.address(), kind)));
       }

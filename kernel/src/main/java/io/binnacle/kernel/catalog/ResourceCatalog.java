@@ -45,8 +45,9 @@ public final class ResourceCatalog {
     Map<GroupVersionResource, ServedResource> addresses = new LinkedHashMap<>();
     Map<GroupVersionKind, ServedResource> kinds = new LinkedHashMap<>();
     for (ServedResource resource : all) {
-      addresses.putIfAbsent(resource.definition().address(), resource);
-      kinds.putIfAbsent(resource.definition().kind(), resource);
+      // A custom resource replaces a built-in one that only other Kubernetes versions serve.
+      addresses.put(resource.definition().address(), resource);
+      kinds.put(resource.definition().kind(), resource);
     }
     this.byAddress = addresses;
     this.byKind = kinds;

@@ -112,6 +112,11 @@ public interface ServedResource {
   /// Returns the warning for every request; empty if the version is not deprecated.
   Optional<String> deprecationWarning();
 
+  /// Returns the Kubernetes version that removes a deprecated version; empty if none is planned.
+  default String removedRelease() {
+    return "";
+  }
+
   /// Returns the field managers of the resource and its subresources, which perform server-side
   /// apply and track the owners of fields.
   FieldManagers fieldManagers();

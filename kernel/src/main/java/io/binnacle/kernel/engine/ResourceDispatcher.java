@@ -190,13 +190,16 @@ final class ResourceDispatcher implements OperationDispatcher {
             warning -> {
               request.warnings().add(warning);
               request.audit().annotate("k8s.io/deprecated", "true");
+              if (!resource.removedRelease().isEmpty()) {
+                request.audit().annotate("k8s.io/removed-release", resource.removedRelease());
+              }
             });
     return new RequestTarget(request, resource, handlersOf(resource), key, view);
   }
 
   private ResourceHandlers handlersOf(ServedResource resource) {
     ResourceHandlers bound = handlers.get(resource.definition().address());
-    return bound == null ? ResourceHandlers.generic(resource) : bound;
+    return bound == null || isCustom(resource) ? ResourceHandlers.generic(resource) : bound;
   }
 
   /// The key of the object in the path. The request was authorized in the namespace of its path, so

@@ -230,12 +230,12 @@ public final class RequestMetrics {
         .inc();
   }
 
-  /// Records that a deprecated API was requested. None that is served has a release for its
-  /// removal.
-  public void markDeprecated(RequestLabels requested) {
+  /// Records that a deprecated API was requested.
+  public void markDeprecated(RequestLabels requested, String removal) {
     RequestLabels labels = bounded(requested);
     deprecated
-        .labelValues(labels.group(), "", labels.resource(), labels.subresource(), labels.version())
+        .labelValues(
+            labels.group(), removal, labels.resource(), labels.subresource(), labels.version())
         .set(1);
   }
 

@@ -84,7 +84,7 @@ final class CachedResources {
       if (shared.isEmpty()) {
         caches.add(cache);
       }
-      byResource.putIfAbsent(resource.definition().address(), cache);
+      byResource.put(resource.definition().address(), cache);
     }
   }
 

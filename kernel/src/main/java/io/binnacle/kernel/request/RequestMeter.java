@@ -31,8 +31,10 @@ final class RequestMeter {
   Response measure(
       ResolvedRequest request, Response response, RequestTrace trace, Runnable whenEnded) {
     RequestLabels requestLabels = labels.of(request, response.status());
-    if (labels.isDeprecated(request) && !isRefusedAccess(response)) {
-      metrics.markDeprecated(requestLabels);
+    if (!isRefusedAccess(response)) {
+      labels
+          .deprecated(request)
+          .ifPresent(r -> metrics.markDeprecated(requestLabels, r.removedRelease()));
     }
     return switch (response) {
       case Response.Content content -> {

@@ -77,14 +77,11 @@ record RequestMetricLabels(Supplier<ResourceCatalog> catalog) {
     };
   }
 
-  /// Whether the request is for a resource in a deprecated version.
-  boolean isDeprecated(ResolvedRequest request) {
+  /// Returns the resource of a request if its version is deprecated.
+  Optional<ServedResource> deprecated(ResolvedRequest request) {
     return request.info() instanceof ResourceInfo info
-        && catalog
-            .get()
-            .findServed(info.resource())
-            .flatMap(ServedResource::deprecationWarning)
-            .isPresent();
+        ? catalog.get().findServed(info.resource()).filter(r -> r.deprecationWarning().isPresent())
+        : Optional.empty();
   }
 
   private static String dryRun(Query query) {

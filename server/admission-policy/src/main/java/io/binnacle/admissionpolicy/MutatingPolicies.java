@@ -1,5 +1,6 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
@@ -12,9 +13,10 @@ import io.binnacle.spi.model.Status;
 import java.util.List;
 import java.util.Optional;
 
-/// Evaluates MutatingAdmissionPolicies. Thread-safe.
+/// Evaluates MutatingAdmissionPolicies, unless their feature gate is disabled. Thread-safe.
 final class MutatingPolicies extends PolicyAdmission<MutatingExpressions>
     implements MutatingAdmission {
+  private final boolean isEnabled;
 
   MutatingPolicies(PolicySettings settings, PluginContext context) {
     super(
@@ -25,11 +27,20 @@ final class MutatingPolicies extends PolicyAdmission<MutatingExpressions>
             "mutatingadmissionpolicies",
             "mutatingadmissionpolicybindings",
             spec -> MutatingExpressions.of(context.kubernetesFeatures().version(), spec)));
+    this.isEnabled =
+        FeatureGate.MUTATING_ADMISSION_POLICY.isEnabledIn(context.kubernetesFeatures());
+  }
+
+  @Override
+  public void start() throws SpiException {
+    if (isEnabled) {
+      super.start();
+    }
   }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return operation != Operation.DELETE && isSubjectToPolicies(resource);
+    return isEnabled && operation != Operation.DELETE && isSubjectToPolicies(resource);
   }
 
   @Override

@@ -48,7 +48,9 @@ import io.binnacle.apis.core.volume.PersistentVolumeKind;
 import io.binnacle.apis.discovery.EndpointSliceKind;
 import io.binnacle.apis.flowcontrol.FlowSchemaKind;
 import io.binnacle.apis.flowcontrol.PriorityLevelConfigurationKind;
+import io.binnacle.apis.kind.BetaVersion;
 import io.binnacle.apis.kind.KindBuilder;
+import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.networking.IngressClassKind;
 import io.binnacle.apis.networking.IngressKind;
 import io.binnacle.apis.networking.IpAddressKind;
@@ -74,12 +76,11 @@ import io.binnacle.apis.storage.VolumeAttachmentKind;
 import io.binnacle.apis.storage.VolumeAttributesClassKind;
 import io.binnacle.apis.storagemigration.StorageVersionMigrationKind;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Registers the built-in kinds. A server does not read them here: it gets a [KubernetesApi] with
 /// its options. Thread-safe.
@@ -108,17 +109,25 @@ public final class BuiltInApis {
   }
 
   private static KubernetesApi build(KubernetesFeatures features) {
-    Set<GroupVersionResource> ofVersion = Set.copyOf(KubernetesRelease.of(features).resources());
-    return KubernetesApi.of(
-        features,
-        kinds(features).stream()
-            .filter(kind -> ofVersion.contains(kind.address()))
-            .map(kind -> kind.build(features))
-            .toList());
+    List<KindDefinition> built = new ArrayList<>();
+    kinds(features).forEach(kind -> built.add(kind.build(features)));
+    for (BetaVersion beta : BetaVersions.ALL) {
+      if (features.serves(beta.address())) {
+        KindBuilder stable =
+            kinds(features).stream()
+                .filter(kind -> kind.address().equals(beta.stable()))
+                .findFirst()
+                .orElseThrow();
+        built.add(stable.inVersion(beta, features.version()).build(features));
+      }
+    }
+    return KubernetesApi.of(features, built);
   }
 
-  /// The stable kinds of all versions, in discovery order. The preferred version of a group comes
-  /// first. A kind takes the features only if its definition depends on them.
+  /// The kinds of all Kubernetes versions, in discovery order. Every server has all of them, and
+  /// hides those that it does not serve. [BetaVersions] has the beta versions of stable kinds. The
+  /// preferred version of a group comes first. A kind takes the features only if its definition
+  /// depends on them.
   private static List<KindBuilder> kinds(KubernetesFeatures features) {
     return List.of(
         // v1

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apis.allocation.StoredAllocations;
 import io.binnacle.apis.core.event.EventKind;
 import io.binnacle.apis.defaults.Defaulter;
+import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.apis.kind.BuiltInResource;
 import io.binnacle.apis.kind.ClusterLookups;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
 /// The built-in API for one Kubernetes version and its feature gates. Immutable, so all such
 /// servers in a process can share one instance.
 ///
-/// @param kinds those of the version, in discovery order, including the disabled ones
+/// @param kinds in discovery order, including the disabled ones and those of other Kubernetes
+///   versions, but no disabled beta version of a stable kind
 /// @param completeCatalog has the features, the schemas, and a resource for each kind
 public record KubernetesApi(
     List<KindDefinition> kinds, Defaulter defaulter, ResourceCatalog completeCatalog) {
@@ -34,8 +36,7 @@ public record KubernetesApi(
   }
 
   static KubernetesApi of(KubernetesFeatures features, List<KindDefinition> kinds) {
-    Defaulter defaulter =
-        new Defaulter(kinds.stream().flatMap(kind -> kind.defaults().stream()).toList());
+    Defaulter defaulter = new Defaulter(defaults(kinds));
     return new KubernetesApi(
         kinds,
         defaulter,
@@ -43,6 +44,19 @@ public record KubernetesApi(
             features,
             BuiltInResource.all(kinds, defaulter),
             BuiltInSchemas.of(features.version())));
+  }
+
+  /// The types of a beta version also have the defaults of the stable types with the same names.
+  private static List<TypeDefault> defaults(List<KindDefinition> kinds) {
+    List<TypeDefault> own = kinds.stream().flatMap(kind -> kind.defaults().stream()).toList();
+    Stream<TypeDefault> inherited =
+        kinds.stream()
+            .map(kind -> kind.resource().address())
+            .filter(address -> address.version().contains("beta"))
+            .map(address -> BuiltInSchemas.goPackage(address.group()) + "." + address.version())
+            .distinct()
+            .flatMap(beta -> own.stream().flatMap(entry -> entry.inBetaPackage(beta).stream()));
+    return Stream.concat(own.stream(), inherited).toList();
   }
 
   public KubernetesFeatures features() {

@@ -1,5 +1,6 @@
 package io.binnacle.customresources;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.catalog.LiveCatalog;
@@ -16,6 +17,7 @@ import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -66,9 +68,12 @@ public final class ServedCrds {
   private final ResourceDefinition crdResource;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-  /// The groups of the built-in resources with their versions. No request reaches a custom resource
-  /// in these versions.
+  /// The groups of the enabled built-in resources with their versions. No request reaches a custom
+  /// resource in these versions.
   private final Map<String, List<String>> builtInGroups;
+
+  /// The built-in resources that the server uses, even if clients cannot.
+  private final Set<GroupVersionResource> builtInUse;
 
   /// Held while CRDs are added, replaced or removed.
   private final ReentrantLock servingLock = new ReentrantLock();
@@ -165,7 +170,14 @@ public final class ServedCrds {
     this.store = store;
     this.converters = converters;
     this.crdResource = catalog.get().find(CRDS).orElseThrow();
-    this.builtInGroups = catalog.get().groups();
+    this.builtInGroups = catalog.get().enabled().groups();
+    KubernetesFeatures features = catalog.get().features();
+    KubernetesFeatures defaults = KubernetesRelease.of(features).defaults();
+    this.builtInUse =
+        catalog.get().all().stream()
+            .map(ResourceDefinition::address)
+            .filter(address -> defaults.serves(address) || features.servesAnyVersionOf(address))
+            .collect(Collectors.toUnmodifiableSet());
   }
 
   /// Returns whether the names of a CRD are accepted, so that it is served. An established CRD
@@ -380,7 +392,8 @@ public final class ServedCrds {
   /// Returns whether the paths of a group and version belong to built-in resources, so that no
   /// request reaches a custom resource there.
   private boolean isHidden(GroupVersionResource address) {
-    return builtInGroups.getOrDefault(address.group(), List.of()).contains(address.version());
+    return builtInUse.contains(address)
+        || builtInGroups.getOrDefault(address.group(), List.of()).contains(address.version());
   }
 
   /// Replaces the custom resources of the catalog, unless it has exactly these.

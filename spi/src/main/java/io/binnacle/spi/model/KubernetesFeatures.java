@@ -55,10 +55,22 @@ public final class KubernetesFeatures {
     return enabledGates;
   }
 
-  /// Returns whether a built-in resource is served: the version has it, and neither a feature gate
-  /// nor `--runtime-config` disables it. False for custom resources and aggregated APIs.
+  /// Returns whether a built-in resource is served: the version has it, no feature gate disables
+  /// it, and it is enabled by default or by `--runtime-config`. False for custom resources and
+  /// aggregated APIs.
   public boolean serves(GroupVersionResource resource) {
     return resources.contains(resource);
+  }
+
+  /// Returns whether a built-in resource is served in any API version. If so, the server and its
+  /// plugins can use the resource in its stable version, even where clients have only a beta one.
+  public boolean servesAnyVersionOf(GroupVersionResource resource) {
+    return serves(resource)
+        || resources.stream()
+            .anyMatch(
+                other ->
+                    other.resource().equals(resource.resource())
+                        && other.group().equals(resource.group()));
   }
 
   /// Returns the built-in resources that are served, in no order.

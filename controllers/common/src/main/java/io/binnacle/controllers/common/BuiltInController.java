@@ -142,7 +142,7 @@ public record BuiltInController<C extends Record>(
         requirement);
   }
 
-  /// Returns a controller that runs only where a built-in resource is served.
+  /// Returns a controller that runs only where a built-in resource is served, in any version.
   public BuiltInController<C> onlyIfServed(ResourceType<?> type) {
     return new BuiltInController<>(
         name,
@@ -153,7 +153,7 @@ public record BuiltInController<C extends Record>(
         serviceAccount,
         eventComponent,
         isOnByDefault,
-        requirement.and(features -> features.serves(type.resource())));
+        requirement.and(features -> features.servesAnyVersionOf(type.resource())));
   }
 
   @Override

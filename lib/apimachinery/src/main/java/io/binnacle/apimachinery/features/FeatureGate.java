@@ -1,6 +1,7 @@
 package io.binnacle.apimachinery.features;
 
 import io.binnacle.spi.model.KubernetesFeatures;
+import java.util.List;
 
 /// The feature gates that Binnacle implements, both enabled and disabled. `gate-support.txt`
 /// classifies all others.
@@ -20,13 +21,13 @@ public enum FeatureGate {
   DRA_CONSUMABLE_CAPACITY("DRAConsumableCapacity"),
   DRA_DEVICE_BINDING_CONDITIONS("DRADeviceBindingConditions"),
   DRA_DEVICE_TAINTS("DRADeviceTaints"),
-  DRA_DEVICE_TAINT_RULES("DRADeviceTaintRules", "devicetaintrules.resource.k8s.io"),
+  DRA_DEVICE_TAINT_RULES("DRADeviceTaintRules"),
   DRA_EXTENDED_RESOURCE("DRAExtendedResource"),
   DRA_PARTITIONABLE_DEVICES("DRAPartitionableDevices"),
   DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION("DRAResourceClaimGranularStatusAuthorization"),
   ENV_FILES("EnvFiles"),
   EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES("ExcludeAdmissionWebhookVirtualResources"),
-  GENERIC_WORKLOAD("GenericWorkload"),
+  GENERIC_WORKLOAD("GenericWorkload", "podgroups.scheduling.k8s.io", "workloads.scheduling.k8s.io"),
   HOSTNAME_OVERRIDE("HostnameOverride"),
   HPA_CONFIGURABLE_TOLERANCE("HPAConfigurableTolerance"),
   HPA_GENERATION("HPAGeneration"),
@@ -64,16 +65,14 @@ public enum FeatureGate {
   WEBHOOK_ROUND_TRIP_LOAD_BALANCING("WebhookRoundTripLoadBalancing");
 
   private final String gateName;
-  private final String resource;
 
-  FeatureGate(String gateName) {
-    this(gateName, "");
-  }
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+  private final List<String> resources;
 
-  /// @param resource a resource that is served only while the gate is enabled
-  FeatureGate(String gateName, String resource) {
+  /// @param resources those that are served only while the gate is enabled
+  FeatureGate(String gateName, String... resources) {
     this.gateName = gateName;
-    this.resource = resource;
+    this.resources = List.of(resources);
   }
 
   /// Returns the name in `--feature-gates`.
@@ -87,6 +86,6 @@ public enum FeatureGate {
 
   /// Returns whether the gate decides if a resource, such as `deployments.apps`, is served.
   boolean guards(String qualifiedResource) {
-    return resource.equals(qualifiedResource);
+    return resources.contains(qualifiedResource);
   }
 }

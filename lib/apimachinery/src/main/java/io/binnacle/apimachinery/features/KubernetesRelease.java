@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.schema.SchemaSet;
+import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -11,6 +12,7 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// A Kubernetes release that Binnacle serves, with the facts that the generated tables have about
 /// it. There is one instance for each line of `versions.txt`. Immutable and thread-safe.
@@ -36,6 +39,7 @@ public final class KubernetesRelease {
   private final Lazy<Map<String, GateSupport>> support = new Lazy<>(this::readSupport);
   private final Lazy<List<GroupVersionResource>> resources = new Lazy<>(this::readResources);
   private final Lazy<KubernetesFeatures> defaults = new Lazy<>(() -> features(Map.of()));
+  private final Map<String, StructSchema> borrowedSchemas = new ConcurrentHashMap<>();
 
   private KubernetesRelease(KubernetesVersion version) {
     this.version = version;
@@ -87,6 +91,27 @@ public final class KubernetesRelease {
     return BuiltInSchemas.of(version);
   }
 
+  /// Returns the schema of a kind. If this release lacks the kind, the schema is that of the
+  /// nearest release that has it, whose tables are read only when the fields are needed.
+  public StructSchema schemaOf(GroupVersionKind kind) {
+    String name = BuiltInSchemas.nameOf(kind);
+    return schemas()
+        .find(name)
+        .orElseGet(
+            () ->
+                borrowedSchemas.computeIfAbsent(
+                    name, _ -> new StructSchema(name, false, () -> nearestSchema(name).fields())));
+  }
+
+  private StructSchema nearestSchema(String name) {
+    return ALL.stream()
+        .sorted(Comparator.comparingInt(other -> Math.abs(other.version.minor() - version.minor())))
+        .map(other -> other.schemas().find(name))
+        .flatMap(Optional::stream)
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no release has the schema " + name));
+  }
+
   /// Returns the features of a control plane without `--feature-gates` and `--runtime-config`.
   public KubernetesFeatures defaults() {
     return defaults.get();
@@ -104,7 +129,7 @@ public final class KubernetesRelease {
     }
     Set<GroupVersionResource> served = new HashSet<>();
     for (GroupVersionResource resource : resources()) {
-      if (isStable(resource.version()) && !isBehindDisabledGate(resource, enabled)) {
+      if (isStable(resource.version()) && disabledGateOf(resource, enabled).isEmpty()) {
         served.add(resource);
       }
     }
@@ -125,15 +150,26 @@ public final class KubernetesRelease {
     return !apiVersion.contains("alpha") && !apiVersion.contains("beta");
   }
 
-  /// A gate that the release no longer has guards nothing.
-  private boolean isBehindDisabledGate(GroupVersionResource resource, Set<String> enabled) {
+  /// Returns the gate that keeps a resource from being served. A gate that the release no longer
+  /// has guards nothing.
+  ///
+  /// @param enabled the names of the enabled gates
+  public Optional<String> disabledGateOf(GroupVersionResource resource, Set<String> enabled) {
     String name = resource.qualifiedResource();
     for (FeatureGate gate : FeatureGate.values()) {
-      if (gate.guards(name)) {
-        return gates().containsKey(gate.gateName()) && !enabled.contains(gate.gateName());
+      if (gate.guards(name)
+          && gates().containsKey(gate.gateName())
+          && !enabled.contains(gate.gateName())) {
+        return Optional.of(gate.gateName());
       }
     }
-    return false;
+    return Optional.empty();
+  }
+
+  /// Returns whether `--runtime-config` can enable one of the [#resources]. Binnacle lacks the
+  /// alpha APIs and coordinated leader election.
+  public static boolean isImplemented(GroupVersionResource resource) {
+    return !resource.version().contains("alpha") && !resource.resource().equals("leasecandidates");
   }
 
   private static List<KubernetesRelease> readAll() {

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Applies `--runtime-config` to the resources that the feature gates leave. Where kube-apiserver
+/// Applies `--runtime-config` to the resources that the feature gates allow. Where kube-apiserver
 /// rejects an item, the message starts with its words. For one use by one thread.
 final class RuntimeConfigFlag {
   private static final String ALL = "api/all";
@@ -48,9 +48,15 @@ final class RuntimeConfigFlag {
     if (rules.size() == 1 && all != null && !all.isEnabled()) {
       reject(all, "invalid runtime-config with only api/all=false");
     }
-    warnOfPrereleases();
-    Set<GroupVersionResource> served = new HashSet<>(features.resources());
-    served.removeIf(resource -> ruleFor(resource).filter(rule -> !rule.isEnabled()).isPresent());
+    warnOfMissingApis();
+    Set<GroupVersionResource> served = new HashSet<>();
+    for (GroupVersionResource resource : release.resources()) {
+      if (ruleFor(resource).map(Rule::isEnabled).orElse(features.serves(resource))
+          && KubernetesRelease.isImplemented(resource)
+          && release.disabledGateOf(resource, features.enabledGates()).isEmpty()) {
+        served.add(resource);
+      }
+    }
     return KubernetesFeatures.of(features.version(), features.enabledGates(), served);
   }
 
@@ -84,17 +90,16 @@ final class RuntimeConfigFlag {
     String[] parts = rule.key().split("/", -1);
     String groupVersion = parts[0] + "/" + parts[1];
     boolean isStable = KubernetesRelease.isStable(parts[1]);
+    List<GroupVersionResource> matches = matches(rule.key());
     if (!isStable && !rule.isEnabled()) {
       // kube-apiserver also accepts API versions that it stopped serving long ago.
       return;
     }
-    List<GroupVersionResource> matches = matches(rule.key());
     if (!matches.isEmpty()) {
-      if (!isStable) {
-        reject(
-            rule,
-            "cannot enable %s, Binnacle serves no alpha or beta APIs%s"
-                .formatted(rule.item().key(), stableAlternative(matches)));
+      if (matches.stream().noneMatch(KubernetesRelease::isImplemented)) {
+        reject(rule, "cannot enable " + rule.item().key() + ", " + whyMissing(matches));
+      } else if (!isStable) {
+        warnOfDisabledGates(rule, matches);
       }
     } else if (release.resources().stream().noneMatch(each -> each.group().equals(parts[0]))) {
       reject(rule, "unknown api groups " + groupVersion);
@@ -110,32 +115,55 @@ final class RuntimeConfigFlag {
     }
   }
 
-  /// Returns a hint that names the first release in which the resources are stable, if any.
-  private String stableAlternative(List<GroupVersionResource> prereleases) {
+  private String whyMissing(List<GroupVersionResource> missing) {
+    return missing.getFirst().version().contains("alpha")
+        ? "Binnacle serves no alpha APIs" + alternative(missing)
+        : "Binnacle does not implement this beta API";
+  }
+
+  /// Returns a hint that names the first release with a later version of the resources, if any.
+  private String alternative(List<GroupVersionResource> alphas) {
     List<KubernetesRelease> all = KubernetesRelease.ALL;
-    String group = prereleases.getFirst().group();
+    String group = alphas.getFirst().group();
     for (KubernetesRelease candidate : all.subList(all.indexOf(release), all.size())) {
-      if (prereleases.stream()
-          .map(each -> new GroupVersionResource(group, "v1", each.resource()))
-          .allMatch(candidate.resources()::contains)) {
-        return "; use " + group + "/v1 in Kubernetes " + candidate;
+      for (String version : List.of("v1", "v1beta2", "v1beta1")) {
+        if (alphas.stream()
+            .map(each -> new GroupVersionResource(group, version, each.resource()))
+            .filter(KubernetesRelease::isImplemented)
+            .anyMatch(candidate.resources()::contains)) {
+          return "; use " + group + "/" + version + " in Kubernetes " + candidate;
+        }
       }
     }
     return "";
   }
 
-  /// Only wildcards can still enable alpha and beta APIs here.
-  private void warnOfPrereleases() {
+  /// kube-apiserver accepts a key whose resources all lack their gates, and serves none of them.
+  private void warnOfDisabledGates(Rule rule, List<GroupVersionResource> matches) {
+    List<String> gates =
+        matches.stream()
+            .flatMap(each -> release.disabledGateOf(each, features.enabledGates()).stream())
+            .toList();
+    if (gates.size() == matches.size()) {
+      problems.warn(
+          rule.item().key()
+              + " stays disabled without the feature gate "
+              + String.join(" or ", new TreeSet<>(gates)));
+    }
+  }
+
+  /// Only wildcards can still ask for the APIs that Binnacle lacks.
+  private void warnOfMissingApis() {
     Set<String> skipped = new TreeSet<>();
     for (GroupVersionResource resource : release.resources()) {
-      if (!KubernetesRelease.isStable(resource.version())
+      if (!KubernetesRelease.isImplemented(resource)
           && ruleFor(resource).filter(Rule::isEnabled).isPresent()) {
         skipped.add(groupVersion(resource));
       }
     }
     if (!skipped.isEmpty()) {
       problems.warn(
-          "these APIs stay disabled, because Binnacle serves no alpha or beta APIs: "
+          "these APIs stay disabled, because Binnacle does not implement them: "
               + String.join(", ", skipped));
     }
   }

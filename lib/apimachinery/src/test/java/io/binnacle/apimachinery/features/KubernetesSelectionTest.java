@@ -83,8 +83,10 @@ class KubernetesSelectionTest {
           1.36 | apps/v1/Deployments=false | invalid key apps/v1/Deployments: group/version/resource and resource is always lowercase plural, not "Deployments"
           1.36 | batch/v1beta1=true | Kubernetes 1.36 does not have batch/v1beta1
           1.36 | certificates.k8s.io/v1/clustertrustbundles | Kubernetes 1.36 does not have certificates.k8s.io/v1/clustertrustbundles
-          1.36 | certificates.k8s.io/v1beta1=true | cannot enable certificates.k8s.io/v1beta1, Binnacle serves no alpha or beta APIs; use certificates.k8s.io/v1 in Kubernetes 1.37
-          1.37 | lifecycle.k8s.io/v1alpha1/evictions=true | cannot enable lifecycle.k8s.io/v1alpha1/evictions, Binnacle serves no alpha or beta APIs
+          1.36 | certificates.k8s.io/v1alpha1=true | cannot enable certificates.k8s.io/v1alpha1, Binnacle serves no alpha APIs; use certificates.k8s.io/v1beta1 in Kubernetes 1.36
+          1.37 | lifecycle.k8s.io/v1alpha1/evictions=true | cannot enable lifecycle.k8s.io/v1alpha1/evictions, Binnacle serves no alpha APIs
+          1.36 | coordination.k8s.io/v1beta1=true | cannot enable coordination.k8s.io/v1beta1, Binnacle does not implement this beta API
+          1.37 | networking.k8s.io/v1beta1=true | Kubernetes 1.37 does not have networking.k8s.io/v1beta1
           """)
   void rejectsAnApiOrIgnoresItWithAWarning(String version, String api, String why)
       throws SpiException {
@@ -184,15 +186,47 @@ class KubernetesSelectionTest {
         .containsExactly("v1 storageversionmigrations");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.34 | | admissionregistration.k8s.io/v1beta1 | mutatingadmissionpolicies,mutatingadmissionpolicybindings
+          1.36 | | resource.k8s.io/v1beta2/devicetaintrules | devicetaintrules
+          1.36 | | networking.k8s.io/v1beta1,networking.k8s.io/v1beta1/ipaddresses=false | servicecidrs
+          1.36 | ClusterTrustBundle=true | certificates.k8s.io/v1beta1 | clustertrustbundles
+          1.37 | GenericWorkload=true | scheduling.k8s.io/v1beta1 | podgroups,workloads
+          """)
+  void enablesBetaResources(String version, String gates, String config, String expected)
+      throws SpiException {
+    KubernetesRelease release = KubernetesRelease.of(version);
+
+    assertThat(
+            selection(gates == null ? "" : gates, config)
+                .resolve(release, warnings::add)
+                .resources())
+        .containsAll(release.defaults().resources())
+        .filteredOn(resource -> resource.version().contains("beta"))
+        .extracting(GroupVersionResource::resource)
+        .containsExactlyInAnyOrder(expected.split(","));
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aBetaApiWithoutItsGateIsAWarning() throws SpiException {
+    assertThat(selection("", "scheduling.k8s.io/v1beta1").resolve(V137, warnings::add))
+        .isEqualTo(V137.defaults());
+    assertThat(warnings).singleElement().asString().endsWith("the feature gate GenericWorkload");
+  }
+
   @Test
   void aWildcardNamesTheApisThatItCannotEnable() throws SpiException {
-    assertThat(selection("", "api/alpha=false,api/all=true").resolve(V137, warnings::add))
-        .isEqualTo(V137.defaults());
-    assertThat(warnings)
-        .singleElement()
-        .asString()
-        .contains("resource.k8s.io/v1beta2", "scheduling.k8s.io/v1beta1")
-        .doesNotContain("v1alpha");
+    assertThat(
+            selection("", "api/alpha=false,api/all=true").resolve(V137, warnings::add).resources())
+        .extracting(GroupVersionResource::apiVersion)
+        .contains("resource.k8s.io/v1beta1", "certificates.k8s.io/v1beta1")
+        .doesNotContain("coordination.k8s.io/v1beta1", "scheduling.k8s.io/v1beta1");
+    assertThat(warnings).singleElement().asString().endsWith("them: coordination.k8s.io/v1beta1");
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.binnacle.apis.kind;
 
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
@@ -65,7 +65,9 @@ public final class BuiltInResource implements ServedResource {
             .<StorageConversion>map(
                 known ->
                     new BuiltInStorageConversion(
-                        known, schema, BuiltInSchemas.of(kind.features().version(), storageKind())))
+                        known,
+                        schema,
+                        KubernetesRelease.of(kind.features()).schemaOf(storageKind())))
             .orElse(kind.repair());
     this.fieldManagers =
         new Lazy<>(
@@ -236,7 +238,12 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public Optional<String> deprecationWarning() {
-    return kind.deprecation();
+    return kind.deprecation().map(Deprecation::warning);
+  }
+
+  @Override
+  public String removedRelease() {
+    return kind.deprecation().map(Deprecation::removedRelease).orElse("");
   }
 
   @Override

@@ -10,13 +10,14 @@ import static io.binnacle.kernel.operation.Verb.UPDATE;
 import static io.binnacle.kernel.operation.Verb.WATCH;
 
 import io.binnacle.apimachinery.apply.ResetFields;
-import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.CellPrinter;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.apis.conversion.SameFieldsConversion;
 import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.kind.MetadataRules.Check;
 import io.binnacle.apis.printing.TablePrinters;
@@ -59,7 +60,7 @@ import java.util.function.UnaryOperator;
 /// Collects the parts of a [KindDefinition]. A kind sets only what differs from a plain stored
 /// resource. Confined to one thread.
 public final class KindBuilder {
-  private final GroupVersionKind kind;
+  private GroupVersionKind kind;
   private final String plural;
   private final boolean namespaced;
   private final List<SubresourceDefinition> subresources = new ArrayList<>();
@@ -73,7 +74,7 @@ public final class KindBuilder {
   private List<String> categories = List.of();
   private List<String> verbs =
       words(CREATE, DELETE, DELETE_COLLECTION, GET, LIST, PATCH, UPDATE, WATCH);
-  private Optional<String> deprecation = Optional.empty();
+  private Optional<Deprecation> deprecation = Optional.empty();
   private String storagePath;
   private StorageTraits storage = StorageTraits.DEFAULT;
   private Optional<Conversion> conversion = Optional.empty();
@@ -117,7 +118,7 @@ public final class KindBuilder {
 
   /// Sets the warning for every request.
   public KindBuilder deprecated(String warning) {
-    deprecation = Optional.of(warning);
+    deprecation = Optional.of(new Deprecation(warning, ""));
     return this;
   }
 
@@ -322,13 +323,30 @@ public final class KindBuilder {
     return this;
   }
 
+  /// Turns the definition of a stable kind into that of one of its beta versions.
+  public KindBuilder inVersion(BetaVersion beta, KubernetesVersion served) {
+    GroupVersionKind stable = kind;
+    conversion(new SameFieldsConversion(beta.address(), address()));
+    kind = new GroupVersionKind(stable.group(), beta.address().version(), stable.kind());
+    subresources.replaceAll(
+        own ->
+            own.kind().equals(stable)
+                ? new SubresourceDefinition(own.name(), kind, own.hasForeignKind(), own.verbs())
+                : own);
+    deprecation = beta.deprecation(served, kind.kind());
+    // The stable kind has registered them.
+    defaults.clear();
+    return this;
+  }
+
   public GroupVersionResource address() {
     return new GroupVersionResource(kind.group(), kind.version(), plural);
   }
 
-  /// Returns the definition for control planes with these features, whose version has the kind.
+  /// Returns the definition for control planes with these features. Their version may lack the
+  /// kind.
   public KindDefinition build(KubernetesFeatures features) {
-    StructSchema schema = BuiltInSchemas.of(features.version(), kind);
+    StructSchema schema = KubernetesRelease.of(features).schemaOf(kind);
     return new KindDefinition(
         features,
         new ResourceDefinition(

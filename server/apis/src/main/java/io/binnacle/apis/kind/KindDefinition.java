@@ -48,7 +48,7 @@ public record KindDefinition(
     ResourceDefinition resource,
     Optional<Conversion> conversion,
     StorageConversion repair,
-    Optional<String> deprecation,
+    Optional<Deprecation> deprecation,
     Function<ClusterLookups, Strategy> strategy,
     List<TypeDefault> defaults,
     Supplier<List<GatedFields>> disabledFields,

@@ -65,7 +65,7 @@ public final class ConfiguredEncryption {
         open(
             options,
             new EncryptionFactory(
-                builtInResources(List.of(options.kubernetes())),
+                builtInResources(options.kubernetes()),
                 runtime.featureMetrics().encryption(),
                 runtime
                     .featureMetrics()
@@ -118,7 +118,7 @@ public final class ConfiguredEncryption {
       return () -> secrets;
     }
     if (encryption.configurationFile().isEmpty() && !Files.exists(own)) {
-      Encryption none = Encryption.none(builtInResources(List.of(options.kubernetes())));
+      Encryption none = Encryption.none(builtInResources(options.kubernetes()));
       return () -> none;
     }
     ConfiguredEncryption configured =
@@ -169,11 +169,10 @@ public final class ConfiguredEncryption {
         : SpiException.misconfigured(file + ": " + e.getMessage());
   }
 
-  /// The keys of built-in resources in the store, including those of disabled ones.
-  static StorageResources builtInResources(List<KubernetesApi> apis) {
+  /// The keys of built-in resources in the store, which are the same in all Kubernetes versions.
+  static StorageResources builtInResources(KubernetesApi api) {
     Map<String, String> names = new HashMap<>();
-    for (ResourceDefinition resource :
-        apis.stream().flatMap(api -> api.completeCatalog().all().stream()).toList()) {
+    for (ResourceDefinition resource : api.completeCatalog().all()) {
       // Events have two groups; the core one comes first, and its name counts.
       if (resource.isStored()) {
         names.putIfAbsent(resource.storagePath(), resource.address().qualifiedResource());

@@ -1,6 +1,5 @@
 package io.binnacle.server.encryption;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
@@ -8,7 +7,6 @@ import io.binnacle.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.encryption.EncryptionFactory;
 import io.binnacle.encryption.EncryptionMetrics;
 import io.binnacle.encryption.EncryptionProvider;
-import io.binnacle.encryption.StorageResources;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.options.ObjectFile;
@@ -41,7 +39,9 @@ public final class OfflineEncryption implements AutoCloseable {
 
   /// Returns the encryption that has no keys.
   public static OfflineEncryption none() {
-    return new OfflineEncryption(new Metrics(), Encryption.none(resourcesOfAllVersions()));
+    return new OfflineEncryption(
+        new Metrics(),
+        Encryption.none(ConfiguredEncryption.builtInResources(BuiltInApis.defaults())));
   }
 
   /// Returns an encryption with only the keys in an `EncryptionConfiguration`, for decrypting. It
@@ -79,7 +79,7 @@ public final class OfflineEncryption implements AutoCloseable {
       EncryptionMetrics encryptionMetrics = new EncryptionMetrics(metrics.registry());
       EncryptionFactory factory =
           new EncryptionFactory(
-              resourcesOfAllVersions(),
+              ConfiguredEncryption.builtInResources(BuiltInApis.defaults()),
               encryptionMetrics,
               encryptionMetrics.registerEnvelopes("", clock),
               new SecureRandom(),
@@ -89,12 +89,6 @@ public final class OfflineEncryption implements AutoCloseable {
       metrics.close();
       throw e;
     }
-  }
-
-  /// The data can be of any Kubernetes version.
-  private static StorageResources resourcesOfAllVersions() {
-    return ConfiguredEncryption.builtInResources(
-        KubernetesRelease.ALL.stream().map(release -> BuiltInApis.of(release.defaults())).toList());
   }
 
   public ValueEncryption values() {

@@ -1,6 +1,8 @@
 package io.binnacle.controllers.common.claim;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.DeviceTaintSelector;
@@ -9,12 +11,15 @@ import java.util.Optional;
 
 /// The DeviceTaintRules of a cluster, by which administrators taint devices. Thread-safe.
 ///
-/// @param informer empty if the control plane does not serve the kind
+/// @param informer empty if the control plane does not serve the kind, or its feature gate is
+///   disabled
 public record DeviceTaintRules(Optional<TypedInformer<DeviceTaintRule>> informer) {
 
   public static DeviceTaintRules of(PluginContext context) {
+    KubernetesFeatures features = context.kubernetesFeatures();
     return new DeviceTaintRules(
-        context.kubernetesFeatures().serves(DeviceTaintRule.TYPE.resource())
+        FeatureGate.DRA_DEVICE_TAINT_RULES.isEnabledIn(features)
+                && features.servesAnyVersionOf(DeviceTaintRule.TYPE.resource())
             ? Optional.of(TypedInformer.of(context, DeviceTaintRule.TYPE))
             : Optional.empty());
   }
