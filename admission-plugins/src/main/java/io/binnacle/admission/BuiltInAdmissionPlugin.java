@@ -44,15 +44,18 @@ import io.binnacle.admission.unconditional.AlwaysDeny;
 import io.binnacle.admission.webhook.MutatingAdmissionWebhook;
 import io.binnacle.admission.webhook.ValidatingAdmissionWebhook;
 import io.binnacle.admission.webhook.WebhookSettings;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.admission.AdmissionPlugin;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedReader;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Lists the admission plugins, in the order in which kube-apiserver calls them.
 public final class BuiltInAdmissionPlugin implements Plugin {
@@ -122,11 +125,23 @@ public final class BuiltInAdmissionPlugin implements Plugin {
         of("certificate-subject-restriction", 1_900, _ -> new CertificateSubjectRestriction()),
         reading("default-ingress-class", 2_000, DefaultIngressClass::new),
         of("deny-service-external-ips", 2_100, _ -> new DenyServiceExternalIps()),
-        reading("pod-topology-labels", 2_200, PodTopologyLabels::new),
+        readingIf(
+            FeatureGate.POD_TOPOLOGY_LABELS_ADMISSION::isEnabledIn,
+            "pod-topology-labels",
+            2_200,
+            PodTopologyLabels::new),
         inactive("pod-group-workload-exists", 2_300),
-        reading("node-declared-feature-validator", 2_400, NodeDeclaredFeatureValidator::new),
+        readingIf(
+            FeatureGate.NODE_DECLARED_FEATURES::isEnabledIn,
+            "node-declared-feature-validator",
+            2_400,
+            NodeDeclaredFeatureValidator::new),
         inactive("job-validation", 2_500),
-        reading("pod-resize-validator", 2_600, PodResizeValidator::new),
+        readingIf(
+            features -> features.version().isAtLeast(1, 36),
+            "pod-resize-validator",
+            2_600,
+            PodResizeValidator::new),
         // After the plugins that set defaults, so that webhooks receive complete objects.
         new Factory<>(
             "mutating-admission-webhook",
@@ -152,6 +167,21 @@ public final class BuiltInAdmissionPlugin implements Plugin {
   private static AdmissionFactory<?> reading(
       String name, int order, Function<TypedReader, AdmissionPlugin> constructor) {
     return of(name, order, context -> constructor.apply(new TypedReader(context.objects())));
+  }
+
+  /// Returns a plugin that does nothing in a control plane that lacks its feature.
+  private static AdmissionFactory<?> readingIf(
+      Predicate<KubernetesFeatures> isActive,
+      String name,
+      int order,
+      Function<TypedReader, AdmissionPlugin> constructor) {
+    return of(
+        name,
+        order,
+        context ->
+            isActive.test(context.kubernetesFeatures())
+                ? constructor.apply(new TypedReader(context.objects()))
+                : new InactiveAdmission());
   }
 
   /// Returns a plugin that kube-apiserver enables by default, but that does nothing while its

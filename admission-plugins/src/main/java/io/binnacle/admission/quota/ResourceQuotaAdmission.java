@@ -24,9 +24,7 @@ public final class ResourceQuotaAdmission implements ValidatingAdmission {
   public static ResourceQuotaAdmission of(ResourceQuotaSettings settings, PluginContext context) {
     return new ResourceQuotaAdmission(
         new EvaluatorRegistry(
-            context.kubernetesFeatures().version(),
-            context.clock(),
-            QuotaUsageLookup.of(context.client())),
+            context.kubernetesFeatures(), context.clock(), QuotaUsageLookup.of(context.client())),
         new QuotaBatches(
             new QuotaLedger(new TypedClient(context.client())),
             new RequiredQuotas(settings.limitedResources())));

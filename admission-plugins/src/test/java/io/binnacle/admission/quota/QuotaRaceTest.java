@@ -44,7 +44,7 @@ class QuotaRaceTest {
       plugins.add(
           new ResourceQuotaAdmission(
               new EvaluatorRegistry(
-                  KubernetesRelease.DEFAULT.defaults().version(),
+                  KubernetesRelease.DEFAULT.defaults(),
                   Clock.systemUTC(),
                   QuotaUsageLookup.of(new FakeClient())),
               new QuotaBatches(

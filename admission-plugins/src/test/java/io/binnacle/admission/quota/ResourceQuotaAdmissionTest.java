@@ -41,7 +41,7 @@ class ResourceQuotaAdmissionTest {
   private ResourceQuotaAdmission pluginWith(LimitedResource... limited) {
     return new ResourceQuotaAdmission(
         new EvaluatorRegistry(
-            KubernetesRelease.DEFAULT.defaults().version(), CLOCK, QuotaUsageLookup.of(client)),
+            KubernetesRelease.DEFAULT.defaults(), CLOCK, QuotaUsageLookup.of(client)),
         new QuotaBatches(
             new QuotaLedger(new TypedClient(client)), new RequiredQuotas(List.of(limited))));
   }

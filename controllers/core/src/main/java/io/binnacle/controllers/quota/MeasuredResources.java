@@ -52,9 +52,7 @@ final class MeasuredResources implements AutoCloseable {
     this.context = context;
     this.evaluators =
         new EvaluatorRegistry(
-            context.kubernetesFeatures().version(),
-            context.clock(),
-            new DeviceClassAndPodCache(context));
+            context.kubernetesFeatures(), context.clock(), new DeviceClassAndPodCache(context));
     this.deletions = deletions;
   }
 

@@ -1,7 +1,8 @@
 package io.binnacle.kinds.quota;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -27,15 +28,18 @@ public final class EvaluatorRegistry {
   private final Map<String, Evaluator> specificEvaluators;
   private final Map<String, Evaluator> countEvaluators = new ConcurrentHashMap<>();
 
-  public EvaluatorRegistry(KubernetesVersion version, Clock clock, QuotaUsageLookup objects) {
-    PodEvaluator pods = new PodEvaluator(clock, version);
+  public EvaluatorRegistry(KubernetesFeatures features, Clock clock, QuotaUsageLookup objects) {
+    PodEvaluator pods = new PodEvaluator(clock, features.version());
+    Optional<ExtendedResourceUsage> extendedResources =
+        FeatureGate.DRA_EXTENDED_RESOURCE.isEnabledIn(features)
+            ? Optional.of(new ExtendedResourceUsage(objects, pods))
+            : Optional.empty();
     specificEvaluators =
         Map.of(
             "pods", pods,
             "services", new ServiceEvaluator(),
             "persistentvolumeclaims", new PersistentVolumeClaimEvaluator(),
-            "resourceclaims.resource.k8s.io",
-                new ResourceClaimEvaluator(new ExtendedResourceUsage(objects, pods)));
+            "resourceclaims.resource.k8s.io", new ResourceClaimEvaluator(extendedResources));
   }
 
   /// Returns the evaluator of a resource; empty if quotas ignore the resource.

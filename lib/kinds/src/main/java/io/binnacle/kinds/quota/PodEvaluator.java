@@ -65,12 +65,10 @@ final class PodEvaluator implements Evaluator {
 
   @Override
   public SortedSet<String> matchingResources(Set<String> names) {
-    return names.stream()
-        .filter(PodEvaluator::isMeasured)
-        .collect(Collectors.toCollection(TreeSet::new));
+    return names.stream().filter(this::isMeasured).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static boolean isMeasured(String name) {
+  private boolean isMeasured(String name) {
     return name.equals(COUNT)
         || name.equals(PODS)
         || COMPUTE_RESOURCES.contains(name)
@@ -80,7 +78,11 @@ final class PodEvaluator implements Evaluator {
         || name.startsWith(HUGE_PAGES)
         || name.startsWith(REQUESTS + HUGE_PAGES)
         || (name.startsWith(REQUESTS)
-            && (isExtendedResource(name) || name.startsWith(REQUESTS + DEVICE_CLASS)));
+            && (isExtendedResource(name) || isDeviceClass(name.substring(REQUESTS.length()))));
+  }
+
+  private boolean isDeviceClass(String resource) {
+    return resource.startsWith(DEVICE_CLASS) && version.isAtLeast(1, 35);
   }
 
   private static boolean isExtendedResource(String name) {
@@ -98,7 +100,7 @@ final class PodEvaluator implements Evaluator {
   }
 
   /// Returns what a pod with these requests and limits uses of quotas, e.g. of `requests.cpu`.
-  private static ResourceList resourceUsage(ResourceList requests, ResourceList limits) {
+  private ResourceList resourceUsage(ResourceList requests, ResourceList limits) {
     SortedMap<String, Quantity> used = new TreeMap<>();
     used.put(PODS, Quantity.of(1));
     requests
@@ -108,7 +110,7 @@ final class PodEvaluator implements Evaluator {
               if (COMPUTE_RESOURCES.contains(name) || name.startsWith(HUGE_PAGES)) {
                 used.put(name, quantity);
                 used.put(REQUESTS + name, quantity);
-              } else if (name.startsWith(DEVICE_CLASS)
+              } else if (isDeviceClass(name)
                   || (isExtendedResource(name) && !name.startsWith(REQUESTS))) {
                 used.put(REQUESTS + name, quantity);
               }

@@ -18,9 +18,10 @@ final class ResourceClaimEvaluator implements Evaluator {
   /// The maximum number of devices of one claim. A request for all devices is counted as this many.
   private static final long MAX_DEVICES = 32;
 
-  private final ExtendedResourceUsage extendedResources;
+  /// Empty while `DRAExtendedResource` is disabled.
+  private final Optional<ExtendedResourceUsage> extendedResources;
 
-  ResourceClaimEvaluator(ExtendedResourceUsage extendedResources) {
+  ResourceClaimEvaluator(Optional<ExtendedResourceUsage> extendedResources) {
     this.extendedResources = extendedResources;
   }
 
@@ -28,7 +29,9 @@ final class ResourceClaimEvaluator implements Evaluator {
   public SortedSet<String> matchingResources(Set<String> names) {
     SortedSet<String> matching = new TreeSet<>();
     for (String name : names) {
-      if (name.equals(COUNT) || name.endsWith(DEVICES) || extendedResources.isMeasured(name)) {
+      if (name.equals(COUNT)
+          || name.endsWith(DEVICES)
+          || extendedResources.filter(usage -> usage.isMeasured(name)).isPresent()) {
         matching.add(name);
       }
     }
@@ -37,11 +40,15 @@ final class ResourceClaimEvaluator implements Evaluator {
 
   @Override
   public ResourceList usage(ObjectValue claim) {
-    ResourceList byClass = ResourceList.none();
-    for (ObjectValue request : claim.objects("spec", "devices", "requests")) {
-      byClass = byClass.plus(devices(request));
-    }
-    ResourceList used = extendedResources.of(claim, byClass).with(COUNT, Quantity.of(1));
+    ResourceList byClass =
+        claim.objects("spec", "devices", "requests").stream()
+            .map(ResourceClaimEvaluator::devices)
+            .reduce(ResourceList.none(), ResourceList::plus);
+    ResourceList used =
+        extendedResources
+            .map(usage -> usage.of(claim, byClass))
+            .orElse(ResourceList.none())
+            .with(COUNT, Quantity.of(1));
     for (String deviceClass : byClass.names()) {
       used = used.with(deviceClass + DEVICES, byClass.quantity(deviceClass));
     }

@@ -10,6 +10,7 @@ import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +44,19 @@ class PodEvaluatorTest {
     ResourceList usage = evaluator(minor).usage(pod);
     assertThat(usage.quantity("requests.cpu").amount().longValue()).isEqualTo(cpu);
     assertThat(usage.quantity("limits.cpu").amount().longValue()).isEqualTo(cpu);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"34, false", "35, true"})
+  void requestsOfADeviceClassCountSince135(int minor, boolean isCounted) {
+    String resource = "deviceclass.resource.kubernetes.io/gpu";
+    ObjectValue container =
+        ObjectValue.empty().withAt(Value.of("1"), "resources", "requests", resource);
+    ObjectValue pod = ObjectValue.empty().withAt(ListValue.of(container), "spec", "containers");
+
+    assertThat(evaluator(minor).usage(pod).has("requests." + resource)).isEqualTo(isCounted);
+    assertThat(evaluator(minor).matchingResources(Set.of("requests." + resource)))
+        .hasSize(isCounted ? 1 : 0);
   }
 
   private static ObjectValue withCpu(String container, String cpu) {

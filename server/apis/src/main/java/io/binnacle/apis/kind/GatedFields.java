@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 ///
 /// @param gate the name of the feature gate
 /// @param paths the steps to each of its fields
-public record GatedFields(String gate, List<List<String>> paths) {
+public record GatedFields(String gate, List<List<String>> paths) implements GatedFeature {
   /// @param paths steps joined by dots. The step `*` is every item or member. A field whose step
   ///   ends in `?` is dropped too if nothing is left in it.
   public static GatedFields of(String gate, String... paths) {
@@ -40,8 +40,8 @@ public record GatedFields(String gate, List<List<String>> paths) {
             .toList());
   }
 
-  /// Returns the same feature with only the fields that a kind has in one Kubernetes version.
-  GatedFields within(StructSchema kind) {
+  @Override
+  public GatedFields within(StructSchema kind) {
     return new GatedFields(gate, paths.stream().filter(path -> defines(kind, path)).toList());
   }
 
@@ -61,10 +61,8 @@ public record GatedFields(String gate, List<List<String>> paths) {
     };
   }
 
-  /// Returns the object without the feature's fields, unless the stored object has one of them.
-  ///
-  /// @param old the stored object; empty on creation
-  ObjectValue drop(ObjectValue object, Optional<ObjectValue> old) {
+  @Override
+  public ObjectValue drop(ObjectValue object, Optional<ObjectValue> old) {
     if (!isUsedBy(object) || old.filter(this::isUsedBy).isPresent()) {
       return object;
     }

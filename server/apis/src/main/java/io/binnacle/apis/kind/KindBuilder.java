@@ -66,7 +66,7 @@ public final class KindBuilder {
   private final List<SubresourceDefinition> subresources = new ArrayList<>();
   private final Map<Route, Function<ApiDependencies, Operation>> operations = new HashMap<>();
   private final List<TypeDefault> defaults = new ArrayList<>();
-  private final List<GatedFields> gatedFields = new ArrayList<>();
+  private final List<GatedFeature> gatedFields = new ArrayList<>();
   private final Map<String, List<Check>> metadataChecks = new HashMap<>();
   private final Map<String, ResetFields> resetFields = new HashMap<>();
 
@@ -263,7 +263,7 @@ public final class KindBuilder {
   }
 
   /// Adds fields that writes drop while their feature gate is disabled.
-  public KindBuilder gatedFields(List<GatedFields> more) {
+  public KindBuilder gatedFields(List<? extends GatedFeature> more) {
     gatedFields.addAll(more);
     return this;
   }
@@ -381,8 +381,8 @@ public final class KindBuilder {
   }
 
   /// Lazy, because a start writes few kinds and reads the schemas of no others.
-  private static Supplier<List<GatedFields>> disabledFields(
-      List<GatedFields> gated, KubernetesFeatures features, StructSchema schema) {
+  private static Supplier<List<GatedFeature>> disabledFields(
+      List<GatedFeature> gated, KubernetesFeatures features, StructSchema schema) {
     return new Lazy<>(
         () ->
             gated.stream()

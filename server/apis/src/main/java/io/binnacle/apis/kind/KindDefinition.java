@@ -51,7 +51,7 @@ public record KindDefinition(
     Optional<Deprecation> deprecation,
     Function<ClusterLookups, Strategy> strategy,
     List<TypeDefault> defaults,
-    Supplier<List<GatedFields>> disabledFields,
+    Supplier<List<GatedFeature>> disabledFields,
     MetadataRules metadata,
     KindRules rules,
     KindWarnings warnings,
@@ -87,7 +87,7 @@ public record KindDefinition(
   /// @param old the stored object; empty on creation
   public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
     ObjectValue result = object;
-    for (GatedFields fields : disabledFields.get()) {
+    for (GatedFeature fields : disabledFields.get()) {
       result = fields.drop(result, old);
     }
     return result;

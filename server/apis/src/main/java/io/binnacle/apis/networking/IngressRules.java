@@ -2,6 +2,8 @@ package io.binnacle.apis.networking;
 
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -13,6 +15,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Validates Ingresses, as `ValidateIngressCreate` and `ValidateIngressUpdate` of Kubernetes do.
 final class IngressRules implements KindRules {
@@ -39,7 +42,8 @@ final class IngressRules implements KindRules {
     checkSpec(
         object.field("spec"),
         /* allowInvalidSecretNames= */ false,
-        /* allowInvalidWildcardRules= */ false);
+        /* allowInvalidWildcardRules= */ false,
+        serviceNameRule(object.other(ObjectValue.empty()).field("spec")));
     ValidatedField name = object.field("spec", "ingressClassName");
     ValidatedField annotation = object.field("metadata", "annotations").entry(CLASS_ANNOTATION);
     if (annotation.isPresent() && name.isPresent() && !annotation.is(name.text())) {
@@ -56,16 +60,39 @@ final class IngressRules implements KindRules {
         before.field("tls").items().stream()
             .map(tls -> tls.field("secretName").text())
             .anyMatch(name -> !name.isEmpty() && !NameRules.dnsSubdomain(name).isEmpty());
-    checkSpec(object.field("spec"), allowInvalidSecretNames, hasInvalidWildcardRule(before));
+    ObjectNameRule serviceNames = serviceNameRule(before);
+    checkSpec(
+        object.field("spec"),
+        allowInvalidSecretNames,
+        hasInvalidWildcardRule(before, serviceNames),
+        serviceNames);
+  }
+
+  /// Names of Services may start with a digit if the feature gate is enabled, or if the stored
+  /// specification already has such a name.
+  private static ObjectNameRule serviceNameRule(ValidatedField stored) {
+    Stream<ValidatedField> ofPaths =
+        stored.field("rules").items().stream()
+            .flatMap(rule -> rule.field("http", "paths").items().stream())
+            .map(path -> path.field("backend"));
+    boolean isRelaxed =
+        stored.isEnabled(FeatureGate.RELAXED_SERVICE_NAME_VALIDATION)
+            || Stream.concat(Stream.of(stored.field("defaultBackend")), ofPaths)
+                .map(backend -> backend.field("service", "name").text())
+                .anyMatch(
+                    name ->
+                        NameRules.dnsLabel(name).isEmpty()
+                            && !NameRules.dns1035Label(name).isEmpty());
+    return isRelaxed ? ObjectNameRule.DNS_LABEL : ObjectNameRule.DNS_1035_LABEL;
   }
 
   /// Whether the stored object has an invalid rule for a wildcard host, which earlier versions did
   /// not validate.
-  private static boolean hasInvalidWildcardRule(ValidatedField spec) {
+  private static boolean hasInvalidWildcardRule(ValidatedField spec, ObjectNameRule serviceNames) {
     for (ValidatedField rule : spec.field("rules").items()) {
       if (rule.field("host").text().contains("*")) {
         List<FieldError> errors = new ArrayList<>();
-        checkHttp(rule.collectingErrorsIn(errors).field("http"));
+        checkHttp(rule.collectingErrorsIn(errors).field("http"), serviceNames);
         if (!errors.isEmpty()) {
           return true;
         }
@@ -86,16 +113,19 @@ final class IngressRules implements KindRules {
   }
 
   private static void checkSpec(
-      ValidatedField spec, boolean allowInvalidSecretNames, boolean allowInvalidWildcardRules) {
+      ValidatedField spec,
+      boolean allowInvalidSecretNames,
+      boolean allowInvalidWildcardRules,
+      ObjectNameRule serviceNames) {
     ValidatedField rules = spec.field("rules");
     ValidatedField backend = spec.field("defaultBackend");
     if (rules.size() == 0 && !backend.isPresent()) {
       spec.reportInvalid("either `defaultBackend` or `rules` must be specified", rules.goText());
     }
     if (backend.isPresent()) {
-      checkBackend(backend);
+      checkBackend(backend, serviceNames);
     }
-    rules.items().forEach(rule -> checkRule(rule, allowInvalidWildcardRules));
+    rules.items().forEach(rule -> checkRule(rule, allowInvalidWildcardRules, serviceNames));
     for (ValidatedField tls : spec.field("tls").items()) {
       tls.field("hosts").items().forEach(IngressRules::checkHost);
       ValidatedField secret = tls.field("secretName");
@@ -120,7 +150,8 @@ final class IngressRules implements KindRules {
     }
   }
 
-  private static void checkRule(ValidatedField rule, boolean allowInvalidWildcardRules) {
+  private static void checkRule(
+      ValidatedField rule, boolean allowInvalidWildcardRules, ObjectNameRule serviceNames) {
     ValidatedField host = rule.field("host");
     if (!host.isEmpty()) {
       if (IpAddress.parse(host.text()).isPresent()) {
@@ -129,18 +160,18 @@ final class IngressRules implements KindRules {
       checkHost(host);
     }
     if (!allowInvalidWildcardRules || !host.text().contains("*")) {
-      checkHttp(rule.field("http"));
+      checkHttp(rule.field("http"), serviceNames);
     }
   }
 
-  private static void checkHttp(ValidatedField http) {
+  private static void checkHttp(ValidatedField http, ObjectNameRule serviceNames) {
     if (http.isPresent()) {
       http.field("paths").requireNonEmpty();
-      http.field("paths").items().forEach(IngressRules::checkPath);
+      http.field("paths").items().forEach(path -> checkPath(path, serviceNames));
     }
   }
 
-  private static void checkPath(ValidatedField route) {
+  private static void checkPath(ValidatedField route, ObjectNameRule serviceNames) {
     ValidatedField type = route.field("pathType");
     ValidatedField path = route.field("path");
     if (!type.isPresent()) {
@@ -164,10 +195,10 @@ final class IngressRules implements KindRules {
           .forEach(bad -> path.reportInvalid("cannot end with '" + bad + "'"));
     }
     type.requireOneOf(PATH_TYPES);
-    checkBackend(route.field("backend"));
+    checkBackend(route.field("backend"), serviceNames);
   }
 
-  private static void checkBackend(ValidatedField backend) {
+  private static void checkBackend(ValidatedField backend, ObjectNameRule serviceNames) {
     ValidatedField resource = backend.field("resource");
     ValidatedField service = backend.field("service");
     if (resource.isPresent() && service.isPresent()) {
@@ -175,14 +206,15 @@ final class IngressRules implements KindRules {
     } else if (resource.isPresent()) {
       ReferenceRules.checkLocalReference(resource);
     } else if (service.isPresent()) {
-      checkServiceBackend(backend, service);
+      checkServiceBackend(backend, service, serviceNames);
     } else {
       backend.reportInvalid("resource or service backend is required", SHOWN_BACKEND);
     }
   }
 
-  private static void checkServiceBackend(ValidatedField backend, ValidatedField service) {
-    service.field("name").checkRequired(NameRules::dnsLabel);
+  private static void checkServiceBackend(
+      ValidatedField backend, ValidatedField service, ObjectNameRule serviceNames) {
+    service.field("name").checkRequired(serviceNames::errors);
     ValidatedField name = service.field("port", "name");
     ValidatedField number = service.field("port", "number");
     if (!name.isEmpty() && !number.isEmpty()) {

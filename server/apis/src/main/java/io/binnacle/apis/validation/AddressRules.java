@@ -3,13 +3,15 @@ package io.binnacle.apis.validation;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Validates IP addresses and CIDRs, as `util/validation/ip.go` of apimachinery 1.36 does with
-/// strict parsing on.
+/// Validates IP addresses and CIDRs, as `util/validation/ip.go` of apimachinery does. Fields that
+/// are older than the strict rules accept ambiguous notations while `StrictIPCIDRValidation` is
+/// disabled.
 public final class AddressRules {
   private AddressRules() {}
 
@@ -19,7 +21,13 @@ public final class AddressRules {
   /// @param stored the addresses of the stored object, which are accepted in any notation
   /// @return whether it is valid
   public static boolean checkLegacyIp(ValidatedField field, Collection<String> stored) {
-    return stored.contains(field.text()) || parseIp(field).isPresent();
+    return stored.contains(field.text())
+        || (!isStrict(field) && IpAddress.parse(field.text()).isPresent())
+        || parseIp(field).isPresent();
+  }
+
+  private static boolean isStrict(ValidatedField field) {
+    return field.isEnabled(FeatureGate.STRICT_IP_CIDR_VALIDATION);
   }
 
   /// Parses an address, and reports it if it is invalid.
@@ -103,7 +111,7 @@ public final class AddressRules {
   /// @param text the CIDR: the text of the field, or a part of it
   /// @param stored the CIDRs of the stored object, which are accepted in any notation
   public static void checkLegacyCidr(ValidatedField field, String text, Collection<String> stored) {
-    if (!stored.contains(text)) {
+    if (!stored.contains(text) && (isStrict(field) || Cidr.parse(text).isEmpty())) {
       checkCidr(field, text);
     }
   }

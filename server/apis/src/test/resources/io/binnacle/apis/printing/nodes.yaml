@@ -37,3 +37,7 @@ rows:
 - name: roles without a name do not count
   object: {metadata: {labels: {node-role.kubernetes.io/: '', kubernetes.io/role: ''}}}
   cells: ["x", "Unknown", "<none>", "60m", "", "<none>", "<none>", "<unknown>", "<unknown>", "<unknown>"]
+- name: without the architecture in 1.35
+  kubernetes: "1.35"
+  object: {status: {nodeInfo: {kernelVersion: 6.1.0, architecture: arm64}}}
+  cells: ["x", "Unknown", "<none>", "60m", "", "<none>", "<none>", "<unknown>", "6.1.0", "<unknown>"]

@@ -381,3 +381,13 @@ rows:
     spec: {containers: [{name: a}]}
     status: {phase: Running}
   cells: ["x", "0/1", "Running", "0", "2y93d", "<none>", "<none>", "<none>", "<none>"]
+- name: completed in 1.34, although a later container failed
+  kubernetes: "1.34"
+  object:
+    spec: {containers: [{name: a}, {name: b}]}
+    status:
+      phase: Failed
+      containerStatuses:
+      - {name: a, state: {terminated: {reason: Completed, exitCode: 0}}}
+      - {name: b, state: {terminated: {reason: Error, exitCode: 1}}}
+  cells: ["x", "0/2", "Completed", "0", "60m", "<none>", "<none>", "<none>", "<none>"]

@@ -5,3 +5,7 @@ rows:
 - name: with a secret
   object: {secrets: [{name: s}]}
   cells: ["x", "60m"]
+- name: with the number of secrets in 1.34
+  kubernetes: "1.34"
+  object: {secrets: [{name: s}]}
+  cells: ["x", 1, "60m"]

@@ -58,6 +58,9 @@ create:
 - change: {/spec/defaultBackend: {resource: {apiGroup: "", kind: a, name: b}}}
   errors: ["spec.defaultBackend.resource.apiGroup: Invalid value: \"\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"]
 update:
+- kubernetes: "1.35"
+  from: {/spec/rules/0/http/paths/0/backend/service/name: 1a}
+  change: {/spec/rules/0/http/paths/0/backend/service/name: 2a}
 - change: {/metadata/annotations: {kubernetes.io/ingress.class: a}, /spec/ingressClassName: b}
 - from: {/spec/rules/0/host: "*.a.com", /spec/rules/0/http/paths/0/backend: {}}
   change: {/metadata/labels: {a: b}}

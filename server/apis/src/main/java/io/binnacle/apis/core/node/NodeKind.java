@@ -12,6 +12,7 @@ import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -27,6 +28,7 @@ import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -67,16 +69,17 @@ public final class NodeKind {
         .gatedFields(
             GatedFields.of("DynamicKubeletConfig", "spec.configSource"),
             GatedFields.of("DynamicKubeletConfig", "status.config"),
+            GatedFields.of(FeatureGate.NODE_DECLARED_FEATURES, "status.declaredFeatures"),
             GatedFields.of(
                 "InPlacePodVerticalScalingSchedulerPreemption", "spec.podPreemptionPolicy"))
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .rules(new NodeRules())
         .warnings(KindWarnings.onCreateAndUpdate(NodeKind::checkNode))
         .fieldLabels(FieldLabels.of("metadata.name", "spec.unschedulable"))
-        .table(NodeKind.class, NodeKind::cells);
+        .table(NodeKind.class, node -> cells(node, features.version()));
   }
 
-  private static List<Value> cells(PrintedObject o) {
+  private static List<Value> cells(PrintedObject o, KubernetesVersion version) {
     String ready =
         o.condition("Ready").map(s -> s.equals("True") ? "Ready" : "NotReady").orElse("Unknown");
     String kernel = o.textOr(HumanDuration.UNKNOWN, "status", "nodeInfo", "kernelVersion");
@@ -90,7 +93,9 @@ public final class NodeKind {
         address(o, "InternalIP"),
         address(o, "ExternalIP"),
         o.textOr(HumanDuration.UNKNOWN, "status", "nodeInfo", "osImage"),
-        architecture.isEmpty() ? kernel : kernel + " (" + architecture + ")",
+        architecture.isEmpty() || !version.isAtLeast(1, 36)
+            ? kernel
+            : kernel + " (" + architecture + ")",
         o.textOr(HumanDuration.UNKNOWN, "status", "nodeInfo", "containerRuntimeVersion"));
   }
 

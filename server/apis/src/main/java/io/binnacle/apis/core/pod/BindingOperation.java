@@ -3,6 +3,7 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -23,6 +24,7 @@ import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -122,12 +124,16 @@ final class BindingOperation implements Operation {
     if (!pod.items("spec", "schedulingGates").isEmpty()) {
       throw conflict(name, "pod " + name + " has non-empty .spec.schedulingGates");
     }
-    ObjectValue bound =
-        pod.withAt(binding.at("target", "name").orElseThrow(), "spec", "nodeName")
-            .withoutAt("status", "nominatedNodeName");
+    KubernetesFeatures features = catalog.get().features();
+    ObjectValue bound = pod.withAt(binding.at("target", "name").orElseThrow(), "spec", "nodeName");
+    if (FeatureGate.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING.isEnabledIn(features)) {
+      bound = bound.withoutAt("status", "nominatedNodeName");
+    }
     bound =
         mergeMetadata(bound, PodDefaults.withoutInitContainerAnnotations(binding), "annotations");
-    bound = mergeMetadata(bound, binding, "labels");
+    if (FeatureGate.POD_TOPOLOGY_LABELS_ADMISSION.isEnabledIn(features)) {
+      bound = mergeMetadata(bound, binding, "labels");
+    }
     return dryRun ? new UpdateAction.None() : new UpdateAction.Put(withScheduledCondition(bound));
   }
 

@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.NONE;
 
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 /// to one call.
 final class PodCells {
   private final PrintedObject pod;
+  private final KubernetesVersion version;
   private final List<ObjectValue> initContainers;
 
   /// The column STATUS, such as `Running` or `CrashLoopBackOff`.
@@ -24,14 +26,15 @@ final class PodCells {
   private long sidecarRestarts;
   private String lastSidecarRestart = "";
 
-  private PodCells(PrintedObject pod) {
+  private PodCells(PrintedObject pod, KubernetesVersion version) {
+    this.version = version;
     this.pod = pod;
     this.initContainers = pod.children("spec", "initContainers");
     this.reason = pod.textOr(pod.text("status", "phase"), "status", "reason");
   }
 
-  static List<Value> cells(PrintedObject pod) {
-    return new PodCells(pod).cells();
+  static List<Value> cells(PrintedObject pod, KubernetesVersion version) {
+    return new PodCells(pod, version).cells();
   }
 
   private List<Value> cells() {
@@ -137,7 +140,7 @@ final class PodCells {
     if (reason.equals("Completed")) {
       if (running && pod.condition("Ready").filter("True"::equals).isPresent()) {
         reason = "Running";
-      } else if (!error.isEmpty()) {
+      } else if (!error.isEmpty() && version.isAtLeast(1, 35)) {
         reason = error;
       } else if (running) {
         reason = "NotReady";

@@ -10,6 +10,7 @@ import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
 import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.apis.kind.ApiDependencies;
@@ -88,7 +89,16 @@ public final class PodKind {
         .gatedFields(
             GatedFields.of(
                 "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"),
-            GatedFields.of("CSIVolumeHealth", "status.volumeHealth"))
+            GatedFields.of("CSIVolumeHealth", "status.volumeHealth"),
+            GatedFields.of(FeatureGate.DRA_EXTENDED_RESOURCE, "status.extendedResourceClaimStatus"),
+            GatedFields.of(
+                FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING,
+                "status.allocatedResources",
+                "status.resources"),
+            inContainerStatuses(FeatureGate.RESOURCE_HEALTH_STATUS, "allocatedResourcesStatus"),
+            inContainerStatuses(
+                FeatureGate.RESOURCE_HEALTH_STATUS_MESSAGE,
+                "allocatedResourcesStatus.*.resources.*.message"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
         .metadataChecks("ephemeralcontainers", AS_CHANGED, AS_NEW)
         .metadataChecks("resize", AS_CHANGED, AS_NEW)
@@ -112,7 +122,15 @@ public final class PodKind {
                     "status.podIPs",
                     "status.nominatedNodeName")
                 .withAlias("spec.host", "spec.nodeName"))
-        .table(PodKind.class, PodCells::cells);
+        .table(PodKind.class, pod -> PodCells.cells(pod, features.version()));
+  }
+
+  private static GatedFields inContainerStatuses(FeatureGate gate, String path) {
+    return GatedFields.of(
+        gate,
+        "status.containerStatuses.*." + path,
+        "status.initContainerStatuses.*." + path,
+        "status.ephemeralContainerStatuses.*." + path);
   }
 
   private static Operation stream(ApiDependencies server, String kubeletPath) {

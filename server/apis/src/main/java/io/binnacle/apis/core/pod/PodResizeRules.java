@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.DeferredErrors;
@@ -16,6 +17,10 @@ final class PodResizeRules {
   private PodResizeRules() {}
 
   static void check(ValidatedField pod, ValidatedField old, PodValidationOptions options) {
+    if (!pod.features().version().isAtLeast(1, 35) && hasFixedPodLevelResources(pod, old)) {
+      pod.reportForbidden("pods with pod-level resources cannot be resized");
+      return;
+    }
     if (AnnotationRules.isMirrorPod(old.field("metadata"))) {
       pod.reportForbidden("static pods cannot be resized");
       return;
@@ -28,7 +33,7 @@ final class PodResizeRules {
     ValidatedField spec = errors.field().field("spec");
     ValidatedField oldSpec = old.field("spec");
     PodRules.checkMetadataAndSpec(errors.field(), options);
-    checkChanges(pod, old, spec, oldSpec);
+    checkChanges(errors.field(), old, spec, oldSpec);
     if (errors.isEmpty() && !withoutResizable(spec).equals(withoutResizable(oldSpec))) {
       spec.reportForbidden("only cpu and memory resources are mutable");
     }
@@ -48,12 +53,21 @@ final class PodResizeRules {
     if (!supportsResize(old)) {
       spec.reportForbidden("Pod running on node without support for resize");
     }
+    if (hasFixedPodLevelResources(pod, old)) {
+      pod.reportForbidden(
+          "resize of pods with pod-level resources is forbidden when"
+              + " InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled");
+      return;
+    }
     checkPodLevelResources(spec, oldSpec);
     if (!checkSameContainers(spec, oldSpec)) {
       return;
     }
     for (String list : List.of("initContainers", "containers")) {
       for (int i = 0; i < oldSpec.field(list).size(); i++) {
+        if (list.equals("initContainers") && !isResizable(oldSpec.field(list).items().get(i))) {
+          continue;
+        }
         checkNoneRemoved(
             spec.field(list).items().get(i).field("resources"),
             oldSpec.field(list).items().get(i).field("resources"),
@@ -62,6 +76,21 @@ final class PodResizeRules {
       }
     }
     checkOnlyCpuAndMemoryChanged(spec, oldSpec);
+  }
+
+  private static boolean hasFixedPodLevelResources(ValidatedField pod, ValidatedField old) {
+    return !pod.isEnabled(FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING)
+        && (hasAmounts(pod.field("spec", "resources"))
+            || hasAmounts(old.field("spec", "resources")));
+  }
+
+  private static boolean hasAmounts(ValidatedField resources) {
+    return resources.field("requests").size() + resources.field("limits").size() > 0;
+  }
+
+  private static boolean isResizable(ValidatedField initContainer) {
+    return initContainer.field("restartPolicy").is("Always")
+        || initContainer.isEnabled(FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS);
   }
 
   private static boolean supportsResize(ValidatedField pod) {
@@ -77,7 +106,7 @@ final class PodResizeRules {
     ValidatedField now = spec.field("resources");
     ValidatedField old = oldSpec.field("resources");
     if (old.isPresent() && !now.isPresent()) {
-      if (old.field("requests").size() + old.field("limits").size() > 0) {
+      if (hasAmounts(old)) {
         now.reportForbidden("pod-level resources cannot be removed");
       }
       return;
@@ -133,19 +162,30 @@ final class PodResizeRules {
     }
     List<ValidatedField> inits = spec.field("initContainers").items();
     for (int i = 0; i < inits.size(); i++) {
-      ValidatedField now = inits.get(i);
-      ValidatedField old = oldSpec.field("initContainers").items().get(i);
-      if (!equalExceptCpuAndMemory(now, old)) {
-        now.reportForbidden(
-            "only cpu and memory resources for init or sidecar containers are mutable");
+      checkInitContainer(spec, inits.get(i), oldSpec.field("initContainers").items().get(i));
+    }
+  }
+
+  private static void checkInitContainer(
+      ValidatedField spec, ValidatedField now, ValidatedField old) {
+    boolean isChanged = !now.object().equals(old.object());
+    if (!isResizable(now)) {
+      if (isChanged) {
+        spec.reportForbidden("resources for non-sidecar init containers are immutable");
       }
-      if (!now.field("restartPolicy").is("Always") && !now.object().equals(old.object())) {
-        for (ValidatedField policy : now.field("resizePolicy").items()) {
-          if (policy.field("restartPolicy").is("RestartContainer")) {
-            now.reportForbidden(
-                "non-sidecar init containers with a resize policy of RestartContainer cannot be"
-                    + " resized");
-          }
+      return;
+    }
+    if (!equalExceptCpuAndMemory(now, old)) {
+      ValidatedField reported = spec.features().version().isAtLeast(1, 36) ? now : spec;
+      reported.reportForbidden(
+          "only cpu and memory resources for init or sidecar containers are mutable");
+    }
+    if (isChanged && !now.field("restartPolicy").is("Always")) {
+      for (ValidatedField policy : now.field("resizePolicy").items()) {
+        if (policy.field("restartPolicy").is("RestartContainer")) {
+          now.reportForbidden(
+              "non-sidecar init containers with a resize policy of RestartContainer cannot be"
+                  + " resized");
         }
       }
     }

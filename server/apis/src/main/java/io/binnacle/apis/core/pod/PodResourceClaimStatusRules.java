@@ -37,7 +37,10 @@ final class PodResourceClaimStatusRules {
       if (!seen.add(name.text())) {
         name.reportDuplicate();
       }
-      status.field("resourceClaimName").checkIfPresent(NameRules::dnsSubdomain);
+      ValidatedField claim = status.field("resourceClaimName");
+      // Before 1.36, upstream reports these errors on `name`.
+      (claim.features().version().isAtLeast(1, 36) ? claim : claim.withPath(name.path()))
+          .checkIfPresent(NameRules::dnsSubdomain);
     }
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.Containers;
@@ -90,7 +91,8 @@ final class PodStatusRules {
       return;
     }
     node.check(NameRules::dnsSubdomain);
-    if (!old.field("spec", "nodeName").isEmpty()) {
+    if (!old.field("spec", "nodeName").isEmpty()
+        && node.isEnabled(FeatureGate.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING)) {
       node.reportForbidden("may not be set on pods that are already bound to a node");
     }
   }
@@ -134,7 +136,8 @@ final class PodStatusRules {
     Optional<ValidatedField> container =
         spec.field(list).items().stream().filter(c -> c.field("name").is(name)).findFirst();
     if (container.isEmpty()) {
-      return false;
+      return !spec.isEnabled(FeatureGate.CONTAINER_RESTART_RULES)
+          && restartsAfter(spec.field("restartPolicy"), code);
     }
     ValidatedField policy = container.get().field("restartPolicy");
     if (policy.isPresent()) {
@@ -146,6 +149,10 @@ final class PodStatusRules {
     } else {
       policy = spec.field("restartPolicy");
     }
+    return restartsAfter(policy, code);
+  }
+
+  private static boolean restartsAfter(ValidatedField policy, long code) {
     return policy.is("Always") || (policy.is("OnFailure") && code != 0);
   }
 
@@ -164,11 +171,11 @@ final class PodStatusRules {
     boolean hasIpv6 = false;
     for (ValidatedField address : addresses.items()) {
       ValidatedField ip = address.field("ip").withPath(address.path());
-      AddressRules.checkLegacyIp(ip, stored);
-      boolean valid = IpAddress.parse(ip.text()).isPresent();
-      boolean colons = ip.text().contains(":");
-      hasIpv4 |= valid && !colons;
-      hasIpv6 |= valid && colons;
+      boolean isAccepted = AddressRules.checkLegacyIp(ip, stored);
+      boolean isAddress = IpAddress.parse(ip.text()).isPresent();
+      boolean isIpv6 = isAccepted ? AddressRules.isIpv6(ip.text()) : ip.text().contains(":");
+      hasIpv4 |= isAddress && !isIpv6;
+      hasIpv6 |= isAddress && isIpv6;
     }
     if (addresses.size() > 2 || (addresses.size() == 2 && !(hasIpv4 && hasIpv6))) {
       String shown =

@@ -169,7 +169,7 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
 
   /// `/resize` changes only the `resources` of a pod, and `resources` and `resizePolicy` of its
   /// containers. Other containers than the pod has are left for validation to refuse.
-  private static ObjectValue withNewSizes(ObjectValue object, ObjectValue old) {
+  private ObjectValue withNewSizes(ObjectValue object, ObjectValue old) {
     ObjectValue spec = old.object("spec").orElse(ObjectValue.empty());
     ObjectValue changed = object.object("spec").orElse(ObjectValue.empty());
     for (String list : List.of("containers", "initContainers")) {
@@ -187,7 +187,10 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
         spec = spec.with(list, new ListValue(containers));
       }
     }
-    return withFieldManagersOf(old, object).with("spec", copyMember(spec, changed, "resources"));
+    if (FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING.isEnabledIn(features)) {
+      spec = copyMember(spec, changed, "resources");
+    }
+    return withFieldManagersOf(old, object).with("spec", spec);
   }
 
   private static List<Optional<Value>> namesOf(ObjectValue spec, String list) {

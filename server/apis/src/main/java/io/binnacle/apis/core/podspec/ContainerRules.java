@@ -33,7 +33,7 @@ public final class ContainerRules {
       ProbeAndLifecycleRules.checkLifecycle(
           container.field("lifecycle"), pod.gracePeriod(), pod.os());
       ProbeAndLifecycleRules.checkProbes(container, pod.gracePeriod());
-      RestartPolicyRules.check(container);
+      RestartPolicyRules.check(container, pod.options());
     }
     checkHostPorts(containers.items());
   }
@@ -42,7 +42,7 @@ public final class ContainerRules {
     Set<String> names = names(regular);
     for (ValidatedField container : containers.items()) {
       checkCommonFields(container);
-      RestartPolicyRules.checkInit(container);
+      RestartPolicyRules.checkInit(container, pod.options());
       ValidatedField name = container.field("name");
       if (names.contains(name.text())) {
         name.reportDuplicate();
@@ -61,7 +61,8 @@ public final class ContainerRules {
             List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
           container.field(field).forbidIfPresent(ONLY_FOR_SIDECARS);
         }
-        if (!pod.options().allowRestartOnResize()) {
+        if (!pod.options().allowRestartOnResize()
+            && container.features().version().isAtLeast(1, 36)) {
           forbidRestartOnResize(container);
         }
       }

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
@@ -42,8 +43,10 @@ final class EnvironmentRules {
     }
     if (sources == 0) {
       from.reportInvalid(
-          "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`,"
-              + " `secretKeyRef` or `fileKeyRef`",
+          "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`"
+              + (from.isEnabled(FeatureGate.ENV_FILES)
+                  ? ", `secretKeyRef` or `fileKeyRef`"
+                  : " or `secretKeyRef`"),
           ValidatedField.NO_VALUE);
     } else if (!value.isEmpty()) {
       from.reportInvalid("may not be specified when `value` is not empty", ValidatedField.NO_VALUE);

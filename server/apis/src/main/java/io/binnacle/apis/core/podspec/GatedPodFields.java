@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apis.kind.GatedFeature;
 import io.binnacle.apis.kind.GatedFields;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +17,9 @@ public final class GatedPodFields {
           GatedFields.of(
               FeatureGate.POD_CERTIFICATE_REQUEST, "volumes.*.projected.sources.*.podCertificate"),
           GatedFields.of("GenericWorkload", "schedulingGroup"),
+          GatedFields.of("GenericWorkload", "workloadRef"),
+          GatedFields.of(FeatureGate.HOSTNAME_OVERRIDE, "hostnameOverride"),
+          inContainers(FeatureGate.ENV_FILES.gateName(), "env.*.valueFrom.fileKeyRef"),
           GatedFields.of("EvictionRequestAPI", "evictionResponders"),
           GatedFields.of("EmptyDirVolumeMode", "volumes.*.emptyDir.mode"),
           GatedFields.of(
@@ -46,8 +50,10 @@ public final class GatedPodFields {
   private GatedPodFields() {}
 
   /// Returns the features for a kind that has its pod specification at a path.
-  public static List<GatedFields> at(String podSpec) {
-    return ALL.stream().map(feature -> feature.below(podSpec)).toList();
+  public static List<GatedFeature> at(String podSpec) {
+    return Stream.concat(
+            ALL.stream().map(feature -> feature.below(podSpec)), GatedPodPart.at(podSpec).stream())
+        .toList();
   }
 
   private static GatedFields inContainers(String gate, String... paths) {

@@ -75,7 +75,7 @@ public final class PodDefaults {
         constant("core.v1.ScaleIOVolumeSource", "fsType", "xfs"),
         computed("core.v1.Container", PodDefaults::withPullPolicy),
         computed("core.v1.EphemeralContainer", PodDefaults::withPullPolicy),
-        computed("core.v1.Volume", PodDefaults::withVolumeDefaults),
+        computed("core.v1.Volume", volume -> withVolumeDefaults(volume, features)),
         computed("core.v1.PodSpec", PodDefaults::withMatchingServiceAccounts),
         computed("core.v1.Pod", pod -> withPodDefaults(pod, features)),
         computed("core.v1.PodTemplateSpec", PodDefaults::withoutInitContainerAnnotations),
@@ -100,12 +100,14 @@ public final class PodDefaults {
     return Value.of(latest ? "Always" : "IfNotPresent");
   }
 
-  private static ObjectValue withVolumeDefaults(ObjectValue volume) {
+  private static ObjectValue withVolumeDefaults(ObjectValue volume, KubernetesFeatures features) {
     if (volume.names().stream().allMatch("name"::equals)) {
       return volume.with("emptyDir", ObjectValue.empty());
     }
     Optional<ObjectValue> image = volume.object("image");
-    return image.isPresent() && isZero(image.get(), "pullPolicy")
+    return image.isPresent()
+            && FeatureGate.IMAGE_VOLUME.isEnabledIn(features)
+            && isZero(image.get(), "pullPolicy")
         ? volume.withAt(pullPolicy(image.get().text("reference").orElse("")), "image", "pullPolicy")
         : volume;
   }

@@ -31,6 +31,8 @@ import java.util.List;
 /// @param allowEmptyImageReference whether image volumes may lack a reference
 /// @param allowSysAdminWithoutEscalation whether containers may add `CAP_SYS_ADMIN` although
 ///   `allowPrivilegeEscalation` is false
+/// @param allowRestartAllContainers whether sidecars may have restart rules, and rules may restart
+///   all containers, even if the feature gate is disabled
 public record PodValidationOptions(
     boolean isPod,
     boolean allowInvalidSelectorValues,
@@ -46,7 +48,8 @@ public record PodValidationOptions(
     boolean allowInvalidDeletionCost,
     boolean allowRestartOnResize,
     boolean allowEmptyImageReference,
-    boolean allowSysAdminWithoutEscalation) {
+    boolean allowSysAdminWithoutEscalation,
+    boolean allowRestartAllContainers) {
 
   /// Returns the options for a new pod.
   public static PodValidationOptions forNewPod() {
@@ -84,7 +87,8 @@ public record PodValidationOptions(
         /* allowInvalidDeletionCost= */ false,
         /* allowRestartOnResize= */ false,
         /* allowEmptyImageReference= */ false,
-        /* allowSysAdminWithoutEscalation= */ false);
+        /* allowSysAdminWithoutEscalation= */ false,
+        /* allowRestartAllContainers= */ false);
   }
 
   private static PodValidationOptions acceptingInvalidValuesOf(ValidatedField old, boolean isPod) {
@@ -129,7 +133,8 @@ public record PodValidationOptions(
             .anyMatch(image -> image.isPresent() && image.field("reference").isEmpty()),
         old.features().version().isAtLeast(1, 37)
             && Containers.all(spec).stream()
-                .anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation));
+                .anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation),
+        RestartPolicyRules.needsRestartAllGate(spec));
   }
 
   private static boolean hasInvalidSelectorValues(ValidatedField term) {

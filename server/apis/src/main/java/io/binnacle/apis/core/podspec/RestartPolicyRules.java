@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
@@ -11,10 +12,11 @@ import java.util.Set;
 final class RestartPolicyRules {
   private static final int MAX_RULES = 20;
   private static final int MAX_EXIT_CODES = 255;
+  private static final String RESTART_ALL = "RestartAllContainers";
 
   private RestartPolicyRules() {}
 
-  static void check(ValidatedField container) {
+  static void check(ValidatedField container, PodValidationOptions options) {
     ValidatedField policy = container.field("restartPolicy");
     ValidatedField rules = container.field("restartPolicyRules");
     if (policy.isPresent()) {
@@ -22,28 +24,61 @@ final class RestartPolicyRules {
     } else if (rules.size() > 0) {
       policy.reportRequired("must specify restartPolicy when restart rules are used");
     }
-    rules.requireMaxSize(MAX_RULES);
-    rules.items().forEach(RestartPolicyRules::checkRule);
+    requireMaxSize(rules, MAX_RULES);
+    List<String> actions =
+        mayRestartAll(container, options) ? List.of("Restart", RESTART_ALL) : List.of("Restart");
+    rules.items().forEach(rule -> checkRule(rule, actions));
   }
 
-  private static void checkRule(ValidatedField rule) {
-    rule.field("action").requireOneOf(List.of("Restart", "RestartAllContainers"));
+  private static void checkRule(ValidatedField rule, List<String> actions) {
+    rule.field("action").requireOneOf(actions);
     ValidatedField codes = rule.field("exitCodes");
     if (!codes.isPresent()) {
       codes.reportRequired("must be specified");
       return;
     }
     codes.field("operator").requireOneOf(List.of("In", "NotIn"));
-    codes.field("values").requireMaxSize(MAX_EXIT_CODES);
+    requireMaxSize(codes.field("values"), MAX_EXIT_CODES);
   }
 
-  static void checkInit(ValidatedField container) {
+  private static void requireMaxSize(ValidatedField list, int most) {
+    if (list.features().version().isAtLeast(1, 36)) {
+      list.requireMaxSize(most);
+    } else if (list.size() > most) {
+      list.reportTooLong(most);
+    }
+  }
+
+  static void checkInit(ValidatedField container, PodValidationOptions options) {
     ValidatedField policy = container.field("restartPolicy");
-    if (policy.isPresent()) {
-      check(container);
-    } else if (container.field("restartPolicyRules").size() > 0) {
+    ValidatedField rules = container.field("restartPolicyRules");
+    if (isSidecarWithRules(container) && !mayRestartAll(container, options)) {
+      rules.reportForbidden(
+          "restartPolicyRules are not allowed for init containers with restart policy Always");
+    } else if (policy.isPresent()) {
+      check(container, options);
+    } else if (rules.size() > 0) {
       policy.reportRequired("must specify restartPolicy when restart rules are used");
     }
+  }
+
+  private static boolean mayRestartAll(ValidatedField container, PodValidationOptions options) {
+    return options.allowRestartAllContainers()
+        || container.isEnabled(FeatureGate.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS);
+  }
+
+  /// Whether a pod needs the gate `RestartAllContainersOnContainerExits`.
+  static boolean needsRestartAllGate(ValidatedField spec) {
+    return spec.field("initContainers").items().stream()
+            .anyMatch(RestartPolicyRules::isSidecarWithRules)
+        || Containers.all(spec).stream()
+            .flatMap(container -> container.field("restartPolicyRules").items().stream())
+            .anyMatch(rule -> rule.field("action").is(RESTART_ALL));
+  }
+
+  private static boolean isSidecarWithRules(ValidatedField initContainer) {
+    return initContainer.field("restartPolicy").is("Always")
+        && initContainer.field("restartPolicyRules").size() > 0;
   }
 
   /// Validates resize policies.

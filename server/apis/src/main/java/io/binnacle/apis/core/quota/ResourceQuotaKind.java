@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -17,13 +18,15 @@ import java.util.Optional;
 public final class ResourceQuotaKind {
   private ResourceQuotaKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("v1", "ResourceQuota", "resourcequotas")
         .shortNames("quota")
         .statusSubresource()
         .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
         .rules(new ResourceQuotaRules())
-        .warnings(ResourceQuotaKind::checkQuota)
+        .when(
+            features.version().isAtLeast(1, 35),
+            kind -> kind.warnings(ResourceQuotaKind::checkQuota))
         .table(ResourceQuotaKind.class, ResourceQuotaKind::cells);
   }
 

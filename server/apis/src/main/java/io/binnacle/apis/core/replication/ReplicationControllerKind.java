@@ -9,9 +9,11 @@ import io.binnacle.apis.core.podspec.WorkloadWarnings;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.kind.MetadataRules.Check;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import java.util.Optional;
 public final class ReplicationControllerKind {
   private ReplicationControllerKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("v1", "ReplicationController", "replicationcontrollers")
         .shortNames("rc")
         .categories("all")
@@ -36,7 +38,12 @@ public final class ReplicationControllerKind {
             computed(
                 "core.v1.ReplicationController", ReplicationControllerKind::withTemplateLabels))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
-        .nameRule(ObjectNameRule.DECLARED_SUBDOMAIN)
+        .when(
+            features.version().isAtLeast(1, 35),
+            kind -> kind.nameRule(ObjectNameRule.DECLARED_SUBDOMAIN))
+        .when(
+            !features.version().isAtLeast(1, 35),
+            kind -> kind.metadataChecks("", Check.AS_NEW, Check.AS_CHANGED))
         .rules(new ReplicationControllerRules())
         .warnings(
             new WorkloadWarnings(

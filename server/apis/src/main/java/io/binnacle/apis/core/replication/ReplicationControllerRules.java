@@ -21,11 +21,13 @@ final class ReplicationControllerRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField before = object.other(old).field("spec", "template");
-    checkSpec(
-        object.field("spec"),
-        object.field("spec", "template"),
-        PodValidationOptions.forTemplateUpdate(before));
+    ValidatedField template = object.field("spec", "template");
+    PodValidationOptions options =
+        PodValidationOptions.forTemplateUpdate(object.other(old).field("spec", "template"));
+    checkSpec(object.field("spec"), template, options);
+    if (!object.features().version().isAtLeast(1, 35)) {
+      checkSpec(object.field("spec"), template, options); // Upstream reports each error twice.
+    }
   }
 
   @Override

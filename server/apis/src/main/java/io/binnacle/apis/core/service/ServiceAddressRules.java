@@ -3,6 +3,7 @@ package io.binnacle.apis.core.service;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,9 +18,10 @@ public final class ServiceAddressRules {
   /// Returns the errors in the cluster IPs and IP families of a Service. IP addresses that the
   /// stored Service `old` already has are accepted in any notation; `old` is empty for a new
   /// Service.
-  public static List<FieldError> errors(ObjectValue service, ObjectValue old) {
+  public static List<FieldError> errors(
+      ObjectValue service, ObjectValue old, KubernetesFeatures features) {
     List<FieldError> errors = new ArrayList<>();
-    check(ValidatedField.root(service, errors).field("spec"), old);
+    check(ValidatedField.root(service, errors).in(features).field("spec"), old);
     return errors;
   }
 

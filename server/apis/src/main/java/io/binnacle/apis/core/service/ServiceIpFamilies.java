@@ -4,7 +4,9 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.allocation.Services;
+import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -38,8 +40,11 @@ final class ServiceIpFamilies {
   /// The IP families of the cluster, the default one first.
   private final List<String> configured;
 
+  private final KubernetesFeatures features;
+
   /// @param clusterFamilies the IP families of the cluster, the default one first
-  ServiceIpFamilies(List<IpFamily> clusterFamilies) {
+  ServiceIpFamilies(List<IpFamily> clusterFamilies, KubernetesFeatures features) {
+    this.features = features;
     this.configured = clusterFamilies.stream().map(IpFamily::toString).toList();
   }
 
@@ -58,7 +63,7 @@ final class ServiceIpFamilies {
             .or(() -> policy(stored).filter(text -> !text.isEmpty()))
             .orElse(isUnbound ? REQUIRE_DUAL : SINGLE);
     ObjectValue service = submitted.withAt(Value.of(policy), "spec", "ipFamilyPolicy");
-    refuseIfAny(name, ServiceAddressRules.errors(service, stored));
+    refuseIfAny(name, ServiceAddressRules.errors(service, stored, features));
 
     List<FieldError> conflicts = new ArrayList<>();
     for (PerFamily list : LISTS) {
@@ -127,7 +132,7 @@ final class ServiceIpFamilies {
         Services.clusterIps(service).stream()
             .skip(explicit.size())
             .takeWhile(address -> !address.equals("None"))
-            .map(address -> address.contains(":") ? IPV6 : IPV4);
+            .map(address -> AddressRules.isIpv6(address) ? IPV6 : IPV4);
     return Stream.concat(explicit.stream(), implied).toList();
   }
 

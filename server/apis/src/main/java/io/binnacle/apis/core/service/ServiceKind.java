@@ -13,6 +13,7 @@ import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
@@ -24,6 +25,7 @@ import io.binnacle.apis.printing.AddressCells;
 import io.binnacle.apis.proxy.ProxyOperation;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -38,7 +40,7 @@ public final class ServiceKind {
 
   private ServiceKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("v1", "Service", "services")
         .shortNames("svc")
         .categories("all")
@@ -58,7 +60,7 @@ public final class ServiceKind {
         .storagePath("services/specs")
         .relatedWrites(ApiDependencies::allocations)
         .traits(KindTraits.plain().withStatus().withCreateOnUpdate().withDeletedObjectReturned())
-        .strategyWithLookups(ServiceStrategy::new)
+        .strategyWithLookups((traits, cluster) -> new ServiceStrategy(traits, cluster, features))
         .defaults(
             constant("core.v1.ServiceSpec", "sessionAffinity", "None"),
             constant("core.v1.ServiceSpec", "type", "ClusterIP"),
@@ -66,7 +68,10 @@ public final class ServiceKind {
             computed("core.v1.Service", ServiceKind::withIpModes),
             computed("core.v1.ServiceSpec", ServiceKind::withServiceSpecDefaults),
             computed("core.v1.ServicePort", ServiceKind::withTargetPort))
-        .nameRule(ObjectNameRule.DNS_LABEL)
+        .nameRule(
+            FeatureGate.RELAXED_SERVICE_NAME_VALIDATION.isEnabledIn(features)
+                ? ObjectNameRule.DNS_LABEL
+                : ObjectNameRule.DNS_1035_LABEL)
         .rules(new ServiceRules())
         .warnings(new ServiceWarnings())
         .fieldLabels(

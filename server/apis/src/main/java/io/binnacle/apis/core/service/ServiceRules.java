@@ -46,7 +46,7 @@ final class ServiceRules implements KindRules {
   /// Reports the errors in the cluster IPs and IP families. Returns whether there are none: only
   /// then is the rest of the Service validated.
   private static boolean checkAddresses(ValidatedField object, ObjectValue old) {
-    List<FieldError> errors = ServiceAddressRules.errors(object.object(), old);
+    List<FieldError> errors = ServiceAddressRules.errors(object.object(), old, object.features());
     errors.forEach(object::report);
     return errors.isEmpty();
   }

@@ -1,12 +1,12 @@
 package io.binnacle.apis.core.service;
 
-import java.util.stream.Collectors;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.Services;
 import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The strategy for Services: the server allocates an IP address for each family, and node ports
 /// where the type needs them.
@@ -25,10 +26,10 @@ final class ServiceStrategy implements Strategy {
   private final AllocationSources allocations;
   private final ServiceIpFamilies ipFamilies;
 
-  ServiceStrategy(KindTraits traits, ClusterLookups cluster) {
+  ServiceStrategy(KindTraits traits, ClusterLookups cluster, KubernetesFeatures features) {
     this.traits = traits;
     this.allocations = cluster.allocations();
-    this.ipFamilies = new ServiceIpFamilies(allocations.families());
+    this.ipFamilies = new ServiceIpFamilies(allocations.families(), features);
   }
 
   @Override

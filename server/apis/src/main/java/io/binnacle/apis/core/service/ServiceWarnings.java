@@ -3,6 +3,7 @@ package io.binnacle.apis.core.service;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 
 /// Warns of deprecated fields and likely mistakes in a Service. Pure.
@@ -29,6 +30,7 @@ final class ServiceWarnings implements KindWarnings {
           "annotation service.kubernetes.io/topology-aware-hints is deprecated, please use"
               + " service.kubernetes.io/topology-mode instead");
     }
+    KubernetesVersion version = service.features().version();
     ValidatedField spec = service.field("spec");
     boolean external = spec.field("type").is(EXTERNAL_NAME);
     boolean headless = spec.field("type").is("ClusterIP") && spec.field("clusterIP").is("None");
@@ -40,7 +42,7 @@ final class ServiceWarnings implements KindWarnings {
       checkHeadless(spec, warnings);
     }
     externalIps.items().forEach(ip -> AddressWarnings.checkAddress(ip, warnings));
-    if (!externalIps.isEmpty() && !headless && !external) {
+    if (!externalIps.isEmpty() && !headless && !external && version.isAtLeast(1, 36)) {
       warnings.add(
           "spec.externalIPs is deprecated and may no longer be implemented in some clusters");
     }
@@ -56,7 +58,7 @@ final class ServiceWarnings implements KindWarnings {
     if (!external && !spec.field("externalName").isEmpty()) {
       warnings.add("spec.externalName is ignored when spec.type is not \"ExternalName\"");
     }
-    if (spec.field("trafficDistribution").is("PreferClose")) {
+    if (spec.field("trafficDistribution").is("PreferClose") && version.isAtLeast(1, 35)) {
       warnings.add(
           "spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"");
     }

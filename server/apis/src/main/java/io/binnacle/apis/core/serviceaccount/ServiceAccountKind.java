@@ -17,6 +17,7 @@ import io.binnacle.kernel.request.RequestNotes;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.write.Reviewer;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class ServiceAccountKind {
 
   private ServiceAccountKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("v1", "ServiceAccount", "serviceaccounts")
         .shortNames("sa")
         .subresource(
@@ -45,7 +46,12 @@ public final class ServiceAccountKind {
                 TokenRequests.DEFAULT_SECONDS))
         .metadataChecks("", AS_CHANGED, AS_NEW)
         .warnings(new ServiceAccountWarnings())
-        .table(ServiceAccountKind.class, o -> row(o.name(), o.age()));
+        .table(
+            ServiceAccountKind.class,
+            o ->
+                features.version().isAtLeast(1, 35)
+                    ? row(o.name(), o.age())
+                    : row(o.name(), o.count("secrets"), o.age()));
   }
 
   private static final class ServiceAccountWarnings implements KindWarnings {

@@ -11,7 +11,7 @@ public final class CsiDriverNameRules {
   private CsiDriverNameRules() {}
 
   public static void check(ValidatedField name) {
-    if (!name.requireNonEmpty()) {
+    if (!name.requireNonEmpty() && name.features().version().isAtLeast(1, 35)) {
       return;
     }
     if (name.text().length() > LONGEST) {

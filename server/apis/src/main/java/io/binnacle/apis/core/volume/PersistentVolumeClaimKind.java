@@ -15,6 +15,7 @@ import io.binnacle.apis.warning.AnnotationWarnings;
 import io.binnacle.apis.warning.FractionalByteWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
@@ -22,7 +23,7 @@ import java.util.List;
 public final class PersistentVolumeClaimKind {
   private PersistentVolumeClaimKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("v1", "PersistentVolumeClaim", "persistentvolumeclaims")
         .shortNames("pvc")
         .statusSubresource()
@@ -33,6 +34,9 @@ public final class PersistentVolumeClaimKind {
             constant("core.v1.PersistentVolumeClaimStatus", "phase", "Pending"))
         .gatedFields(GatedFields.of("CSIVolumeHealth", "status.healthStatus"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
+        .when(
+            !features.version().isAtLeast(1, 35),
+            kind -> kind.metadataChecks("", AS_NEW, AS_CHANGED, AS_NEW))
         .rules(new PersistentVolumeClaimRules())
         .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeClaimKind::checkClaim))
         .table(PersistentVolumeClaimKind.class, PersistentVolumeClaimKind::cells);

@@ -30,6 +30,10 @@ public final class PersistentVolumeClaimRules implements KindRules {
     boolean allowAnyLabelValue =
         before.field("selector").isPresent() && !SelectorRules.isValid(before.field("selector"));
     checkSpec(object.field("spec"), allowAnyApiGroup, allowAnyLabelValue);
+    if (!object.features().version().isAtLeast(1, 35)) {
+      // Upstream reports each error twice.
+      checkSpec(object.field("spec"), allowAnyApiGroup, allowAnyLabelValue);
+    }
     PersistentVolumeClaimUpdateRules.check(object, old);
   }
 
