@@ -1,5 +1,6 @@
 package io.binnacle.controllers;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.autoscaler.HpaController;
 import io.binnacle.controllers.autoscaler.HpaSettings;
 import io.binnacle.controllers.bootstraptoken.BootstrapSigner;
@@ -114,8 +115,8 @@ public final class ControllersPlugin implements Plugin {
             .withAlias("resource-claim-controller")
             .withAccount("resource-claim-controller")
             .withEventComponent("resource_claim"),
-        BuiltInController.of(
-            "device-taint-eviction-controller", DeviceTaintEvictionController::new),
+        BuiltInController.of("device-taint-eviction-controller", DeviceTaintEvictionController::new)
+            .onlyIfEnabled(FeatureGate.DRA_DEVICE_TAINTS),
         BuiltInController.of("storage-version-migrator-controller", StorageVersionMigrator::new)
             .withAlias("svm")
             .onlyIfServed(StorageVersionMigration.TYPE),

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.common;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
@@ -154,6 +155,20 @@ public record BuiltInController<C extends Record>(
         eventComponent,
         isOnByDefault,
         requirement.and(features -> features.servesAnyVersionOf(type.resource())));
+  }
+
+  /// Returns a controller that runs only where a feature gate is enabled.
+  public BuiltInController<C> onlyIfEnabled(FeatureGate gate) {
+    return new BuiltInController<>(
+        name,
+        configType,
+        creator,
+        aliases,
+        program,
+        serviceAccount,
+        eventComponent,
+        isOnByDefault,
+        requirement.and(gate::isEnabledIn));
   }
 
   @Override

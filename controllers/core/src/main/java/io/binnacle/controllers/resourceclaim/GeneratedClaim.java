@@ -1,5 +1,6 @@
 package io.binnacle.controllers.resourceclaim;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.ObjectMeta;
 import io.binnacle.views.meta.v1.OwnerReference;
@@ -23,9 +24,13 @@ final class GeneratedClaim {
     return claim.annotation(ENTRY);
   }
 
-  static ResourceClaim of(Pod pod, String entry, ResourceClaimTemplate template) {
+  static ResourceClaim of(
+      Pod pod, String entry, ResourceClaimTemplate template, KubernetesVersion version) {
     ObjectMeta given = template.spec().metadata();
-    OwnerReference owner = pod.asControllerRef().withBlockOwnerDeletion(Optional.empty());
+    OwnerReference owner =
+        version.isAtLeast(1, 35)
+            ? pod.asControllerRef().withBlockOwnerDeletion(Optional.empty())
+            : pod.asControllerRef();
     return new ResourceClaim()
         .withMetadata(
             new ObjectMeta()

@@ -33,7 +33,7 @@ final class ResourceClaimCreation {
   private final TypedInformer<ResourceClaim> claims;
   private final TypedInformer<ResourceClaimTemplate> templates;
   private final TypedInformer.Index<ResourceClaim> claimsByOwner;
-  private final boolean sortsStatuses;
+  private final KubernetesVersion version;
 
   ResourceClaimCreation(
       TypedInformer<ResourceClaim> claims,
@@ -42,7 +42,7 @@ final class ResourceClaimCreation {
     this.claims = claims;
     this.templates = templates;
     claimsByOwner = claims.index(OWNER);
-    sortsStatuses = version.isAtLeast(1, 37);
+    this.version = version;
   }
 
   private static List<String> ownerOf(ResourceClaim claim) {
@@ -81,7 +81,7 @@ final class ResourceClaimCreation {
   private void applyStatuses(Pod pod, List<PodResourceClaimStatus> created, TypedClient client)
       throws SpiException {
     Map<String, PodResourceClaimStatus> byName =
-        sortsStatuses ? new TreeMap<>() : new LinkedHashMap<>();
+        version.isAtLeast(1, 37) ? new TreeMap<>() : new LinkedHashMap<>();
     Stream.concat(pod.status().resourceClaimStatuses().stream(), created.stream())
         .forEach(status -> byName.put(status.name(), status));
     Pod change =
@@ -121,7 +121,7 @@ final class ResourceClaimCreation {
     }
     try {
       return Optional.of(
-          client.create(namespace, GeneratedClaim.of(pod, entry.name(), template.get())));
+          client.create(namespace, GeneratedClaim.of(pod, entry.name(), template.get(), version)));
     } catch (SpiException e) {
       report(pod, entry, "create ResourceClaim : " + e.getMessage(), client);
       throw e;

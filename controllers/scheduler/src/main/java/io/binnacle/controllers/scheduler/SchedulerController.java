@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -73,7 +74,11 @@ final class SchedulerController implements TypedController, Lifecycle {
     this.version = context.kubernetesFeatures().version();
     this.clock = context.clock();
     this.random = context.random();
-    this.execution = new StepExecution(new PodStatusWriter(clock));
+    this.execution =
+        new StepExecution(
+            new PodStatusWriter(clock),
+            FeatureGate.NOMINATED_NODE_NAME_FOR_EXPECTATION.isEnabledIn(
+                context.kubernetesFeatures()));
   }
 
   @Override

@@ -15,7 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Carries out the steps that the [Scheduler] returns: writes bindings, statuses and Events.
-record StepExecution(PodStatusWriter statuses) {
+///
+/// @param announcesNode whether `nominatedNodeName` shows the node while `PreBind` plugins work
+record StepExecution(PodStatusWriter statuses, boolean announcesNode) {
   private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
   void run(Step step, Scheduler scheduler, TypedClient client)
@@ -66,7 +68,7 @@ record StepExecution(PodStatusWriter statuses) {
       } else if (progress instanceof Progress.Failed(String message)
           && scheduler.requeueAfterFailedBinding(step)) {
         // Before the work of PreBind plugins, the node was written to `nominatedNodeName`.
-        PodInfo nominated = step.work().isEmpty() ? pod : pod.withNominatedNode(step.node());
+        PodInfo nominated = isAnnounced(step) ? pod.withNominatedNode(step.node()) : pod;
         reportFailure(nominated, "SchedulerError", message, "", client);
       }
     }
@@ -74,7 +76,7 @@ record StepExecution(PodStatusWriter statuses) {
 
   /// Does the work of `PreBind` plugins.
   private Progress runPreBind(Step.Bind step, TypedClient client) throws SpiException {
-    if (!step.work().isEmpty() && !step.isResumed()) {
+    if (isAnnounced(step) && !step.isResumed()) {
       announceNode(step, client);
     }
     for (PreBind work : step.work()) {
@@ -92,6 +94,10 @@ record StepExecution(PodStatusWriter statuses) {
       }
     }
     return new Progress.Done();
+  }
+
+  private boolean isAnnounced(Step.Bind step) {
+    return announcesNode && !step.work().isEmpty();
   }
 
   /// Writes `nominatedNodeName`. It only informs other components, so binding continues without it.

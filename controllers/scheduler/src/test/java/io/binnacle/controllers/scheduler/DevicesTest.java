@@ -9,6 +9,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.resource.v1.DeviceTaintRule;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceClaimTemplate;
 import io.binnacle.views.scheduling.v1.PriorityClass;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +92,33 @@ class DevicesTest {
               + " preempting 1 victims");
       cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
       scheduling.awaitNode("urgent", "b");
+    }
+  }
+
+  @Test
+  void writesNothingOfLaterFeaturesOn134() throws Exception {
+    try (TestCluster cluster =
+        TestCluster.start(
+            directory,
+            KubernetesRelease.of("1.34").defaults(),
+            "scheduler",
+            "resourceclaim-controller")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      var _ =
+          cluster.create(
+              ResourceClaimTemplate.TYPE.resource(),
+              """
+              metadata: {name: any}
+              spec:
+                spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
+              """);
+      scheduling.createPod(
+          "p", "1", "resourceClaims: [{name: gpu, resourceClaimTemplateName: any}]");
+      scheduling.awaitNode("p", "b");
+      // On 1.34, binding does not clear a nomination.
+      assertThat(scheduling.pod("p").at("status", "nominatedNodeName")).isEmpty();
+      ResourceClaim claim = ResourceClaim.of(cluster.list(CLAIMS).getFirst());
+      assertThat(claim.controllerRef().orElseThrow().blockOwnerDeletion()).contains(true);
     }
   }
 

@@ -24,7 +24,12 @@ record PluginArgsRules(IgnoredFields ignored) {
       case "DefaultPreemption" -> checkPreemption(args);
       case "DynamicResources" -> {
         checkTimeout(args.field("filterTimeout"), Duration.ZERO);
-        checkTimeout(args.field("bindingTimeout"), Duration.ofSeconds(1));
+        if (args.isEnabled(FeatureGate.DRA_DEVICE_BINDING_CONDITIONS)) {
+          checkTimeout(args.field("bindingTimeout"), Duration.ofSeconds(1));
+        } else {
+          args.field("bindingTimeout")
+              .forbidIfPresent("requires the feature gate DRADeviceBindingConditions");
+        }
       }
       case "InterPodAffinity" -> requireRange(args.field("hardPodAffinityWeight"), 0, 100);
       case "NodeAffinity" -> NodeAffinityRules.check(args.field("addedAffinity"));
@@ -89,7 +94,7 @@ record PluginArgsRules(IgnoredFields ignored) {
     ValidatedField ratio = strategy.field("requestedToCapacityRatio");
     if (type.text().equals(BY_SHAPE)) {
       checkShape(ratio.field("shape"));
-    } else if (ratio.isPresent()) {
+    } else if (ratio.isPresent() && args.features().version().isAtLeast(1, 36)) {
       ratio.reportForbidden("must not be set when type is not " + BY_SHAPE);
     }
   }

@@ -110,7 +110,10 @@ final class PluginCatalog {
   /// @param arguments the `args` in the profile's `pluginConfig`; may be empty
   /// @return empty for a plugin that neither excludes nor compares nodes
   Optional<SchedulingPlugin> plugin(String name, ObjectValue arguments) throws SpiException {
-    if (ALWAYS_ENABLED.contains(name) || name.equals(PREEMPTION)) {
+    if (ALWAYS_ENABLED.contains(name)
+        || name.equals(PREEMPTION)
+        || (name.equals("NodeDeclaredFeatures")
+            && !FeatureGate.NODE_DECLARED_FEATURES.isEnabledIn(features))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -137,7 +140,8 @@ final class PluginCatalog {
                   namespaces,
                   arguments.integer("hardPodAffinityWeight").orElse(1L).intValue(),
                   arguments.flag("ignorePreferredTermsOfExistingPods"));
-          case "NodeResourcesBalancedAllocation" -> NodeResourcesBalancedAllocation.of(arguments);
+          case "NodeResourcesBalancedAllocation" ->
+              NodeResourcesBalancedAllocation.of(arguments, features.version());
           case "ImageLocality" -> new ImageLocality(features.version());
           case "DynamicResources" -> devices.withArguments(arguments);
           default ->

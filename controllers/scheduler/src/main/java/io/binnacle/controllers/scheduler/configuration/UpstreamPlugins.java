@@ -20,27 +20,29 @@ final class UpstreamPlugins {
       DefaultPreemption podGroupPostFilter since=1.37
       DeferredPodScheduling preFilter filter permit since=1.37
       DynamicResources podGroupPostFilter since=1.37
-      DynamicResources preEnqueue preFilter filter postFilter score reserve preBind
-      GangScheduling preEnqueue permit
+      DynamicResources preEnqueue preFilter filter postFilter reserve preBind
+      DynamicResources score since=1.35
+      GangScheduling preEnqueue permit since=1.35
       ImageLocality score
       InterPodAffinity preFilter filter preScore score
       NodeAffinity preFilter filter preScore score
-      NodeDeclaredFeatures preFilter filter
+      NodeDeclaredFeatures preFilter filter since=1.35
       NodeName filter
       NodeName preFilter since=1.37
       NodePorts preFilter filter
       NodeResourcesBalancedAllocation preScore score
-      NodeResourcesFit preFilter filter preScore score placementScore
+      NodeResourcesFit preFilter filter preScore score
+      NodeResourcesFit placementScore since=1.36
       NodeUnschedulable filter
       NodeUnschedulable preFilter since=1.37
       NodeVolumeLimits preFilter filter
-      PodGroupPodsCount placementScore
+      PodGroupPodsCount placementScore since=1.36
       PodTopologySpread preFilter filter preScore score
       PrioritySort queueSort
       SchedulingGates preEnqueue
       TaintToleration filter preScore score
       TaintToleration preFilter since=1.37
-      TopologyPlacementGenerator placementGenerate
+      TopologyPlacementGenerator placementGenerate since=1.36
       VolumeBinding preFilter filter preScore score reserve preBind
       VolumeRestrictions preFilter filter
       VolumeZone preFilter filter
@@ -57,10 +59,12 @@ final class UpstreamPlugins {
     }
   }
 
-  /// Returns the fields of a profile's `plugins`. No plugin implements `postBind`.
+  /// Returns the fields of a profile's `plugins`. No plugin implements `postBind`, and none
+  /// `permit` in 1.34.
   Stream<String> extensionPoints() {
     return Stream.concat(
-            Stream.of(MULTI_POINT, "postBind"), points.values().stream().flatMap(List::stream))
+            Stream.of(MULTI_POINT, "permit", "postBind"),
+            points.values().stream().flatMap(List::stream))
         .distinct();
   }
 

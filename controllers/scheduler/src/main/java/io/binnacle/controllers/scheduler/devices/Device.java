@@ -1,10 +1,13 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.NodeMatcher;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Taint;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.NodeSelector;
 import io.binnacle.views.resource.v1.DeviceAttribute;
 import io.binnacle.views.resource.v1.DeviceCounterConsumption;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A device of a ResourceSlice.
 ///
@@ -68,6 +72,28 @@ record Device(
       }
     }
     return new Device(pool, name, tainted, reach, counters);
+  }
+
+  /// Returns the device as the enabled features see it; empty if it needs a disabled one. A slice
+  /// keeps the fields of a feature that was disabled after it was written.
+  Optional<Device> limitedTo(KubernetesFeatures features) {
+    boolean isPartition =
+        !counters.isEmpty()
+            || Stream.of("nodeName", "nodeSelector", "allNodes").anyMatch(spec.json()::has);
+    if ((isPartition && !FeatureGate.DRA_PARTITIONABLE_DEVICES.isEnabledIn(features))
+        || (hasBindingConditions()
+            && !FeatureGate.DRA_DEVICE_BINDING_CONDITIONS.isEnabledIn(features))) {
+      return Optional.empty();
+    }
+    ObjectValue fields = spec.json();
+    if (!FeatureGate.DRA_DEVICE_TAINTS.isEnabledIn(features)) {
+      fields = fields.without("taints");
+    }
+    if (!FeatureGate.DRA_CONSUMABLE_CAPACITY.isEnabledIn(features)) {
+      fields = fields.without("allowMultipleAllocations");
+    }
+    return Optional.of(
+        new Device(pool, name, io.binnacle.views.resource.v1.Device.of(fields), reach, counters));
   }
 
   /// Returns the name that identifies the device in the cluster.

@@ -1,8 +1,10 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Instant;
@@ -24,6 +26,7 @@ final class DeviceAllocator {
   private final InstantSource clock;
   private final Instant deadline;
   private final KubernetesVersion version;
+  private final boolean hasConsumableCapacity;
   private final PartialAllocation chosen;
 
   /// The alternatives for each request of all claims.
@@ -41,19 +44,28 @@ final class DeviceAllocator {
       DeviceMatcher matcher,
       InstantSource clock,
       Instant deadline,
-      KubernetesVersion version) {
+      KubernetesFeatures features) {
+    this.version = features.version();
+    this.hasConsumableCapacity = FeatureGate.DRA_CONSUMABLE_CAPACITY.isEnabledIn(features);
     this.node = node;
     this.pools = inventory.poolsOn(node);
     this.devices =
         pools.stream()
-            .filter(pool -> pool.state() == ResourcePool.State.USABLE)
+            .filter(pool -> isUsable(pool, features.version()))
             .flatMap(pool -> pool.devices().stream())
             .toList();
     this.matcher = matcher;
     this.clock = clock;
     this.deadline = deadline;
-    this.version = version;
     this.chosen = new PartialAllocation(inventory, version);
+  }
+
+  private static boolean isUsable(ResourcePool pool, KubernetesVersion version) {
+    return switch (pool.state()) {
+      case USABLE -> true;
+      case INCOMPLETE -> !version.isAtLeast(1, 35);
+      case INVALID -> false;
+    };
   }
 
   /// Returns an allocation for each claim; empty if the node cannot satisfy all of them.
@@ -94,6 +106,10 @@ final class DeviceAllocator {
   }
 
   private Demand demandOf(DeviceRequest request) {
+    if (!hasConsumableCapacity && request.spec().capacity().isPresent()) {
+      throw request.failure(
+          "has capacity requests, but the DRAConsumableCapacity feature is disabled");
+    }
     if (!request.wantsAll()) {
       return new Demand(request, request.count(), List.of());
     }

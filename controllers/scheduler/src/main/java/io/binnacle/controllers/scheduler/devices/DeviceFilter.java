@@ -8,7 +8,7 @@ import io.binnacle.controllers.scheduler.framework.Diagnosis;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.core.v1.NodeSelector;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import java.time.Duration;
@@ -27,7 +27,7 @@ record DeviceFilter(
     DeviceMatcher matcher,
     BindingConditions binding,
     Duration timeout,
-    KubernetesVersion version)
+    KubernetesFeatures features)
     implements NodeFilter {
   private static final Rejection NO_DEVICES = Rejection.unresolvable("cannot allocate all claims");
   private static final Rejection INVALID_POOLS =
@@ -69,7 +69,7 @@ record DeviceFilter(
   private DeviceAllocator allocator(ParsedNode node) {
     InstantSource clock = binding.clock();
     Instant deadline = timeout.isPositive() ? clock.instant().plus(timeout) : Instant.MAX;
-    return new DeviceAllocator(node, inventory, matcher, clock, deadline, version);
+    return new DeviceAllocator(node, inventory, matcher, clock, deadline, features);
   }
 
   private static Optional<List<ClaimAllocation>> run(

@@ -1,8 +1,10 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.resource.v1.DeviceClass;
@@ -27,7 +29,8 @@ record DeviceInformers(
     TypedInformer.Index<ResourceSlice> slicesByPool,
     TypedInformer.Index<ResourceClaim> claimsByPool,
     TypedInformer.Index<ResourceClaim> extendedClaimsByPod,
-    TypedInformer.Index<DeviceClass> classesByResource) {
+    TypedInformer.Index<DeviceClass> classesByResource,
+    KubernetesFeatures features) {
   private static final Indexer<ResourceSlice> NODE =
       new Indexer<>(ResourceSlice.TYPE, slice -> List.of(slice.spec().nodeName().orElse("")));
   private static final Indexer<ResourceSlice> POOL =
@@ -57,7 +60,8 @@ record DeviceInformers(
       TypedInformer<ResourceClaim> claims,
       TypedInformer<ResourceSlice> slices,
       TypedInformer<DeviceClass> classes,
-      DeviceTaintRules taintRules) {
+      DeviceTaintRules taintRules,
+      KubernetesFeatures features) {
     return new DeviceInformers(
         claims,
         classes,
@@ -66,7 +70,8 @@ record DeviceInformers(
         slices.index(POOL),
         claims.index(ALLOCATED_POOLS),
         claims.index(POD),
-        classes.index(RESOURCES));
+        classes.index(RESOURCES),
+        features);
   }
 
   Optional<DeviceClass> deviceClass(String name) {
@@ -76,6 +81,9 @@ record DeviceInformers(
   /// Returns the name of the DeviceClass that provides an extended resource. Of several, the newest
   /// wins, and then the first by name.
   Optional<String> classOf(String resource) {
+    if (!FeatureGate.DRA_EXTENDED_RESOURCE.isEnabledIn(features)) {
+      return Optional.empty();
+    }
     return classesByResource.get(resource).stream()
         .min(
             Comparator.comparing(

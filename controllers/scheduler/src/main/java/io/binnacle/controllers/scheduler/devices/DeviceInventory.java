@@ -57,7 +57,10 @@ final class DeviceInventory {
 
   private ResourcePool pool(ResourcePool.Id id) {
     return pools.computeIfAbsent(
-        id, _ -> ResourcePool.of(id, objects.slicesByPool().get(id.toString()), taintRules));
+        id,
+        _ ->
+            ResourcePool.of(
+                id, objects.slicesByPool().get(id.toString()), taintRules, objects.features()));
   }
 
   PoolUsage usage(ResourcePool.Id id) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
@@ -21,6 +22,7 @@ import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedInformer;
@@ -67,7 +69,11 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
       Map<String, AllocationResult> pending,
       Clock clock,
       RandomGenerator random,
-      KubernetesVersion version) {}
+      KubernetesFeatures features) {
+    KubernetesVersion version() {
+      return features.version();
+    }
+  }
 
   private DynamicResources(Shared shared, ObjectValue arguments) {
     this.shared = shared;
@@ -78,19 +84,20 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   public static DynamicResources of(PluginContext context) {
-    KubernetesVersion version = context.kubernetesFeatures().version();
+    KubernetesFeatures features = context.kubernetesFeatures();
     Shared shared =
         new Shared(
             DeviceInformers.of(
                 TypedInformer.of(context, ResourceClaim.TYPE),
                 TypedInformer.of(context, ResourceSlice.TYPE),
                 TypedInformer.of(context, DeviceClass.TYPE),
-                DeviceTaintRules.of(context)),
-            new DeviceSelectorEvaluator(context::deviceSelector, version),
+                DeviceTaintRules.of(context),
+                features),
+            new DeviceSelectorEvaluator(context::deviceSelector, features.version()),
             new HashMap<>(),
             context.clock(),
             context.random(),
-            version);
+            features);
     return new DynamicResources(shared, ObjectValue.empty());
   }
 
@@ -176,13 +183,13 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
         new DeviceMatcher(shared.objects(), shared.selectors()),
         binding,
         filterTimeout,
-        shared.version());
+        shared.features());
   }
 
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
     return PodDevices.of(pod, shared.objects())
-        .filter(PodDevices::hasAlternatives)
+        .filter(needs -> needs.hasAlternatives() && shared.version().isAtLeast(1, 35))
         .map(needs -> new FirstAvailableScorer(filter(needs)));
   }
 
@@ -203,9 +210,11 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     for (ClaimAllocation found :
         filter.allocate(node.node()).orElseThrow(DynamicResources::outdated)) {
       AllocationResult allocation =
-          found
-              .toResult(node.node(), filter.matcher()::classSpec, shared.random(), shared.version())
-              .withAllocationTimestamp(now);
+          found.toResult(
+              node.node(), filter.matcher()::classSpec, shared.random(), shared.version());
+      if (FeatureGate.DRA_DEVICE_BINDING_CONDITIONS.isEnabledIn(shared.features())) {
+        allocation = allocation.withAllocationTimestamp(now);
+      }
       boolean exists = needs.claims().contains(found.claim());
       List<ContainerExtendedResourceRequest> mappings =
           exists ? List.of() : needs.extendedClaimOn(node.node()).orElseThrow().mappings();

@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.devices;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.resource.v1.Counter;
 import io.binnacle.views.resource.v1.CounterSet;
@@ -52,7 +53,11 @@ record ResourcePool(
   }
 
   /// @param slices all ResourceSlices of the pool, sorted by name
-  static ResourcePool of(Id id, List<ResourceSlice> slices, List<DeviceTaintRule> taintRules) {
+  static ResourcePool of(
+      Id id,
+      List<ResourceSlice> slices,
+      List<DeviceTaintRule> taintRules,
+      KubernetesFeatures features) {
     long generation = slices.stream().mapToLong(ResourcePool::generation).max().orElse(0);
     List<ResourceSliceSpec> specs =
         slices.stream()
@@ -67,6 +72,7 @@ record ResourcePool(
         specs.stream()
             .flatMap(spec -> Device.allOf(id, spec).stream())
             .map(device -> rules.isEmpty() ? device : device.taintedBy(rules))
+            .flatMap(device -> device.limitedTo(features).stream())
             .toList();
     List<CounterSet> sets = specs.stream().flatMap(spec -> spec.sharedCounters().stream()).toList();
     Map<String, ResourceList> counterSets = new HashMap<>();

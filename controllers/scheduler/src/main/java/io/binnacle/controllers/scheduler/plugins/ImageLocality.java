@@ -35,7 +35,7 @@ public record ImageLocality(KubernetesVersion version) implements SchedulingPlug
     spec.containers().forEach(container -> images.add(withTag(container.image())));
     int containers = images.size();
     for (Volume volume : spec.volumes()) {
-      if (!volume.image().reference().isEmpty()) {
+      if (version.isAtLeast(1, 36) && !volume.image().reference().isEmpty()) {
         images.add(withTag(volume.image().reference()));
       }
     }

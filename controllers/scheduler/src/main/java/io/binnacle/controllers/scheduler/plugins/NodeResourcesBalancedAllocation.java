@@ -6,6 +6,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -15,17 +16,18 @@ import java.util.function.ToLongFunction;
 /// Prefers nodes of which the pods would then request equal shares of several resources.
 ///
 /// @param resources the names of these resources
-public record NodeResourcesBalancedAllocation(List<String> resources) implements SchedulingPlugin {
+public record NodeResourcesBalancedAllocation(List<String> resources, KubernetesVersion version)
+    implements SchedulingPlugin {
   /// The resources that count even for a pod that does not request them.
   private static final Set<String> BASIC =
       Set.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE);
 
   /// @param args the plugin's `args`; without `resources`, it balances CPU and memory
-  public static NodeResourcesBalancedAllocation of(ObjectValue args) {
+  public static NodeResourcesBalancedAllocation of(ObjectValue args, KubernetesVersion version) {
     List<String> names =
         args.objects("resources").stream().map(item -> item.text("name").orElse("")).toList();
     return new NodeResourcesBalancedAllocation(
-        names.isEmpty() ? List.of(Resources.CPU, Resources.MEMORY) : names);
+        names.isEmpty() ? List.of(Resources.CPU, Resources.MEMORY) : names, version);
   }
 
   @Override
@@ -44,7 +46,11 @@ public record NodeResourcesBalancedAllocation(List<String> resources) implements
             .filter(name -> BASIC.contains(name) || requests.get(name) > 0)
             .map(Resources::reader)
             .toList();
-    return Optional.of(node -> score(amounts, requests, node));
+    return Optional.of(
+        node ->
+            version.isAtLeast(1, 36)
+                ? score(amounts, requests, node)
+                : balance(amounts, requests, node));
   }
 
   /// Returns 75 if the pod does not change the balance, more if it improves it.

@@ -216,6 +216,21 @@ class SchedulerConfigurationFileTest {
     assertThat(errors(fields, KubernetesRelease.of("1.37").defaults())).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.34 | 1.35 | plugins: {score: {enabled: [{name: DynamicResources}]}}             | does not extend score
+          1.34 | 1.35 | plugins: {filter: {enabled: [{name: NodeDeclaredFeatures}]}}        | does not exist
+          1.35 | 1.36 | pluginConfig: [{name: DynamicResources, args: {bindingTimeout: 1m}}] | DRADeviceBindingConditions
+          """)
+  void olderVersionsRejectNewerSettings(String older, String newer, String profile, String error) {
+    String fields = "profiles: [{%s}]".formatted(profile);
+    assertThat(errors(fields, KubernetesRelease.of(older).defaults())).contains(error);
+    assertThat(errors(fields, KubernetesRelease.of(newer).defaults())).isEmpty();
+  }
+
   @Test
   void theShapeOfVolumeBindingIsValidated() {
     String fields = withArguments("VolumeBinding", "{shape: [{score: 11}]}");

@@ -12,7 +12,7 @@ import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -54,7 +54,7 @@ class DeviceAllocatorTest {
   private final List<ObjectValue> rules = new ArrayList<>();
   private final DeviceTaintRules taintRules =
       new DeviceTaintRules(Optional.of(FakeInformer.of(DeviceTaintRule.TYPE, rules)));
-  private KubernetesVersion version = KubernetesRelease.of("1.36").defaults().version();
+  private KubernetesFeatures features = KubernetesRelease.of("1.36").defaults();
 
   /// Advances by a millisecond each time that it is read.
   private Instant now = Instant.EPOCH;
@@ -68,11 +68,11 @@ class DeviceAllocatorTest {
               }
               return device.text("name").orElseThrow().startsWith(prefix);
             },
-        version);
+        features.version());
   }
 
   private void useVersion(String minor) {
-    version = KubernetesRelease.of(minor).defaults().version();
+    features = KubernetesRelease.of(minor).defaults();
   }
 
   private void addSlice(String pool, int generation, int count, String spec) {
@@ -107,15 +107,19 @@ class DeviceAllocatorTest {
         "{metadata: {namespace: ns, name: %s}, spec: {devices: {%s}}}".formatted(name, expanded));
   }
 
-  private DeviceFilter filter(ObjectValue... wanted) {
+  private DeviceInformers informers() {
     ObjectValue gpu =
         TestCluster.parse("{metadata: {name: gpu}, spec: {config: [{opaque: {driver: class}}]}}");
-    DeviceInformers objects =
-        DeviceInformers.of(
-            FakeInformer.of(ResourceClaim.TYPE, claims),
-            FakeInformer.of(ResourceSlice.TYPE, slices),
-            FakeInformer.of(DeviceClass.TYPE, List.of(gpu)),
-            taintRules);
+    return DeviceInformers.of(
+        FakeInformer.of(ResourceClaim.TYPE, claims),
+        FakeInformer.of(ResourceSlice.TYPE, slices),
+        FakeInformer.of(DeviceClass.TYPE, List.of(gpu)),
+        taintRules,
+        features);
+  }
+
+  private DeviceFilter filter(ObjectValue... wanted) {
+    DeviceInformers objects = informers();
     return new DeviceFilter(
         new PodDevices(
             PodInfo.of(Pod.of(ObjectValue.empty())),
@@ -126,7 +130,7 @@ class DeviceAllocatorTest {
         new DeviceMatcher(objects, selectors()),
         new BindingConditions(() -> now = now.plusMillis(1), Duration.ofMinutes(10)),
         Duration.ofSeconds(10),
-        version);
+        features);
   }
 
   /// Returns the allocated devices as `request=device`, or why there are none.
@@ -157,7 +161,8 @@ class DeviceAllocatorTest {
         .allocate(NODE)
         .orElseThrow()
         .getFirst()
-        .toResult(NODE, filter.matcher()::classSpec, RandomGenerator.getDefault(), version)
+        .toResult(
+            NODE, filter.matcher()::classSpec, RandomGenerator.getDefault(), features.version())
         .json();
   }
 
@@ -376,7 +381,8 @@ class DeviceAllocatorTest {
             FakeInformer.of(ResourceClaim.TYPE, claims),
             FakeInformer.of(ResourceSlice.TYPE, slices),
             FakeInformer.of(DeviceClass.TYPE, List.of(deviceClass)),
-            taintRules);
+            taintRules,
+            features);
     DeviceCounter counter =
         new DeviceClassCounter(
             objects,
@@ -384,6 +390,15 @@ class DeviceAllocatorTest {
             selectors());
     assertThat(counter.count("example.com/gpu", NODE)).isEqualTo(new DeviceCounter.Count(2, 1));
     assertThat(counter.count("example.com/other", NODE)).isEqualTo(DeviceCounter.Count.ZERO);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.35, false", "1.36, true"})
+  void classesProvideExtendedResourcesOnlyWithTheGate(String version, boolean provides) {
+    useVersion(version);
+    DeviceInformers objects = informers();
+    assertThat(objects.classOf("deviceclass.resource.kubernetes.io/gpu").isPresent())
+        .isEqualTo(provides);
   }
 
   @ParameterizedTest
@@ -457,5 +472,40 @@ class DeviceAllocatorTest {
         """);
     assertThat(result("capacity: {requests: {size: 2k}}").text("consumedCapacity", "size"))
         .contains(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          taints: [{key: k, effect: NoSchedule}]          | r=a1 | r=a0
+          bindingConditions: [Attached]                   | r=a0 | r=a1
+          consumesCounters: [{counterSet: s}]             | r=a0 | r=a1
+          """)
+  void ignoresTheStoredFieldsOfDisabledFeatures(String field, String on136, String on135) {
+    addDevices("sharedCounters: [{name: s}], devices: [{name: a0, " + field + "}, {name: a1}]");
+    assertThat(outcome("")).isEqualTo(on136);
+    useVersion("1.35");
+    assertThat(outcome("")).isEqualTo(on135);
+  }
+
+  @Test
+  void sharesNoDeviceWithoutConsumableCapacity() {
+    addDevices("devices: [{name: a0, allowMultipleAllocations: true}]");
+    addAllocated("device: a0, shareID: first");
+    assertThat(outcome("")).isEqualTo("r=a0");
+    useVersion("1.35");
+    assertThat(outcome("")).isEqualTo("cannot allocate all claims");
+    assertThatThrownBy(() -> outcome("capacity: {requests: {speed: '1'}}"))
+        .hasMessageEndingWith("the DRAConsumableCapacity feature is disabled");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.34, r=a0", "1.35, cannot allocate all claims"})
+  void allocatesFromAnIncompletePoolOnlyOn134(String version, String expected) {
+    useVersion(version);
+    addSlice("p", 1, 2, "nodeName: node, devices: [{name: a0}]");
+    assertThat(outcome("")).isEqualTo(expected);
   }
 }

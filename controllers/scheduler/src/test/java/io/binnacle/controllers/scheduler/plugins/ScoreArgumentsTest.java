@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
@@ -9,6 +10,7 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Namespace;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -49,10 +51,21 @@ class ScoreArgumentsTest {
   void balancesTheConfiguredResources(String requests, String resources, long score) {
     SchedulingPlugin plugin =
         NodeResourcesBalancedAllocation.of(
-            TestCluster.parse("resources: [" + Objects.toString(resources, "") + "]"));
+            TestCluster.parse("resources: [" + Objects.toString(resources, "") + "]"),
+            KubernetesRelease.DEFAULT.version());
     PodInfo pod = pod("containers: [{resources: {requests: {" + requests + "}}}]");
     assertThat(plugin.scorer(pod, List.of(NODE), new Cluster()).orElseThrow().score(NODE))
         .isEqualTo(score);
+  }
+
+  @Test
+  void scoresTheBalanceInsteadOfItsChangeUntil135() {
+    SchedulingPlugin plugin =
+        NodeResourcesBalancedAllocation.of(
+            ObjectValue.empty(), KubernetesRelease.of("1.35").version());
+    PodInfo pod = pod("containers: [{resources: {requests: {cpu: '2'}}}]");
+    assertThat(plugin.scorer(pod, List.of(NODE), new Cluster()).orElseThrow().score(NODE))
+        .isEqualTo(75);
   }
 
   @Test
