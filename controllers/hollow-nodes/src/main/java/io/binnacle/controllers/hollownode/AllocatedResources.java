@@ -1,10 +1,12 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer.Kind;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
@@ -86,10 +88,11 @@ final class AllocatedResources {
     return status.withResources(resources).withAllocatedResources(resources.requests());
   }
 
-  /// Returns the status of a pod with its pod-level resources, if it has any.
-  static PodStatus ofPod(Pod pod, PodStatus status) {
+  /// Returns the status of a pod with its pod-level resources, if it has any that can be resized.
+  static PodStatus ofPod(Pod pod, PodStatus status, KubernetesFeatures features) {
     ResourceRequirements resources = pod.spec().resources();
-    if (resources.json().isEmpty()) {
+    if (resources.json().isEmpty()
+        || !FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING.isEnabledIn(features)) {
       return status.withoutResources().withAllocatedResources(Map.of());
     }
     return status

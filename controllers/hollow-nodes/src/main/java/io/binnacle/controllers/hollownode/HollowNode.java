@@ -37,7 +37,8 @@ record HollowNode(
   private static final Map<String, String> CAPACITY =
       Map.of("cpu", "32", "memory", "256Gi", "ephemeral-storage", "1Ti", "pods", "250");
 
-  /// The features that a kubelet with default feature gates declares, sorted as the API requires.
+  /// The features that a kubelet declares while their gates are enabled, sorted as the API
+  /// requires.
   private static final List<String> DECLARED_FEATURES =
       List.of(
           "ExtendWebSocketsToKubelet",
@@ -130,13 +131,15 @@ record HollowNode(
             .withDaemonEndpoints(
                 new NodeDaemonEndpoints()
                     .withKubeletEndpoint(new DaemonEndpoint().withPort(kubelet.port())))
-            .withDeclaredFeatures(DECLARED_FEATURES);
-    Node reported =
-        node.withStatus(
-            status.nodeInfo().kubeletVersion().isEmpty()
-                ? status.withNodeInfo(nodeInfo(node.name()))
-                : status);
+            .withDeclaredFeatures(declaredFeatures());
+    Node reported = node.withStatus(status.withNodeInfo(nodeInfo(node)));
     return NodeRetirement.isRetired(node) ? NodeRetirement.withoutRoom(reported) : reported;
+  }
+
+  private List<String> declaredFeatures() {
+    return FeatureGate.NODE_DECLARED_FEATURES.isEnabledIn(features)
+        ? DECLARED_FEATURES.stream().filter(features::isEnabled).toList()
+        : List.of();
   }
 
   private static List<NodeCondition> conditions(Node node, Instant heartbeat) {
@@ -156,8 +159,34 @@ record HollowNode(
     return conditions;
   }
 
-  private NodeSystemInfo nodeInfo(String name) {
+  /// The kubelet follows the version of the cluster, unless a user or a dump has set another one.
+  /// Then it differs from the version of the runtime.
+  private NodeSystemInfo nodeInfo(Node node) {
+    NodeSystemInfo before = node.status().nodeInfo();
+    String reported = before.kubeletVersion();
+    if (reported.isEmpty()) {
+      return withVersion(machineInfo(node.name()));
+    }
+    boolean isOutdated =
+        !reported.equals(features.version().tag())
+            && before.containerRuntimeVersion().equals(runtimeOf(reported));
+    return isOutdated ? withVersion(before) : before;
+  }
+
+  private NodeSystemInfo withVersion(NodeSystemInfo info) {
     String version = features.version().tag();
+    return info.withContainerRuntimeVersion(runtimeOf(version))
+        .withKubeletVersion(version)
+        .withRunningInUserNamespace(
+            Optional.of(false)
+                .filter(_ -> FeatureGate.KUBELET_IN_USER_NAMESPACE.isEnabledIn(features)));
+  }
+
+  private static String runtimeOf(String kubeletVersion) {
+    return "hollow://" + kubeletVersion.substring(1);
+  }
+
+  private static NodeSystemInfo machineInfo(String name) {
     String id = Sha256.hex(name);
     String uuid = id.replaceFirst("^(.{8})(.{4})(.{4})(.{4})(.{12}).*$", "$1-$2-$3-$4-$5");
     return new NodeSystemInfo()
@@ -166,12 +195,7 @@ record HollowNode(
         .withBootID(uuid)
         .withKernelVersion("6.12.0")
         .withOsImage("Binnacle hollow node")
-        .withContainerRuntimeVersion("hollow://" + version.substring(1))
-        .withKubeletVersion(version)
         .withKubeProxyVersion("")
-        .withRunningInUserNamespace(
-            Optional.of(false)
-                .filter(_ -> FeatureGate.KUBELET_IN_USER_NAMESPACE.isEnabledIn(features)))
         .withOperatingSystem("linux")
         .withArchitecture("amd64");
   }

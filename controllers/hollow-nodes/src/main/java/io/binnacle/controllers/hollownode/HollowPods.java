@@ -130,7 +130,8 @@ final class HollowPods {
     PodRuntime runtime =
         new PodRuntime(pod, requiresReferences, objects.current(), cluster.processes());
     PodSimulation.Step step =
-        new PodSimulation(pod, hostAddress, podIps, runtime, now).advance(shortage);
+        new PodSimulation(pod, hostAddress, podIps, runtime, hollowNode.features(), now)
+            .advance(shortage);
     // The runtime holds the pod's data, and must not outlast the writes below, which block.
     List<String> mountErrors = runtime.mountErrors();
     Set<Reference> awaited = runtime.awaited();

@@ -5,6 +5,7 @@ import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer.Kind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.HostIP;
 import io.binnacle.views.core.v1.Pod;
@@ -26,7 +27,12 @@ import java.util.stream.Stream;
 /// @param hostAddress the address of the node
 /// @param podAddresses the addresses of the pod; empty if none are available yet
 record PodSimulation(
-    Pod pod, String hostAddress, List<String> podAddresses, PodRuntime runtime, Instant now) {
+    Pod pod,
+    String hostAddress,
+    List<String> podAddresses,
+    PodRuntime runtime,
+    KubernetesFeatures features,
+    Instant now) {
 
   /// The result of the simulation.
   ///
@@ -52,7 +58,8 @@ record PodSimulation(
   /// @param shortage why the node has no room for the pod's resize; empty if it has
   Step advance(Optional<String> shortage) {
     Pod granted = shortage.isPresent() ? AllocatedResources.granted(pod) : pod;
-    Step step = new PodSimulation(granted, hostAddress, podAddresses, runtime, now).advance();
+    Step step =
+        new PodSimulation(granted, hostAddress, podAddresses, runtime, features, now).advance();
     Pod result = step.pod().withSpec(pod.spec());
     return new Step(
         AllocatedResources.withCondition(result, shortage, now), step.next(), step.isOver());
@@ -253,7 +260,7 @@ record PodSimulation(
               .withPodIP(podAddresses.getFirst())
               .withPodIPs(podAddresses.stream().map(new PodIP()::withIp).toList());
     }
-    status = AllocatedResources.ofPod(pod, status);
+    status = AllocatedResources.ofPod(pod, status, features);
     if (!containers.init().isEmpty()) {
       status = status.withInitContainerStatuses(statuses(containers.init()).toList());
     }

@@ -2,12 +2,14 @@ package io.binnacle.controllers.hollownode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -36,12 +38,21 @@ class PodSimulationTest {
   }
 
   private static PodSimulation.Step at(int second, ObjectValue pod) {
+    return at(second, pod, KubernetesRelease.DEFAULT.defaults());
+  }
+
+  private static PodSimulation.Step at(int second, ObjectValue pod, KubernetesFeatures features) {
     ReferencedObjects objects = new ReferencedObjects(_ -> Optional.empty(), 0);
     PodRuntime runtime =
         new PodRuntime(
             Pod.of(pod), false, objects.current(), new Processes(false, objects, _ -> {}));
     return new PodSimulation(
-            Pod.of(pod), "10.0.0.1", List.of("10.1.0.2"), runtime, START.plusSeconds(second))
+            Pod.of(pod),
+            "10.0.0.1",
+            List.of("10.1.0.2"),
+            runtime,
+            features,
+            START.plusSeconds(second))
         .advance(Optional.empty());
   }
 
@@ -355,5 +366,15 @@ class PodSimulationTest {
                     Pod.of(pod("binnacle.io/duration: soon, binnacle.io/exit-code.main: '1'", "")))
                 .problems())
         .containsExactly("the annotation binnacle.io/duration must be a duration or forever");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.35, false", "1.36, true"})
+  void reportsPodLevelResourcesOnlyIfTheyCanBeResized(String version, boolean isReported) {
+    ObjectValue pod =
+        pod("", "containers: [{name: main, image: a}], resources: {requests: {cpu: '1'}}");
+    ObjectValue status = at(0, pod, KubernetesRelease.of(version).defaults()).pod().status().json();
+    assertThat(status.has("resources")).isEqualTo(isReported);
+    assertThat(status.has("allocatedResources")).isEqualTo(isReported);
   }
 }
