@@ -68,7 +68,7 @@ public record ResourceEngine(
       Clock clock,
       RandomGenerator random) {
     WriteSteps steps = new WriteSteps(admission, options, clock, random);
-    ObjectDecoder decoder = new ObjectDecoder(catalog, options);
+    ObjectDecoder decoder = new ObjectDecoder(catalog, options, steps::now);
     TableRendering tables = new TableRendering(clock);
     ProtobufRendering protobuf = new ProtobufRendering(catalog.get().schemas());
     Rendering rendering = new Rendering(tables, protobuf);

@@ -56,6 +56,9 @@ public record KindTraits(
     /// An empty list or map differs from an absent one: changing one to the other raises the
     /// generation.
     EMPTY_DIFFERS_FROM_ABSENT,
+    /// An update raises the generation even if it only changes fields that are then dropped,
+    /// because their features are disabled.
+    COUNTS_DISABLED_FIELDS,
     /// New objects get generation 1.
     SETS_FIRST_GENERATION,
     /// A PUT of an object that does not exist creates it.
@@ -113,6 +116,10 @@ public record KindTraits(
   /// `reflect.DeepEqual`.
   public KindTraits withEmptyDistinctFromAbsent() {
     return with(StrategyOption.EMPTY_DIFFERS_FROM_ABSENT);
+  }
+
+  public KindTraits withDisabledFieldsInGeneration() {
+    return with(StrategyOption.COUNTS_DISABLED_FIELDS);
   }
 
   /// New objects keep the generation that they have; changes raise it.

@@ -24,6 +24,7 @@ import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.write.WriteOptions.FieldValidation;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
@@ -32,6 +33,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -71,8 +73,11 @@ public final class ObjectDecoder {
 
   private final Supplier<ResourceCatalog> catalog;
   private final Set<EngineOption> engineOptions;
+  private final Supplier<Instant> now;
 
-  public ObjectDecoder(Supplier<ResourceCatalog> catalog, Set<EngineOption> engineOptions) {
+  public ObjectDecoder(
+      Supplier<ResourceCatalog> catalog, Set<EngineOption> engineOptions, Supplier<Instant> now) {
+    this.now = now;
     this.catalog = catalog;
     this.engineOptions = Set.copyOf(engineOptions);
   }
@@ -140,9 +145,15 @@ public final class ObjectDecoder {
             object,
             () ->
                 view.hasStoredType()
-                    ? target.strategy().normalize(target.resource().withDefaults(object))
+                    ? withDefaults(target, object)
                     : target.resource().withDefaults(view.schema(), object));
     return submittedObject(target, object, view, document);
+  }
+
+  private ObjectValue withDefaults(RequestTarget target, ObjectValue object) {
+    Strategy strategy = target.strategy();
+    return strategy.normalize(
+        target.resource().withDefaults(strategy.withTimeDefaults(object, now.get())));
   }
 
   /// Checks the type of an object without a Go type. Upstream decodes a wrong kind too, and refuses

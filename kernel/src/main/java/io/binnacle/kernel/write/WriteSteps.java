@@ -215,12 +215,18 @@ public final class WriteSteps {
     Strategy strategy = target.strategy();
     WriteContext context = write.context();
     ObjectValue object = Metadata.withGenerationOf(changed, write.old());
-    object = write.resource().withoutDisabledFields(object, Optional.of(write.old()));
+    boolean dropsLast = strategy.traits().has(StrategyOption.COUNTS_DISABLED_FIELDS);
+    if (!dropsLast) {
+      object = write.resource().withoutDisabledFields(object, Optional.of(write.old()));
+    }
     if (strategy.traits().has(StrategyOption.EMPTY_DIFFERS_FROM_ABSENT)) {
       object = write.submitted().emptyFields().restoreIn(object);
     }
     UpdateStrategy updateStrategy = target.updateStrategy();
     object = updateStrategy.prepare(object, before, context);
+    if (dropsLast) {
+      object = write.resource().withoutDisabledFields(object, Optional.of(write.old()));
+    }
     object = Metadata.withSystemFieldsOf(object, write.old());
     if (updateStrategy.usesMainStrategy()) {
       object = strategy.allocate(object, Optional.of(write.old()), context);

@@ -1,6 +1,9 @@
 package io.binnacle.cel;
 
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
+import java.util.HashMap;
 import java.util.Map;
 
 /// Creates the CEL environment for selectors of devices in dynamic resource allocation. Their
@@ -16,16 +19,21 @@ public final class DeviceVariables {
   private static final DeclaredType ATTRIBUTE =
       new DeclaredType.SimpleType("any", MAX_VALUE_LENGTH, 1);
 
-  private static final DeclaredType DEVICE =
-      DeclaredType.ObjectType.of(
-          "kubernetes.DRADevice",
-          Map.of(
-              "driver", string(MAX_DRIVER_LENGTH),
-              "allowMultipleAllocations", new DeclaredType.SimpleType("bool", 1, 4),
-              "attributes", byDomainAndId(ATTRIBUTE),
-              "capacity", byDomainAndId(ScalarTypes.QUANTITY)));
+  private static final DeclaredType DEVICE = device(/* canBeShared= */ true);
+  private static final DeclaredType EXCLUSIVE_DEVICE = device(/* canBeShared= */ false);
 
   private DeviceVariables() {}
+
+  private static DeclaredType device(boolean canBeShared) {
+    Map<String, DeclaredType> fields = new HashMap<>();
+    fields.put("driver", string(MAX_DRIVER_LENGTH));
+    fields.put("attributes", byDomainAndId(ATTRIBUTE));
+    fields.put("capacity", byDomainAndId(ScalarTypes.QUANTITY));
+    if (canBeShared) {
+      fields.put("allowMultipleAllocations", new DeclaredType.SimpleType("bool", 1, 4));
+    }
+    return DeclaredType.ObjectType.of("kubernetes.DRADevice", fields);
+  }
 
   private static DeclaredType string(long maxLength) {
     return new DeclaredType.SimpleType("string", maxLength, 2);
@@ -38,7 +46,16 @@ public final class DeviceVariables {
     return new DeclaredType.MapType(DOMAIN, inner, MAX_ATTRIBUTES);
   }
 
+  /// Returns the environment of stored selectors, which keep working if a feature is disabled.
   public static Environment environment(KubernetesVersion version) {
     return Environment.of(version, Map.of("device", DEVICE), Environment.Extra.BIND_MACRO);
+  }
+
+  /// Returns the environment of selectors that a client writes.
+  public static Environment environmentOfNewSelectors(KubernetesFeatures features) {
+    DeclaredType device =
+        FeatureGate.DRA_CONSUMABLE_CAPACITY.isEnabledIn(features) ? DEVICE : EXCLUSIVE_DEVICE;
+    return Environment.of(
+        features.version(), Map.of("device", device), Environment.Extra.BIND_MACRO);
   }
 }

@@ -215,10 +215,10 @@ public final class BuiltInApis {
         // discovery.k8s.io/v1
         EndpointSliceKind.definition(),
         // resource.k8s.io/v1
-        DeviceClassKind.definition(),
+        DeviceClassKind.definition(features),
         DeviceTaintRuleKind.definition(),
-        ResourceClaimKind.definition(),
-        ResourceClaimTemplateKind.definition(),
+        ResourceClaimKind.definition(features),
+        ResourceClaimTemplateKind.definition(features),
         ResourceSliceKind.definition(features),
         // flowcontrol.apiserver.k8s.io/v1
         FlowSchemaKind.definition(),

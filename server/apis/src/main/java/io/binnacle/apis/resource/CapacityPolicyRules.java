@@ -49,7 +49,7 @@ final class CapacityPolicyRules {
         items.get(i).reportInvalid("values must be sorted in ascending order");
       }
     }
-    LimitedListRules.checkUniqueItems(
+    LimitedListRules.checkUniqueValues(
         values,
         MAX_VALUES,
         value -> {

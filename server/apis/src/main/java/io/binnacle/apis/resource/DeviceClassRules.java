@@ -1,5 +1,6 @@
 package io.binnacle.apis.resource;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
@@ -16,7 +17,9 @@ final class DeviceClassRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    if (object.features().version().isAtLeast(1, 37)
+    // A stored selector can use a feature that has been disabled since.
+    if ((object.features().version().isAtLeast(1, 37)
+            || !object.isEnabled(FeatureGate.DRA_CONSUMABLE_CAPACITY))
         && object.field("spec", "selectors").value().equals(old.at("spec", "selectors"))) {
       checkAllButSelectors(object.field("spec"));
     } else {

@@ -73,26 +73,60 @@ final class DeviceNameRules {
       String second,
       Consumer<String> checkDomain) {
     String[] parts = name.split("/", -1);
-    if (parts.length == 1) {
+    if (name.isEmpty() && !reported.features().version().isAtLeast(1, 35)) {
+      reported.reportRequired("name required");
+    } else if (parts.length == 1) {
       checkIdentifier(name, reported);
     } else if (parts.length == 2) {
       if (parts[0].isEmpty()) {
-        reported.reportInvalid(first + " must not be empty", "\"\"");
+        reportEmpty(first, reported);
       } else {
         checkDomain.accept(parts[0]);
       }
       if (parts[1].isEmpty()) {
-        reported.reportInvalid(second + " must not be empty", "\"\"");
+        reportEmpty(second, reported);
       } else {
         checkIdentifier(parts[1], reported);
       }
     }
   }
 
+  private static void reportEmpty(String part, ValidatedField reported) {
+    if (reported.features().version().isAtLeast(1, 35)) {
+      reported.reportInvalid(part + " must not be empty", ValidatedField.NO_VALUE);
+    } else {
+      reported.reportRequired(part + " must not be empty");
+    }
+  }
+
+  /// Returns the field on which errors in a key of a map are reported.
+  ///
+  /// @param maxKeyLength see [#entry]
+  static ValidatedField keyOf(ValidatedField map, String key, int maxKeyLength) {
+    return map.features().version().isAtLeast(1, 36) ? map : entry(map, key, maxKeyLength);
+  }
+
+  /// Returns an entry of a map. In its path, which error messages print, dots replace the middle of
+  /// a key that is longer than a limit.
+  static ValidatedField entry(ValidatedField map, String key, int maxKeyLength) {
+    ValidatedField entry = map.entry(key);
+    int rest = maxKeyLength - "...".length();
+    return key.length() <= maxKeyLength
+        ? entry
+        : entry.withPath(
+            map.path()
+                + "["
+                + key.substring(0, (rest + 1) / 2)
+                + "..."
+                + key.substring(key.length() - rest / 2)
+                + "]");
+  }
+
   /// Validates a name that must have a domain.
   static void checkFullyQualified(ValidatedField name) {
     checkQualified(name.text(), name);
-    if (!name.text().contains("/")) {
+    if (!name.text().contains("/")
+        && (!name.isEmpty() || name.features().version().isAtLeast(1, 35))) {
       name.reportInvalid(NOT_FULLY_QUALIFIED, name.jsonText());
     }
   }

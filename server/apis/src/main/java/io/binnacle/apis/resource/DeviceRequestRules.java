@@ -2,6 +2,7 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
@@ -35,10 +36,7 @@ final class DeviceRequestRules {
   static void check(ValidatedField devices) {
     DeviceRequestNames names = DeviceRequestNames.of(devices);
     LimitedListRules.checkUniqueItems(
-        devices.field("requests"),
-        MAX_REQUESTS,
-        DeviceRequestRules::checkRequest,
-        DeviceRequestRules::quotedName);
+        devices.field("requests"), MAX_REQUESTS, DeviceRequestRules::checkRequest, "name");
     LimitedListRules.checkItems(
         devices.field("constraints"),
         MAX_CONSTRAINTS,
@@ -52,13 +50,10 @@ final class DeviceRequestRules {
         });
   }
 
-  private static String quotedName(ValidatedField request) {
-    return FieldError.quote(request.field("name").text());
-  }
-
   /// Validates a list of references to requests.
   static void checkReferences(ValidatedField requests, DeviceRequestNames names) {
-    LimitedListRules.checkUniqueItems(requests, MAX_REQUESTS, names::check, ValidatedField::goText);
+    LimitedListRules.checkUniqueValues(
+        requests, MAX_REQUESTS, names::check, ValidatedField::goText);
   }
 
   private static void checkRequest(ValidatedField request) {
@@ -66,13 +61,8 @@ final class DeviceRequestRules {
     ValidatedField exactly = request.field("exactly");
     ValidatedField first = request.field("firstAvailable");
     boolean hasAlternatives = first.size() > 0;
-    if (hasAlternatives == exactly.isPresent()) {
-      if (hasAlternatives) {
-        request.reportInvalid(EXACTLY_ONE + ", but multiple fields are set", "null");
-      } else {
-        request.reportRequired(EXACTLY_ONE);
-      }
-    } else if (hasAlternatives) {
+    boolean hasBoth = hasAlternatives && exactly.isPresent();
+    if (!hasBoth || !request.features().version().isAtLeast(1, 35)) {
       LimitedListRules.checkUniqueItems(
           first,
           MAX_ALTERNATIVES,
@@ -80,9 +70,15 @@ final class DeviceRequestRules {
             DeviceNameRules.checkLabel(subrequest.field("name"));
             checkDeviceRequest(subrequest);
           },
-          DeviceRequestRules::quotedName);
-    } else {
-      checkDeviceRequest(exactly);
+          "name");
+      if (exactly.isPresent()) {
+        checkDeviceRequest(exactly);
+      }
+    }
+    if (hasBoth) {
+      request.reportInvalid(EXACTLY_ONE + ", but multiple fields are set", "null");
+    } else if (!hasAlternatives && !exactly.isPresent()) {
+      request.reportRequired(EXACTLY_ONE);
     }
   }
 
@@ -122,7 +118,7 @@ final class DeviceRequestRules {
   }
 
   private static void checkExpression(ValidatedField expression) {
-    switch (DeviceVariables.environment(expression.features().version())
+    switch (DeviceVariables.environmentOfNewSelectors(expression.features())
         .compileSubmitted(expression.text(), StoredExpressions.NONE::contains)) {
       case Compilation.Refused(String listing) ->
           expression.reportInvalidString("compilation failed: " + listing);
@@ -161,7 +157,7 @@ final class DeviceRequestRules {
     }
     ValidatedField effect = toleration.field("effect");
     if (!effect.isEmpty()) {
-      effect.requireOneOf(ResourceSliceRules.EFFECTS);
+      effect.requireOneOf(ResourceSliceRules.effects(effect.features().version()));
     }
   }
 
@@ -173,6 +169,8 @@ final class DeviceRequestRules {
       DeviceNameRules.checkFullyQualified(match);
     } else if (distinct.isPresent()) {
       DeviceNameRules.checkFullyQualified(distinct);
+    } else if (!constraint.isEnabled(FeatureGate.DRA_CONSUMABLE_CAPACITY)) {
+      match.reportRequired();
     } else {
       constraint.reportRequired(
           "exactly one of \"matchAttribute\" or \"distinctAttribute\" is required, but multiple"

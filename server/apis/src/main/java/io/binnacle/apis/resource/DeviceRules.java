@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -16,13 +17,13 @@ import java.util.regex.Pattern;
 
 /// Validates a device of a ResourceSlice.
 ///
-/// @param perDeviceNodeSelection whether each device has its own node selection
+/// @param slice the `spec` of the slice
 /// @param old the devices of the stored slice
-record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
+record DeviceRules(ValidatedField slice, ValidatedField old) {
   private static final int MAX_ATTRIBUTES = 32;
   private static final int MAX_VALUES = 48;
   private static final int MAX_TAINTS = 16;
-  static final int MAX_CONSUMPTIONS = 2;
+  private static final int MAX_TAINTS_IN_1_34 = 4;
   private static final int MAX_SHOWN_KEY_LENGTH = 96;
   private static final int MAX_VALUE_BYTES = 64;
   private static final String ONE_NODE_SELECTION =
@@ -50,6 +51,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
   private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
 
   void check(ValidatedField device) {
+    KubernetesVersion version = device.features().version();
     DeviceNameRules.checkLabel(device.field("name"));
     ValidatedField attributes = device.field("attributes");
     ValidatedField capacity = device.field("capacity");
@@ -61,48 +63,33 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
     }
     int values =
         attributes.keys().stream().mapToInt(name -> valueCount(attributes.entry(name))).sum();
-    if (values > MAX_VALUES) {
+    if (values > MAX_VALUES && version.isAtLeast(1, 36)) {
       device.reportInvalid(
           "the total number of attribute values must not exceed " + MAX_VALUES,
           Integer.toString(values));
     }
     for (String name : new TreeSet<>(attributes.keys())) {
-      DeviceNameRules.checkQualified(name, attributes);
-      checkAttribute(entry(attributes, name));
+      DeviceNameRules.checkQualified(
+          name, DeviceNameRules.keyOf(attributes, name, MAX_SHOWN_KEY_LENGTH));
+      checkAttribute(DeviceNameRules.entry(attributes, name, MAX_SHOWN_KEY_LENGTH));
     }
-    if (!device.features().version().isAtLeast(1, 37) || !isUnchanged(device, "capacity")) {
+    if (!version.isAtLeast(1, 37) || !isUnchanged(device, "capacity")) {
       boolean shared = device.field("allowMultipleAllocations").isTrue();
       for (String name : new TreeSet<>(capacity.keys())) {
-        DeviceNameRules.checkQualified(name, capacity);
-        checkCapacity(entry(capacity, name), shared);
+        DeviceNameRules.checkQualified(
+            name, DeviceNameRules.keyOf(capacity, name, MAX_SHOWN_KEY_LENGTH));
+        checkCapacity(DeviceNameRules.entry(capacity, name, MAX_SHOWN_KEY_LENGTH), shared);
       }
     }
     if (!isUnchanged(device, "taints")) {
-      LimitedListRules.checkItems(device.field("taints"), MAX_TAINTS, DeviceRules::checkTaint);
+      LimitedListRules.checkItems(
+          device.field("taints"),
+          version.isAtLeast(1, 35) ? MAX_TAINTS : MAX_TAINTS_IN_1_34,
+          DeviceRules::checkTaint);
     }
-    LimitedListRules.checkUniqueItems(
-        device.field("consumesCounters"),
-        MAX_CONSUMPTIONS,
-        consumption -> ResourceSliceRules.checkCounters(consumption, "counterSet"),
-        consumption -> FieldError.quote(consumption.field("counterSet").text()));
+    CounterRules.checkConsumption(device, slice);
     checkNodeSelection(device);
     ResourceClaimStatusRules.checkBindingConditions(device);
-  }
-
-  /// Returns an entry of a map. In its path, which error messages print, dots replace the middle of
-  /// a long key.
-  private static ValidatedField entry(ValidatedField map, String name) {
-    ValidatedField entry = map.entry(name);
-    int rest = MAX_SHOWN_KEY_LENGTH - "...".length();
-    return name.length() <= MAX_SHOWN_KEY_LENGTH
-        ? entry
-        : entry.withPath(
-            map.path()
-                + "["
-                + name.substring(0, (rest + 1) / 2)
-                + "..."
-                + name.substring(name.length() - rest / 2)
-                + "]");
   }
 
   private static int valueCount(ValidatedField attribute) {
@@ -129,7 +116,9 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
         list.items().forEach(item -> checkValue(item, type));
       }
     }
-    if (specified.size() != 1) {
+    if (specified.isEmpty() && !attribute.features().version().isAtLeast(1, 35)) {
+      attribute.reportRequired("exactly one value must be specified");
+    } else if (specified.size() != 1) {
       attribute.reportInvalid(
           "exactly one value must be specified",
           specified.isEmpty()
@@ -182,7 +171,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
 
   private static void checkTaint(ValidatedField taint) {
     checkTaintLabel(taint);
-    taint.field("effect").checkRequiredEnum(ResourceSliceRules.EFFECTS);
+    taint.field("effect").checkRequiredEnum(ResourceSliceRules.effects(taint.features().version()));
   }
 
   /// Validates the key and the value of a taint.
@@ -195,7 +184,7 @@ record DeviceRules(boolean perDeviceNodeSelection, ValidatedField old) {
     ValidatedField name = device.field("nodeName");
     ValidatedField selector = device.field("nodeSelector");
     ValidatedField all = device.field("allNodes");
-    if (!perDeviceNodeSelection) {
+    if (!slice.field("perDeviceNodeSelection").isTrue()) {
       if (name.isPresent() || selector.isPresent() || all.isPresent()) {
         device.reportInvalid(
             "`nodeName`, `nodeSelector` and `allNodes` can only be set if `perDeviceNodeSelection`"

@@ -6,37 +6,68 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
-/// Validates lists with a maximum length; the items of a longer list are not validated.
+/// Validates lists with a maximum length; since 1.35, the items of a longer list are not validated.
 final class LimitedListRules {
   private LimitedListRules() {}
 
   /// Validates the items of a list.
   static void checkItems(ValidatedField list, int maxItems, Consumer<ValidatedField> itemRule) {
-    if (list.size() > maxItems) {
-      list.reportTooMany(maxItems);
-    } else {
+    if (!skipsItems(list, maxItems)) {
       list.items().forEach(itemRule);
     }
+    list.requireMaxSize(maxItems);
+  }
+
+  private static boolean skipsItems(ValidatedField list, int maxItems) {
+    return list.size() > maxItems && list.features().version().isAtLeast(1, 35);
+  }
+
+  /// Validates scalars, and reports duplicates.
+  ///
+  /// @param key formats a value for error messages
+  static void checkUniqueValues(
+      ValidatedField list,
+      int maxItems,
+      Consumer<ValidatedField> itemRule,
+      Function<ValidatedField, String> key) {
+    checkUniqueItems(list, maxItems, itemRule, key, item -> item);
+  }
+
+  /// Validates objects, and reports those that repeat the text in a field.
+  static void checkUniqueItems(
+      ValidatedField list, int maxItems, Consumer<ValidatedField> itemRule, String keyField) {
+    checkUniqueItems(
+        list,
+        maxItems,
+        itemRule,
+        item -> FieldError.quote(item.field(keyField).text()),
+        item -> item.field(keyField));
   }
 
   /// Validates the items of a list, and reports duplicates.
   ///
   /// @param key returns the part of an item that must be unique, formatted for error messages
+  /// @param keyField returns the field on which 1.34 reports a duplicate; later versions report it
+  ///   on the item
   static void checkUniqueItems(
       ValidatedField list,
       int maxItems,
       Consumer<ValidatedField> itemRule,
-      Function<ValidatedField, String> key) {
+      Function<ValidatedField, String> key,
+      UnaryOperator<ValidatedField> keyField) {
     checkItems(list, maxItems, itemRule);
-    if (list.size() > maxItems) {
+    if (skipsItems(list, maxItems)) {
       return;
     }
     Set<String> seen = new HashSet<>();
     for (ValidatedField item : list.items()) {
       String shown = key.apply(item);
       if (!seen.add(shown)) {
-        item.report(FieldError.duplicate(item.path(), shown));
+        ValidatedField reported =
+            list.features().version().isAtLeast(1, 35) ? item : keyField.apply(item);
+        item.report(FieldError.duplicate(reported.path(), shown));
       }
     }
   }

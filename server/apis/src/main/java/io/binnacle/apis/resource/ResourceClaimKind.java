@@ -7,13 +7,14 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -21,16 +22,9 @@ import java.util.List;
 
 /// The kind ResourceClaim of `resource.k8s.io/v1`.
 public final class ResourceClaimKind {
-  /// The paths begin in the specification of a claim.
-  static final GatedFields DERIVED_ATTRIBUTES =
-      GatedFields.of(
-          "DRADerivedAttributes",
-          "devices.requests.*.exactly.derivedAttributes",
-          "devices.requests.*.firstAvailable.*.derivedAttributes");
-
   private ResourceClaimKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("resource.k8s.io/v1", "ResourceClaim", "resourceclaims")
         .statusSubresource()
         .traits(
@@ -39,7 +33,8 @@ public final class ResourceClaimKind {
                 .withDeletedObjectReturned())
         .strategyWithLookups(
             (traits, cluster) ->
-                new ResourceClaimStrategy(traits, cluster, List.of("spec", "devices", "requests")))
+                new ResourceClaimStrategy(
+                    traits, cluster, features, List.of("spec", "devices", "requests")))
         .defaults(
             constant("resource.v1.DeviceToleration", "operator", "Equal"),
             constant("resource.v1.ExactDeviceRequest", "allocationMode", "ExactCount"),
@@ -47,11 +42,10 @@ public final class ResourceClaimKind {
             computed("resource.v1.ExactDeviceRequest", ResourceClaimKind::withDeviceCount),
             computed("resource.v1.DeviceSubRequest", ResourceClaimKind::withDeviceCount))
         .metadataChecks("", AS_NEW, AS_CHANGED)
-        .gatedFields(
-            DERIVED_ATTRIBUTES.below("spec"),
-            GatedFields.of(
-                "DRAOptionalNodeOperations",
-                "status.allocation.devices.results.*.skipNodeOperations"))
+        .gatedFields(GatedClaimFields.ofClaim(features.version()))
+        .when(
+            !features.version().isAtLeast(1, 35),
+            kind -> kind.resetFields("status", ResetFields.only("spec")))
         .rules(new ResourceClaimRules())
         .table(ResourceClaimKind.class, ResourceClaimKind::cells);
   }

@@ -13,11 +13,14 @@ final class ResourceClaimRules implements KindRules {
     DeviceRequestRules.check(object.field("spec", "devices"));
   }
 
-  /// Checks only that the specification is unchanged, since it is immutable.
+  /// Checks that the specification is unchanged. 1.34 also validates a changed one.
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
     if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
+      if (!object.features().version().isAtLeast(1, 35)) {
+        validateCreate(object);
+      }
       spec.withValue(GoResourceClaim.claimSpec(spec)).reportInvalid("field is immutable");
     }
   }

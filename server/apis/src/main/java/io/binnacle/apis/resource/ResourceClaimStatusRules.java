@@ -34,17 +34,15 @@ final class ResourceClaimStatusRules {
     ValidatedField reserved = status.field("reservedFor");
     ValidatedField allocation = status.field("allocation");
     LimitedListRules.checkUniqueItems(
-        reserved,
-        MAX_CONSUMERS,
-        ResourceClaimStatusRules::checkConsumer,
-        consumer -> FieldError.quote(consumer.field("uid").text()));
+        reserved, MAX_CONSUMERS, ResourceClaimStatusRules::checkConsumer, "uid");
     Set<String> allocated = new HashSet<>();
     allocation.field("devices", "results").items().forEach(r -> allocated.add(deviceId(r)));
     LimitedListRules.checkUniqueItems(
         status.field("devices"),
         Integer.MAX_VALUE,
         device -> checkDevice(device, allocated),
-        ResourceClaimStatusRules::deviceId);
+        ResourceClaimStatusRules::deviceId,
+        device -> device.field("deviceID"));
     if (reserved.size() > 0) {
       checkReservations(claim, reserved, allocation.isPresent(), old.field("reservedFor"));
     }
@@ -116,7 +114,7 @@ final class ResourceClaimStatusRules {
 
   private static void checkNetwork(ValidatedField network) {
     checkNetworkNames(network);
-    LimitedListRules.checkUniqueItems(
+    LimitedListRules.checkUniqueValues(
         network.field("ips"),
         MAX_ADDRESSES,
         ResourceClaimStatusRules::checkAddress,

@@ -1,10 +1,12 @@
 package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -19,7 +21,11 @@ import java.util.stream.Stream;
 /// devices that are in use, so only namespaces with a certain label allow it (KEP-5018).
 ///
 /// @param requestsPath the path of the requests for devices
-record ResourceClaimStrategy(KindTraits traits, ClusterLookups cluster, List<String> requestsPath)
+record ResourceClaimStrategy(
+    KindTraits traits,
+    ClusterLookups cluster,
+    KubernetesFeatures features,
+    List<String> requestsPath)
     implements Strategy {
   @Override
   public List<FieldError> validate(ObjectValue object, WriteContext context) {
@@ -73,8 +79,11 @@ record ResourceClaimStrategy(KindTraits traits, ClusterLookups cluster, List<Str
               "status.allocation.devices.results",
               context));
     }
-    errors.addAll(
-        new ResourceClaimStatusAuthorization(cluster.denialReason()).errors(object, old, context));
+    if (FeatureGate.DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION.isEnabledIn(features)) {
+      errors.addAll(
+          new ResourceClaimStatusAuthorization(cluster.denialReason())
+              .errors(object, old, context));
+    }
     return errors;
   }
 

@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.FieldLabels;
@@ -27,10 +28,32 @@ public final class ResourceSliceKind {
 
   public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
-        .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
+        .traits(
+            KindTraits.plain()
+                .withGeneration("spec")
+                .withDisabledFieldsInGeneration()
+                .withDeletedObjectReturned())
         .strategy(ResourceSliceStrategy::new)
         .defaults(computed("resource.v1.Device", ResourceSliceKind::withAllocationMultipliers))
         .gatedFields(
+            GatedFields.of(FeatureGate.DRA_DEVICE_TAINTS, "spec.devices.*.taints"),
+            GatedFields.of(
+                FeatureGate.DRA_PARTITIONABLE_DEVICES,
+                "spec.sharedCounters",
+                "spec.perDeviceNodeSelection",
+                "spec.devices.*.consumesCounters",
+                "spec.devices.*.nodeName",
+                "spec.devices.*.nodeSelector",
+                "spec.devices.*.allNodes"),
+            GatedFields.of(
+                FeatureGate.DRA_DEVICE_BINDING_CONDITIONS,
+                "spec.devices.*.bindingConditions",
+                "spec.devices.*.bindingFailureConditions",
+                "spec.devices.*.bindsToNode"),
+            GatedFields.of(
+                FeatureGate.DRA_CONSUMABLE_CAPACITY,
+                "spec.devices.*.allowMultipleAllocations",
+                "spec.devices.*.capacity.*.requestPolicy"),
             GatedFields.of(
                 "DRANodeAllocatableResources",
                 "spec.devices.*.nodeAllocatableResourceMappings",
@@ -75,7 +98,8 @@ public final class ResourceSliceKind {
 
   private static void checkResourceSlice(ValidatedField slice, List<String> warnings) {
     ValidatedField driver = slice.field("spec", "driver");
-    if (!driver.text().equals(driver.text().toLowerCase(Locale.ROOT))) {
+    if (slice.features().version().isAtLeast(1, 35)
+        && !driver.text().equals(driver.text().toLowerCase(Locale.ROOT))) {
       warnings.add(
           driver.path()
               + ": driver names should be lowercase; "

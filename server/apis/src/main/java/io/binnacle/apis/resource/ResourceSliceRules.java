@@ -8,20 +8,17 @@ import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.GoNodeSelector;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /// Validates ResourceSlices, as `ValidateResourceSlice` of Kubernetes does.
 final class ResourceSliceRules implements KindRules {
   static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
   private static final int MAX_DEVICES = 128;
   private static final int MAX_DEVICES_WITH_ADVANCED_FEATURES = 64;
-  static final int MAX_COUNTER_SETS = 8;
-  private static final int MAX_COUNTERS = 32;
   private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
   private static final String ONE_NODE_SELECTION =
       "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
@@ -54,23 +51,25 @@ final class ResourceSliceRules implements KindRules {
       spec.field("nodeName").requireUnchanged(before.field("nodeName"));
     }
     checkNodeSelection(spec);
-    if (spec.field("sharedCounters").isPresent() && spec.field("devices").isPresent()) {
+    boolean isSince135 = spec.features().version().isAtLeast(1, 35);
+    ValidatedField devices = spec.field("devices");
+    if (isSince135 && spec.field("sharedCounters").isPresent() && devices.isPresent()) {
       spec.reportInvalid(
           "only one of `sharedCounters` or `devices` is allowed", ValidatedField.NO_VALUE);
     }
-    ValidatedField devices = spec.field("devices");
-    boolean advanced = devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures);
-    boolean perDevice = spec.field("perDeviceNodeSelection").isTrue();
+    boolean advanced =
+        isSince135 && devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures);
     LimitedListRules.checkUniqueItems(
         devices,
         advanced ? MAX_DEVICES_WITH_ADVANCED_FEATURES : MAX_DEVICES,
-        device -> new DeviceRules(perDevice, before.field("devices")).check(device),
-        device -> FieldError.quote(device.field("name").text()));
-    LimitedListRules.checkUniqueItems(
-        spec.field("sharedCounters"),
-        MAX_COUNTER_SETS,
-        set -> checkCounters(set, "name"),
-        set -> FieldError.quote(set.field("name").text()));
+        new DeviceRules(spec, before.field("devices"))::check,
+        "name");
+    CounterRules.checkSlice(spec);
+  }
+
+  /// Returns the effects of taints and tolerations.
+  static List<String> effects(KubernetesVersion version) {
+    return version.isAtLeast(1, 35) ? EFFECTS : List.of("NoExecute", "NoSchedule");
   }
 
   private static void checkAtLeast(ValidatedField number, long least, String error) {
@@ -125,33 +124,6 @@ final class ResourceSliceRules implements KindRules {
       spec.reportInvalid(
           ONE_NODE_SELECTION + ", but multiple fields are set",
           FieldError.quote("{" + String.join(", ", specified) + "}"));
-    }
-  }
-
-  /// Validates a counter set, or the counters that a device consumes from one. `member` is the
-  /// field with the name of the set.
-  static void checkCounters(ValidatedField set, String member) {
-    ValidatedField name = set.field(member);
-    if (name.requireNonEmpty()) {
-      DeviceNameRules.checkLabel(name);
-    }
-    ValidatedField counters = set.field("counters");
-    if (counters.requireNonEmpty()) {
-      checkKeys(counters, MAX_COUNTERS, key -> checkCounterName(key, counters));
-    }
-  }
-
-  private static void checkCounterName(String key, ValidatedField counters) {
-    for (String error : NameRules.dnsLabel(key)) {
-      counters.reportInvalid(error, FieldError.quote(key));
-    }
-  }
-
-  private static void checkKeys(ValidatedField map, int maxEntries, Consumer<String> keyRule) {
-    if (map.size() > maxEntries) {
-      map.reportTooMany(maxEntries);
-    } else {
-      new TreeSet<>(map.keys()).forEach(keyRule);
     }
   }
 }

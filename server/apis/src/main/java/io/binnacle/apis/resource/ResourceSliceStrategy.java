@@ -2,10 +2,10 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -14,21 +14,12 @@ record ResourceSliceStrategy(KindTraits traits) implements Strategy {
   private static final String TIME_ADDED = "timeAdded";
 
   @Override
-  public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
-    return withTimeAdded(traits.beginGeneration(traits.dropStatus(object)), context);
-  }
-
-  @Override
-  public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
-    return traits.raiseGeneration(traits.keepStatus(withTimeAdded(object, context), old), old);
-  }
-
-  private static ObjectValue withTimeAdded(ObjectValue slice, WriteContext context) {
+  public ObjectValue withTimeDefaults(ObjectValue slice, Instant time) {
     List<Value> devices = slice.items("spec", "devices");
     if (devices.isEmpty()) {
       return slice;
     }
-    Value now = Value.of(context.now().toString());
+    Value now = Value.of(time.toString());
     UnaryOperator<ObjectValue> stampTaint = t -> t.has(TIME_ADDED) ? t : t.with(TIME_ADDED, now);
     UnaryOperator<ObjectValue> stampDevice =
         d ->

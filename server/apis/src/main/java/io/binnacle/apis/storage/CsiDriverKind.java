@@ -51,7 +51,12 @@ public final class CsiDriverKind {
                         "preventPodSchedulingIfMissing",
                         Value.of(false))))
         .gatedFields(
-            GatedFields.of(FeatureGate.VOLUME_LIMIT_SCALING, "spec.preventPodSchedulingIfMissing"))
+            GatedFields.of(FeatureGate.VOLUME_LIMIT_SCALING, "spec.preventPodSchedulingIfMissing"),
+            GatedFields.of(
+                FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT,
+                "spec.nodeAllocatableUpdatePeriodSeconds"),
+            GatedFields.of(
+                FeatureGate.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS, "spec.serviceAccountTokenInSecrets"))
         .rules(new CsiDriverRules())
         .warnings(new CsiDriverWarnings())
         .table(CsiDriverKind.class, CsiDriverKind::cells);
@@ -77,7 +82,8 @@ public final class CsiDriverKind {
   private static final class CsiDriverWarnings implements KindWarnings {
     @Override
     public void onCreate(ValidatedField driver, List<String> warnings) {
-      if (!driver.field("spec", "tokenRequests").isEmpty()
+      if (driver.isEnabled(FeatureGate.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS)
+          && !driver.field("spec", "tokenRequests").isEmpty()
           && !driver.field("spec", "serviceAccountTokenInSecrets").isPresent()) {
         warnings.add(
             "spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to"

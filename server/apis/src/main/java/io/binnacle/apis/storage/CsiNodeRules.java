@@ -2,6 +2,7 @@ package io.binnacle.apis.storage;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
@@ -27,16 +28,21 @@ final class CsiNodeRules implements KindRules {
     ValidatedField drivers = object.field("spec", "drivers");
     for (ValidatedField before : object.other(old).field("spec", "drivers").items()) {
       for (ValidatedField driver : drivers.items()) {
-        ObjectValue withoutAllocatable = driver.object().without("allocatable");
+        ObjectValue immutable = immutablePart(driver);
         if (driver.field("name").is(before.field("name").text())
-            && !withoutAllocatable.equals(before.object().without("allocatable"))) {
+            && !immutable.equals(immutablePart(before))) {
           drivers.reportInvalid(
               "field is immutable",
-              JsonWriter.text(
-                  GoStruct.of(withoutAllocatable, "name,nodeID,topologyKeys?,allocatable?")));
+              JsonWriter.text(GoStruct.of(immutable, "name,nodeID,topologyKeys?,allocatable?")));
         }
       }
     }
+  }
+
+  private static ObjectValue immutablePart(ValidatedField driver) {
+    return driver.isEnabled(FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)
+        ? driver.object().without("allocatable")
+        : driver.object();
   }
 
   private static void checkDriver(ValidatedField driver, Set<String> names) {

@@ -44,12 +44,18 @@ final class StorageClassRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     ValidatedField before = object.other(old);
-    for (String member : List.of("parameters", "provisioner")) {
-      object.field(member).requireUnchanged(before.field(member));
+    if (object.features().version().isAtLeast(1, 36)) {
+      object.field("parameters").requireUnchanged(before.field("parameters"));
+      object.field("provisioner").requireUnchanged(before.field("provisioner"));
+      object.field("reclaimPolicy").requireUnchangedEnum(before.field("reclaimPolicy"));
+    } else {
+      for (String member : List.of("parameters", "provisioner", "reclaimPolicy")) {
+        if (!object.field(member).value().equals(before.field(member).value())) {
+          object.field(member).reportForbidden("updates to " + member + " are forbidden.");
+        }
+      }
     }
-    for (String member : List.of("reclaimPolicy", "volumeBindingMode")) {
-      object.field(member).requireUnchangedEnum(before.field(member));
-    }
+    object.field("volumeBindingMode").requireUnchangedEnum(before.field("volumeBindingMode"));
   }
 
   @Override

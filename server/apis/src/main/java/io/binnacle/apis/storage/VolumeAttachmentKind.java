@@ -3,7 +3,9 @@ package io.binnacle.apis.storage;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -27,6 +29,11 @@ public final class VolumeAttachmentKind {
                 .withDeletedObjectReturned())
         .metadataChecks("", AS_NEW)
         .metadataChecks("status", AS_NEW)
+        .gatedFields(
+            GatedFields.of(
+                FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT, "status.attachError.errorCode"),
+            GatedFields.of(
+                FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT, "status.detachError.errorCode"))
         .rules(new VolumeAttachmentRules())
         .table(VolumeAttachmentKind.class, VolumeAttachmentKind::cells);
   }

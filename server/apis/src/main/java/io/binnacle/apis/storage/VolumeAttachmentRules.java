@@ -23,18 +23,28 @@ final class VolumeAttachmentRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
     CsiDriverNameRules.check(spec.field("attacher"));
+    checkAllButNames(object);
+    spec.field("source", "persistentVolumeName").checkIfPresent(NameRules::dnsSubdomain);
+  }
+
+  private static void checkAllButNames(ValidatedField object) {
+    ValidatedField spec = object.field("spec");
     checkSource(spec.field("source"));
     ValidatedField node = spec.field("nodeName");
     NameRules.dnsSubdomain(node.text())
         .forEach(error -> node.reportInvalid(error, FieldError.quote(node.text())));
     checkStatus(object.field("status"));
-    spec.field("source", "persistentVolumeName").checkIfPresent(NameRules::dnsSubdomain);
   }
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    validateCreate(object);
     ValidatedField spec = object.field("spec");
+    if (object.features().version().isAtLeast(1, 36)) {
+      validateCreate(object);
+    } else {
+      spec.field("attacher").requireNonEmpty();
+      checkAllButNames(object);
+    }
     if (!spec.value().equals(object.other(old).field("spec").value())) {
       spec.withValue(goStruct(spec)).reportInvalid("field is immutable");
     }

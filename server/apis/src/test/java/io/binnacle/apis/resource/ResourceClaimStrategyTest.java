@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.Kinds;
 import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.apis.kind.TestClusterLookups;
@@ -69,6 +70,18 @@ class ResourceClaimStrategyTest {
         .containsExactly("status.allocation.devices.results[0].adminAccess" + WORDS);
     assertThat(strategy.validateStatus(allocated, before, in("marked"))).isEmpty();
     assertThat(strategy.validateStatus(allocated, allocated, in("other"))).isEmpty();
+  }
+
+  @Test
+  void allocationNeedsNoFurtherPermissionUntil135() {
+    Strategy older =
+        Kinds.of(KubernetesRelease.of("1.35").defaults(), "resourceclaims.resource.k8s.io")
+            .strategy()
+            .apply(lookups);
+    ObjectValue allocated = object("{'status':{'allocation':{'devices':{'results':[{}]}}}}");
+    ObjectValue before = object("{'status':{}}");
+    assertThat(older.validateStatus(allocated, before, in("other"))).isEmpty();
+    assertThat(asked).isEmpty();
   }
 
   @Test

@@ -3,7 +3,9 @@ package io.binnacle.apis.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.Kinds;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -324,5 +326,18 @@ class BuiltInWarningsTest {
             (path + ": overlapping port definition with " + path).formatted(2, 1),
             (path + ": dangerously ambiguous port definition with " + path).formatted(3, 0),
             (path + ": overlapping port definition with " + path).formatted(3, 2));
+  }
+
+  @Test
+  void driversGetNoWarningsOn134() {
+    KubernetesFeatures features = KubernetesRelease.of("1.34").defaults();
+    assertThat(
+            Kinds.of(features, "resourceslices.resource.k8s.io")
+                .createWarnings(named("'spec':{'driver':'D.example.com'}")))
+        .isEmpty();
+    assertThat(
+            Kinds.of(features, "csidrivers.storage.k8s.io")
+                .createWarnings(named("'spec':{'tokenRequests':[{'audience':'a'}]}")))
+        .isEmpty();
   }
 }

@@ -19,5 +19,7 @@ created:
 - {kubernetes: "1.37", sent: {/spec/preventPodSchedulingIfMissing: true}, comes: {/spec/preventPodSchedulingIfMissing: true}, source: SetDefaults_CSIDriver}
 - {kubernetes: "1.37", gates: {VolumeLimitScaling: false}, sent: {/spec/preventPodSchedulingIfMissing: true}, comes: {/spec/preventPodSchedulingIfMissing: null}, source: pkg/registry/storage/csidriver PrepareForCreate}
 - {gates: {VolumeLimitScaling: true}, sent: {}, comes: {/spec/preventPodSchedulingIfMissing: false}, source: SetDefaults_CSIDriver}
+- {kubernetes: "1.34", sent: {/spec/nodeAllocatableUpdatePeriodSeconds: 20}, comes: {/spec/nodeAllocatableUpdatePeriodSeconds: null}, source: dropDisabledFields}
+- {kubernetes: "1.35", gates: {CSIServiceAccountTokenSecrets: false}, sent: {/spec/serviceAccountTokenInSecrets: true}, comes: {/spec/serviceAccountTokenInSecrets: null}, source: dropDisabledFields}
 updated:
 - {from: {}, sent: {/spec/preventPodSchedulingIfMissing: true}, comes: {/spec/preventPodSchedulingIfMissing: null}, source: pkg/registry/storage/csidriver PrepareForUpdate}

@@ -3,3 +3,4 @@ base: {apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: x}, s
 created:
 - {sent: {}, comes: {/spec: {}, /metadata/generation: 1}, source: PrepareForCreate}
 - {sent: {/spec/extendedResourceName: example.com/a}, comes: {/spec/extendedResourceName: example.com/a}, source: dropDisabledDRAExtendedResourceFields}
+- {kubernetes: "1.35", sent: {/spec/extendedResourceName: example.com/a}, comes: {/spec: {}}, source: dropDisabledFields}

@@ -22,11 +22,7 @@ final class ExcludedSteps {
           // kube-apiserver stores it empty, and sets the default when it reads the Node.
           ".*/nodes\\b.*\"allocatable\":\\{}.*",
           // Only kube-apiserver's validation tells an empty list from none.
-          ".*/resourceslices.*\"(devices|sharedCounters)\":\\[].*",
-          // kube-apiserver raises the generation for fields of disabled features.
-          ".*/resourceslices.*\\b(nodeAllocatableResourceMappings|bools|ints|strings|versions)\\b.*",
-          ".*/resourceslices.*\\b(nodeAllocatableResources|compatibilityGroups)\\b.*",
-          ".*/resourceslices.*\\b(partitionTypeAttribute|skipNodeOperations)\\b.*");
+          ".*/resourceslices.*\"(devices|sharedCounters)\":\\[].*");
 
   private static final String ONLY_CPU_UTILIZATION =
       """

@@ -54,19 +54,6 @@ enum KnownDifference {
     }
   },
 
-  /// Binnacle sets this default of a device's taint after it has decoded the request.
-  TAINT_TIME {
-    @Override
-    boolean explains(Difference difference, Sequence sequence) {
-      return sequence.target().resource().matches("resourceslices|devicetaintrules")
-          && difference
-              .signature()
-              .matches(
-                  "(reviews.request.object|audit.requestObject).spec.(devices.taints|taint).timeAdded")
-          && difference.binnacle().equals(Difference.ABSENT);
-    }
-  },
-
   /// A message can show an empty list or map as null, or the reverse.
   EMPTY_VALUE_IN_MESSAGE {
     @Override

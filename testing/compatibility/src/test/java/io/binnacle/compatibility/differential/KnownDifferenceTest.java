@@ -48,19 +48,6 @@ class KnownDifferenceTest {
   }
 
   @Test
-  void timeOfATaintMayBeMissingOnlyBeforeItIsStored() {
-    String time = "spec.devices.0.taints.0.timeAdded";
-
-    assertThat(
-            explain(
-                new Difference("reviews.0.request.object." + time, ABSENT, "1"), "resourceslices"))
-        .contains(KnownDifference.TAINT_TIME);
-    Difference ofRule = new Difference("audit.1.requestObject.spec.taint.timeAdded", ABSENT, "1");
-    assertThat(explain(ofRule, "devicetaintrules")).contains(KnownDifference.TAINT_TIME);
-    assertThat(explain(new Difference("stored." + time, ABSENT, "1"), "resourceslices")).isEmpty();
-  }
-
-  @Test
   void trafficPolicyMayBeMissingOnlyFromAnExternalNameService() {
     Difference missing =
         new Difference("events.0.object.spec.internalTrafficPolicy", ABSENT, "\"Cluster\"");
