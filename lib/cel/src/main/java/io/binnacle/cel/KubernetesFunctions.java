@@ -5,14 +5,14 @@ final class KubernetesFunctions {
   static final String TABLE =
       """
       @sortByAssociatedKeys
-        .list_int_sortByAssociatedKeys (list(T), list(int)) list(T)
-        .list_uint_sortByAssociatedKeys (list(T), list(uint)) list(T)
-        .list_double_sortByAssociatedKeys (list(T), list(double)) list(T)
-        .list_bool_sortByAssociatedKeys (list(T), list(bool)) list(T)
-        .list_google.protobuf.Duration_sortByAssociatedKeys (list(T), list(duration)) list(T)
-        .list_google.protobuf.Timestamp_sortByAssociatedKeys (list(T), list(timestamp)) list(T)
-        .list_string_sortByAssociatedKeys (list(T), list(string)) list(T)
-        .list_bytes_sortByAssociatedKeys (list(T), list(bytes)) list(T)
+        .list_int_sortByAssociatedKeys (list(T), list(int)) list(T) since=1.34
+        .list_uint_sortByAssociatedKeys (list(T), list(uint)) list(T) since=1.34
+        .list_double_sortByAssociatedKeys (list(T), list(double)) list(T) since=1.34
+        .list_bool_sortByAssociatedKeys (list(T), list(bool)) list(T) since=1.34
+        .list_google.protobuf.Duration_sortByAssociatedKeys (list(T), list(duration)) list(T) since=1.34
+        .list_google.protobuf.Timestamp_sortByAssociatedKeys (list(T), list(timestamp)) list(T) since=1.34
+        .list_string_sortByAssociatedKeys (list(T), list(string)) list(T) since=1.34
+        .list_bytes_sortByAssociatedKeys (list(T), list(bytes)) list(T) since=1.34
       add
         .quantity_add (kubernetes.Quantity, kubernetes.Quantity) kubernetes.Quantity
         .quantity_add_int (kubernetes.Quantity, int) kubernetes.Quantity
@@ -42,7 +42,7 @@ final class KubernetesFunctions {
         .cidr_contains_ip_string (net.CIDR, string) bool
         .cidr_contains_ip_ip (net.CIDR, net.IP) bool
       distinct
-        .list_distinct (list(T)) list(T)
+        .list_distinct (list(T)) list(T) since=1.34
       error
         .decision_error (kubernetes.authorization.Decision) string
       errored
@@ -59,8 +59,8 @@ final class KubernetesFunctions {
       first
         .list_first (list(V)) optional_type(V)
       flatten
-        .list_flatten (list(list(T))) list(T)
-        .list_flatten_int (list(dyn), int) list(dyn)
+        .list_flatten (list(list(T))) list(T) since=1.34
+        .list_flatten_int (list(dyn), int) list(dyn) since=1.34
       format
         .string_format (string, list(dyn)) string
       format.byte
@@ -166,7 +166,7 @@ final class KubernetesFunctions {
         .string_last_index_of_string (string, string) int
         .string_last_index_of_string_int (string, string, int) int
       lists.range
-        lists_range (int) list(int)
+        lists_range (int) list(int) since=1.34
       lowerAscii
         .string_lower_ascii (string) string
       major
@@ -213,7 +213,7 @@ final class KubernetesFunctions {
       resource
         .groupcheck_resource (kubernetes.authorization.GroupCheck, string) kubernetes.authorization.ResourceCheck
       reverse
-        .list_reverse (list(T)) list(T)
+        .list_reverse (list(T)) list(T) since=1.34
       semver
         string_to_semver (string) kubernetes.Semver
         string_bool_to_semver (string, bool) kubernetes.Semver
@@ -228,16 +228,16 @@ final class KubernetesFunctions {
       sign
         quantity_sign (kubernetes.Quantity) int
       slice
-        .list_slice (list(T), int, int) list(T)
+        .list_slice (list(T), int, int) list(T) since=1.34
       sort
-        .list_int_sort (list(int)) list(int)
-        .list_uint_sort (list(uint)) list(uint)
-        .list_double_sort (list(double)) list(double)
-        .list_bool_sort (list(bool)) list(bool)
-        .list_google.protobuf.Duration_sort (list(duration)) list(duration)
-        .list_google.protobuf.Timestamp_sort (list(timestamp)) list(timestamp)
-        .list_string_sort (list(string)) list(string)
-        .list_bytes_sort (list(bytes)) list(bytes)
+        .list_int_sort (list(int)) list(int) since=1.34
+        .list_uint_sort (list(uint)) list(uint) since=1.34
+        .list_double_sort (list(double)) list(double) since=1.34
+        .list_bool_sort (list(bool)) list(bool) since=1.34
+        .list_google.protobuf.Duration_sort (list(duration)) list(duration) since=1.34
+        .list_google.protobuf.Timestamp_sort (list(timestamp)) list(timestamp) since=1.34
+        .list_string_sort (list(string)) list(string) since=1.34
+        .list_bytes_sort (list(bytes)) list(bytes) since=1.34
       split
         .string_split_string (string, string) list(string)
         .string_split_string_int (string, string, int) list(string)

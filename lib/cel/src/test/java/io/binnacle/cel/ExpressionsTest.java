@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Evaluates the expressions of `expressions.txt` and compares results, errors and costs with those
 /// that cel-go gave in kube-apiserver's environment (see `recorder/main.go`).
@@ -96,6 +97,29 @@ class ExpressionsTest {
         .isInstanceOf(Compilation.Compiled.class);
     assertThat(environment.compileSubmitted("[1].includes(1)", _ -> false))
         .isInstanceOf(Compilation.Refused.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[2, 1].sort()",
+        "[2, 1].sortBy(n, -n)",
+        "[1].distinct()",
+        "[[1]].flatten()",
+        "[1].reverse()",
+        "[1].slice(0, 1)",
+        "lists.range(2)"
+      })
+  void newExpressionsCanUseTheListExtensionSince135(String expression) throws Exception {
+    Environment older = new Evaluations(KubernetesRelease.of("1.34").version()).environment;
+    Environment newer = new Evaluations(KubernetesRelease.of("1.35").version()).environment;
+
+    assertThat(older.compileSubmitted(expression, _ -> false))
+        .isInstanceOf(Compilation.Refused.class);
+    assertThat(older.compileSubmitted(expression, _ -> true))
+        .isInstanceOf(Compilation.Compiled.class);
+    assertThat(newer.compileSubmitted(expression, _ -> false))
+        .isInstanceOf(Compilation.Compiled.class);
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.binnacle.structural;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -71,13 +72,19 @@ public final class CustomResourceOpenApi {
       ListValue.of(
           ObjectValue.of("type", Value.of("integer")), ObjectValue.of("type", Value.of("string")));
 
+  private final KubernetesVersion kubernetes;
   private final ObjectValue spec;
   private final ObjectValue names;
   private final ObjectValue version;
   private final boolean structural;
 
   private CustomResourceOpenApi(
-      ObjectValue spec, ObjectValue names, ObjectValue version, boolean structural) {
+      KubernetesVersion kubernetes,
+      ObjectValue spec,
+      ObjectValue names,
+      ObjectValue version,
+      boolean structural) {
+    this.kubernetes = kubernetes;
     this.spec = spec;
     this.names = names;
     this.version = version;
@@ -91,8 +98,12 @@ public final class CustomResourceOpenApi {
   /// @param structural whether the version's schema is structural; if not, the published schema
   ///   says only that values are objects
   public static CustomResourceOpenApi of(
-      ObjectValue definition, ObjectValue version, boolean structural) {
+      KubernetesVersion kubernetes,
+      ObjectValue definition,
+      ObjectValue version,
+      boolean structural) {
     return new CustomResourceOpenApi(
+        kubernetes,
         definition.object("spec").orElse(ObjectValue.empty()),
         definition.object("status", "acceptedNames").orElse(ObjectValue.empty()),
         version,
@@ -206,8 +217,11 @@ public final class CustomResourceOpenApi {
   }
 
   /// Converts a schema, and those within it, to the form that OpenAPI publishes.
-  private static ObjectValue publishedSchema(ObjectValue given, Format format) {
+  private ObjectValue publishedSchema(ObjectValue given, Format format) {
     ObjectValue schema = format == Format.V2 ? reduceToV2(given) : unfoldIntOrString(given);
+    if (!kubernetes.isAtLeast(1, 36)) {
+      schema = schema.without("example").without("externalDocs");
+    }
     ObjectValue.Builder result = ObjectValue.builder(schema.size());
     for (int i = 0; i < schema.size(); i++) {
       String keyword = schema.nameAt(i);
@@ -236,7 +250,7 @@ public final class CustomResourceOpenApi {
         : published;
   }
 
-  private static ObjectValue publishedProperties(ObjectValue properties, Format format) {
+  private ObjectValue publishedProperties(ObjectValue properties, Format format) {
     ObjectValue.Builder result = ObjectValue.builder(properties.size());
     for (int i = 0; i < properties.size(); i++) {
       Value property = properties.valueAt(i);

@@ -1,6 +1,7 @@
 package io.binnacle.structural;
 
 import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -35,8 +36,8 @@ public final class DefaultsPruner {
   private DefaultsPruner() {}
 
   /// Returns whether a schema specifies a default with fields that the schema does not have.
-  public static boolean hasUnprunedDefaults(ObjectValue schema) {
-    SchemaNode root = new SchemaCompiler(Purpose.RESOURCES).compile(schema);
+  public static boolean hasUnprunedDefaults(KubernetesVersion version, ObjectValue schema) {
+    SchemaNode root = new SchemaCompiler(version, Purpose.RESOURCES).compile(schema);
     return !prune(schema, root).equals(schema);
   }
 

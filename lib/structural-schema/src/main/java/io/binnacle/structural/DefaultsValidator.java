@@ -25,7 +25,7 @@ public final class DefaultsValidator {
 
   private final KubernetesVersion version;
   private final boolean reportsUnknown;
-  private final SchemaCompiler compiler = new SchemaCompiler(Purpose.DEFAULTS);
+  private final SchemaCompiler compiler;
   private final List<FieldError> errors = new ArrayList<>();
 
   /// The CEL cost that the rules may still use. Negative after a rule exceeded a limit: then no
@@ -85,6 +85,7 @@ public final class DefaultsValidator {
   private DefaultsValidator(KubernetesVersion version, boolean reportsUnknown) {
     this.version = version;
     this.reportsUnknown = reportsUnknown;
+    this.compiler = new SchemaCompiler(version, Purpose.DEFAULTS);
   }
 
   /// Validates all defaults in the schema of a kind.

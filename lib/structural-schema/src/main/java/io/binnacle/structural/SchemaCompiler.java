@@ -1,6 +1,7 @@
 package io.binnacle.structural;
 
 import io.binnacle.apimachinery.schema.StringFormats;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SchemaCompiler {
   /// What the compiled schema validates. Upstream converts schemas differently for each.
   enum Purpose {
-    /// Custom resources. A format is ignored if it does not belong to `type`
+    /// Custom resources. Formats that the Kubernetes version does not recognize are ignored
     /// (`ConvertJSONSchemaPropsWithPostProcess`).
     RESOURCES,
     /// The defaults in the schema (`ToKubeOpenAPI`).
@@ -30,12 +31,14 @@ final class SchemaCompiler {
   /// A schema and its default as the definition gives it: inner defaults are not set in it yet.
   private record SchemaWithDefault(SchemaNode schema, Value value) {}
 
+  private final KubernetesVersion version;
   private final Purpose purpose;
   private final Map<SchemaNode, SchemaNode> nodes = new HashMap<>();
   private final Map<SchemaWithDefault, SchemaNode> withDefaults = new HashMap<>();
   private final Map<String, String> strings = new HashMap<>();
 
-  SchemaCompiler(Purpose purpose) {
+  SchemaCompiler(KubernetesVersion version, Purpose purpose) {
+    this.version = version;
     this.purpose = purpose;
   }
 
@@ -107,6 +110,7 @@ final class SchemaCompiler {
             schema.flag("x-kubernetes-embedded-resource"),
             SchemaNode.EMBEDDED_RESOURCE | SchemaNode.HAS_EMBEDDED_RESOURCES)
         | bit(intOrString, SchemaNode.INT_OR_STRING)
+        | bit(intOrString || !version.isAtLeast(1, 36), SchemaNode.UNSIZED_NUMBERS)
         | bit(
             schema.text("x-kubernetes-map-type").filter("atomic"::equals).isPresent(),
             SchemaNode.ATOMIC_MAP)
@@ -127,7 +131,9 @@ final class SchemaCompiler {
   /// Returns the format that values are checked against; empty if there is none.
   private String format(ObjectValue schema, String type) {
     String format = schema.text("format").orElse("");
-    return purpose == Purpose.DEFAULTS || StringFormats.isRecognized(type, format) ? format : "";
+    return purpose == Purpose.DEFAULTS || StringFormats.isRecognized(version, type, format)
+        ? format
+        : "";
   }
 
   private Constraint[] constraints(ObjectValue schema) {

@@ -52,6 +52,9 @@ final class SchemaNode {
   /// apply then accepts any scalar.
   static final int FORMATTED = 1 << 13;
 
+  /// Numbers, and the limits for them, need not fit the type and format of the schema.
+  static final int UNSIZED_NUMBERS = 1 << 14;
+
   /// The flags that a schema also gets from the schemas within it.
   static final int FROM_INNER =
       HAS_DEFAULTS | HAS_EMBEDDED_RESOURCES | HAS_UNIQUE_ITEMS | HAS_RULES;

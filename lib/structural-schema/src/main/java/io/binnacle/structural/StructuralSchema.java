@@ -67,14 +67,16 @@ public final class StructuralSchema {
 
   private static StructuralSchema compile(
       KubernetesVersion version, ObjectValue openApiSchema, boolean preserves) {
-    SchemaNode root = new SchemaCompiler(Purpose.RESOURCES).compile(openApiSchema);
+    SchemaNode root = new SchemaCompiler(version, Purpose.RESOURCES).compile(openApiSchema);
     if (preserves) {
       return new StructuralSchema(version, root, Set.of(), openApiSchema);
     }
     ObjectValue pruned = DefaultsPruner.prune(openApiSchema, root);
     return new StructuralSchema(
         version,
-        pruned.equals(openApiSchema) ? root : new SchemaCompiler(Purpose.RESOURCES).compile(pruned),
+        pruned.equals(openApiSchema)
+            ? root
+            : new SchemaCompiler(version, Purpose.RESOURCES).compile(pruned),
         Set.of(Step.PRUNE, Step.DROP_NULLS),
         openApiSchema);
   }

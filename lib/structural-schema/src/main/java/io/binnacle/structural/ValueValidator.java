@@ -474,14 +474,16 @@ final class ValueValidator {
   }
 
   private static boolean canRepresent(NumberValue value, SchemaNode schema) {
-    return (value instanceof IntegerNumber integer && schema.type().equals("integer"))
+    return (value instanceof IntegerNumber integer
+            && schema.type().equals("integer")
+            && !schema.has(SchemaNode.UNSIZED_NUMBERS))
         ? !schema.format().equals("int32") || integer.number() == (int) integer.number()
         : canRepresent(value.asDouble(), schema);
   }
 
   /// Returns whether the schema's type and format can represent a number.
   private static boolean canRepresent(double value, SchemaNode schema) {
-    if (schema.has(SchemaNode.INT_OR_STRING)) {
+    if (schema.has(SchemaNode.UNSIZED_NUMBERS)) {
       return true;
     }
     return switch (schema.type()) {
@@ -502,7 +504,7 @@ final class ValueValidator {
   private void addUnrepresentable(String subject, SchemaNode schema, ValidationResult result) {
     result.add(
         () -> {
-          boolean named = StringFormats.isRecognized(schema.type(), schema.format());
+          boolean named = StringFormats.belongsTo(schema.type(), schema.format());
           String message =
               subject
                   + " value must be of type "

@@ -333,7 +333,8 @@ class RecordedAnswersTest {
                   .put("status", ObjectValue.of("acceptedNames", names))
                   .build();
           CustomResourceOpenApi published =
-              CustomResourceOpenApi.of(definition, version, structural);
+              CustomResourceOpenApi.of(
+                  KubernetesRelease.DEFAULT.version(), definition, version, structural);
           assertThat(published.name()).isEqualTo("com.example.v1.Widget");
           assertThat(published.listName()).isEqualTo("com.example.v1.WidgetList");
           for (Format format : Format.values()) {

@@ -178,18 +178,18 @@ public final class BuiltInApis {
         ClusterTrustBundleKind.definition(),
         PodCertificateRequestKind.definition(features),
         // networking.k8s.io/v1
-        IngressClassKind.definition(),
+        IngressClassKind.definition(features),
         IngressKind.definition(),
         IpAddressKind.definition(),
-        NetworkPolicyKind.definition(),
-        ServiceCidrKind.definition(),
+        NetworkPolicyKind.definition(features),
+        ServiceCidrKind.definition(features),
         // policy/v1
         PodDisruptionBudgetKind.definition(features),
         // rbac.authorization.k8s.io/v1
-        ClusterRoleBindingKind.definition(),
-        ClusterRoleKind.definition(),
-        RoleBindingKind.definition(),
-        RoleKind.definition(),
+        ClusterRoleBindingKind.definition(features),
+        ClusterRoleKind.definition(features),
+        RoleBindingKind.definition(features),
+        RoleKind.definition(features),
         // storage.k8s.io/v1
         CsiDriverKind.definition(features),
         CsiNodeKind.definition(features),

@@ -20,6 +20,7 @@ import io.binnacle.kernel.catalog.StoredCrd;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.structural.CustomResourceStrategy;
@@ -82,7 +83,8 @@ final class CustomResource implements ServedResource {
                     new CustomVersionConverter(versions),
                     definition.kind(),
                     emptyObject(definition.kind()),
-                    subresource -> resetFields(subresource, hasStatus)));
+                    subresource ->
+                        resetFields(subresource, hasStatus, versions.kubernetesVersion())));
     this.terminating = false;
     this.strategy =
         new CustomWriteStrategy(resourceStrategy, selectableFields, hasStatus, definition);
@@ -119,10 +121,17 @@ final class CustomResource implements ServedResource {
   }
 
   /// @param subresource the subresource in the path; empty for the object itself
-  private static ResetFields resetFields(String subresource, boolean hasStatus) {
+  private static ResetFields resetFields(
+      String subresource, boolean hasStatus, KubernetesVersion version) {
     return switch (subresource) {
       case "" -> hasStatus ? ResetFields.only("status").inOwnVersion() : ResetFields.NONE;
-      case "status" -> ResetFields.only("metadata", "spec");
+      case "status" -> {
+        ResetFields fields =
+            version.isAtLeast(1, 36)
+                ? ResetFields.only("metadata", "spec")
+                : ResetFields.only("spec");
+        yield version.isAtLeast(1, 35) ? fields : fields.inOwnVersion();
+      }
       default -> ResetFields.NONE;
     };
   }

@@ -5,6 +5,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StoredCrd;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -21,6 +22,7 @@ final class CustomOpenApiDocuments {
   private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
   private static final String SCALE = "io.k8s.api.autoscaling.v1.Scale";
 
+  private final KubernetesVersion kubernetes;
   private final OptionParameters options;
   private final SubresourceSchemas subresourceSchemas;
   private final ObjectValue commonSchemas;
@@ -28,6 +30,7 @@ final class CustomOpenApiDocuments {
 
   /// @param catalog the catalog of the built-in resources
   CustomOpenApiDocuments(ResourceCatalog catalog) {
+    this.kubernetes = catalog.features().version();
     SchemaDescriptions descriptions =
         SchemaDescriptions.load(name -> name.startsWith(META) || name.startsWith(SCALE));
     this.options = new OptionParameters(catalog.schemas(), descriptions);
@@ -107,7 +110,7 @@ final class CustomOpenApiDocuments {
         .byPath();
   }
 
-  private static CustomResourceOpenApi openApiOf(ServedResource resource) {
+  private CustomResourceOpenApi openApiOf(ServedResource resource) {
     StoredCrd stored = resource.customResourceDefinition().orElseThrow();
     // A resource is served before its accepted names are stored, so only the summary has them.
     ObjectValue status = stored.withoutSchemas().object("status").orElse(ObjectValue.empty());
@@ -122,7 +125,7 @@ final class CustomOpenApiDocuments {
     ObjectValue definitionOfVersion =
         ObjectValue.of("spec", ObjectValue.of("versions", ListValue.of(version)));
     boolean structural = CrdAssessment.nonStructural(definitionOfVersion).isEmpty();
-    return CustomResourceOpenApi.of(definition, version, structural);
+    return CustomResourceOpenApi.of(kubernetes, definition, version, structural);
   }
 
   /// Returns a text that identifies what the documents say about a resource. It is the same on all

@@ -15,7 +15,6 @@ public enum FeatureGate {
   COMPONENT_STATUSZ("ComponentStatusz"),
   CONSTRAINED_IMPERSONATION("ConstrainedImpersonation"),
   CONTAINER_RESTART_RULES("ContainerRestartRules"),
-  CRD_OBSERVED_GENERATION_TRACKING("CRDObservedGenerationTracking"),
   CSI_SERVICE_ACCOUNT_TOKEN_SECRETS("CSIServiceAccountTokenSecrets"),
   DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS("DeploymentReplicaSetTerminatingReplicas"),
   DRA_CONSUMABLE_CAPACITY("DRAConsumableCapacity"),

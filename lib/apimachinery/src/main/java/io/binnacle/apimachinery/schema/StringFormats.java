@@ -3,10 +3,12 @@ package io.binnacle.apimachinery.schema;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,14 +76,28 @@ public final class StringFormats {
           Map.entry("k8sshortname", pattern("(?=.{1,63}$)" + LABEL)),
           Map.entry("k8slongname", pattern("(?=.{1,253}$)" + LABEL + "(\\." + LABEL + ")*")));
 
+  /// Kubernetes 1.34 has these formats, but ignores them so that a cluster can be rolled back.
+  private static final Set<String> SINCE_135 = Set.of("k8sshortname", "k8slongname");
+
   private StringFormats() {}
 
-  /// Returns whether a type has a format, so that values are checked against it. Numbers have
-  /// formats for their size, such as `int32`. Strings and values without a type have the string
-  /// formats.
+  /// Returns whether the values of a custom resource are checked against a format. Since 1.36, the
+  /// format must belong to their type.
   ///
   /// @param type the JSON type; empty for any
-  public static boolean isRecognized(String type, String format) {
+  public static boolean isRecognized(KubernetesVersion version, String type, String format) {
+    if (version.isAtLeast(1, 36)) {
+      return belongsTo(type, format);
+    }
+    return isKnown(format)
+        && (version.isAtLeast(1, 35) || !SINCE_135.contains(format.replace("-", "")));
+  }
+
+  /// Returns whether a type has a format. Numbers have formats for their size, such as `int32`.
+  /// Strings and values without a type have the string formats.
+  ///
+  /// @param type the JSON type; empty for any
+  public static boolean belongsTo(String type, String format) {
     return switch (type) {
       case "", "string" -> isKnown(format);
       case "integer" -> format.equals("int32") || format.equals("int64");

@@ -49,7 +49,11 @@ public final class CustomResourceDefinitionKind {
         .allowUnqualifiedFinalizers()
         .rules(new CustomResourceDefinitionRules())
         .warnings(new SchemaFormatWarnings())
-        .resetFields("status", ResetFields.only("spec"))
+        .resetFields(
+            "status",
+            features.version().isAtLeast(1, 36)
+                ? ResetFields.only("spec")
+                : ResetFields.only("spec", "metadata"))
         .when(
             features.version().isAtLeast(1, 37),
             crd ->

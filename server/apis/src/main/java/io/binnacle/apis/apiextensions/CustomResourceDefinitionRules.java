@@ -28,7 +28,9 @@ public final class CustomResourceDefinitionRules implements KindRules {
     ObjectValue before = InternalCrd.of(old);
     ValidatedField spec = internal.field("spec");
     new CrdSpecRules(
-            SchemaValidationOptions.forUpdate(before), ConversionRules.forUpdate(before), before)
+            SchemaValidationOptions.forUpdate(spec.features().version(), before),
+            ConversionRules.forUpdate(before),
+            before)
         .check(spec);
     ValidatedField oldSpec = object.other(before).field("spec");
     if (InternalCrd.conditionIsTrue(before, "Established")) {

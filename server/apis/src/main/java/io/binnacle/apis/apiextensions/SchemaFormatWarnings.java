@@ -3,6 +3,7 @@ package io.binnacle.apis.apiextensions;
 import io.binnacle.apimachinery.schema.StringFormats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -44,30 +45,37 @@ final class SchemaFormatWarnings implements KindWarnings {
     Set<String> formats = new LinkedHashSet<>();
     for (ValidatedField version : crd.field("spec", "versions").items()) {
       collectUnknownFormats(
-          version.field("schema", "openAPIV3Schema").value().orElse(NullValue.NULL), formats);
+          crd.features().version(),
+          version.field("schema", "openAPIV3Schema").value().orElse(NullValue.NULL),
+          formats);
     }
     return formats;
   }
 
-  private static void collectUnknownFormats(Value value, Set<String> formats) {
+  private static void collectUnknownFormats(
+      KubernetesVersion version, Value value, Set<String> formats) {
     if (!(value instanceof ObjectValue schema)) {
       return;
     }
     String format = schema.text("format").orElse("");
-    if (!format.isEmpty() && !StringFormats.isRecognized(schema.text("type").orElse(""), format)) {
+    String type = schema.text("type").orElse("");
+    if (!format.isEmpty()
+        && (version.isAtLeast(1, 36) || type.equals("string"))
+        && !StringFormats.isRecognized(version, type, format)) {
       formats.add(format);
     }
     SINGLE_SCHEMA.forEach(
-        member -> collectUnknownFormats(schema.get(member).orElse(NullValue.NULL), formats));
+        member ->
+            collectUnknownFormats(version, schema.get(member).orElse(NullValue.NULL), formats));
     for (String member : SCHEMA_LIST) {
       if (schema.get(member).orElse(NullValue.NULL) instanceof ListValue schemas) {
-        schemas.forEach(item -> collectUnknownFormats(item, formats));
+        schemas.forEach(item -> collectUnknownFormats(version, item, formats));
       }
     }
     for (String member : SCHEMA_MAP) {
       ObjectValue schemas = schema.object(member).orElse(ObjectValue.empty());
       for (int i = 0; i < schemas.size(); i++) {
-        collectUnknownFormats(schemas.valueAt(i), formats);
+        collectUnknownFormats(version, schemas.valueAt(i), formats);
       }
     }
   }

@@ -2,6 +2,7 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.structural.DefaultsPruner;
 import java.util.ArrayList;
@@ -39,12 +40,12 @@ record SchemaValidationOptions(
   }
 
   /// @param old the internal version of the stored CRD
-  static SchemaValidationOptions forUpdate(ObjectValue old) {
+  static SchemaValidationOptions forUpdate(KubernetesVersion version, ObjectValue old) {
     ValidatedField spec = ValidatedField.ignoringErrors(old).field("spec");
     boolean complete =
         spec.field("validation", "openAPIV3Schema").isPresent()
             || spec.field("versions").items().stream()
-                .allMatch(version -> version.field("schema", "openAPIV3Schema").isPresent());
+                .allMatch(each -> each.field("schema", "openAPIV3Schema").isPresent());
     return new SchemaValidationOptions(
         complete,
         noneViolates(
@@ -55,7 +56,7 @@ record SchemaValidationOptions(
                 s ->
                     usesKeyword(s, "default")
                         && isStructural(s)
-                        && DefaultsPruner.hasUnprunedDefaults(s)),
+                        && DefaultsPruner.hasUnprunedDefaults(version, s)),
         noneViolates(old, SchemaValidationOptions::hasNonAtomicSet),
         noneViolates(old, ListTypeRules::violatesKeyRules));
   }

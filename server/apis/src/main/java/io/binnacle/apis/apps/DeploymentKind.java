@@ -4,9 +4,11 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
@@ -45,6 +47,10 @@ public final class DeploymentKind {
                             .put("maxSurge", "25%")
                             .build())))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
+        .gatedFields(
+            GatedFields.of(
+                FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS,
+                "status.terminatingReplicas"))
         .rules(new DeploymentRules())
         .warnings(
             new WorkloadWarnings(

@@ -2,8 +2,10 @@ package io.binnacle.apis.apps;
 
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
@@ -23,6 +25,10 @@ public final class ReplicaSetKind {
         .traits(KindTraits.plain().withStatus().withGeneration("spec"))
         .defaults(constant("apps.v1.ReplicaSetSpec", "replicas", 1))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
+        .gatedFields(
+            GatedFields.of(
+                FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS,
+                "status.terminatingReplicas"))
         .rules(new ReplicaSetRules())
         .warnings(
             new WorkloadWarnings(

@@ -7,6 +7,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -24,10 +25,14 @@ public final class HorizontalPodAutoscalerKind {
 
   private static final long DEFAULT_CPU_TARGET = 80;
 
+  static final GatedFields TOLERANCES =
+      GatedFields.of(FeatureGate.HPA_CONFIGURABLE_TOLERANCE, "spec.behavior.*.tolerance");
+
   private HorizontalPodAutoscalerKind() {}
 
   public static KindBuilder v2(KubernetesFeatures features) {
     return inVersion("autoscaling/v2", features)
+        .gatedFields(TOLERANCES)
         .defaults(
             constant("autoscaling.v2.HorizontalPodAutoscalerSpec", "minReplicas", 1),
             computed(
@@ -41,7 +46,7 @@ public final class HorizontalPodAutoscalerKind {
   public static KindBuilder v1(KubernetesFeatures features) {
     return inVersion("autoscaling/v1", features)
         .conversion(new HpaConversion())
-        .strategy(traits -> new HpaV1Strategy(traits, features.version()))
+        .strategy(traits -> new HpaV1Strategy(traits, features))
         .defaults(
             constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
             computed(

@@ -26,7 +26,7 @@ final class HpaConversion implements Conversion {
   private static final String[] METRICS = annotation("metrics");
   private static final String[] CURRENT_METRICS = annotation("current-metrics");
   private static final String[] CONDITIONS = annotation("conditions");
-  private static final String[] BEHAVIOUR = annotation("behavior");
+  static final String[] BEHAVIOUR = annotation("behavior");
   private static final List<String[]> ANNOTATIONS =
       List.of(METRICS, CURRENT_METRICS, CONDITIONS, BEHAVIOUR);
 

@@ -111,7 +111,9 @@ public final class HpaRules implements KindRules {
     if (minimum.integer().orElse(1) < lowestMinReplicas) {
       minimum.reportInvalid("must be greater than or equal to " + lowestMinReplicas);
     }
-    if (maxReplicas == 0) {
+    if (maxReplicas < 1 && !spec.features().version().isAtLeast(1, 36)) {
+      maximum.reportInvalid("must be greater than 0", Long.toString(maxReplicas));
+    } else if (maxReplicas == 0) {
       maximum.reportRequired("must be set and greater than 0");
     } else if (maxReplicas < 0) {
       maximum.reportInvalid("must be greater than or equal to 1");

@@ -4,32 +4,39 @@ import static io.binnacle.apis.autoscaling.HpaConversion.SPEC_ANNOTATIONS;
 import static io.binnacle.apis.autoscaling.HpaConversion.STATUS_ANNOTATIONS;
 
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Optional;
 
 /// The strategy for HorizontalPodAutoscalers of `autoscaling/v1`, where annotations hold a part of
 /// the spec and of the status. A write that may not change one of these may not change its
 /// annotations either.
-record HpaV1Strategy(KindTraits traits, KubernetesVersion version) implements Strategy {
+record HpaV1Strategy(KindTraits traits, KubernetesFeatures features) implements Strategy {
   private static final GroupVersionKind V2 =
       new GroupVersionKind("autoscaling", "v2", "HorizontalPodAutoscaler");
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
     return Strategy.super.prepareForCreate(
-        keep(STATUS_ANNOTATIONS, object, ObjectValue.empty()), context);
+        keep(
+            STATUS_ANNOTATIONS,
+            withoutDisabledFields(object, Optional.empty()),
+            ObjectValue.empty()),
+        context);
   }
 
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
-    ObjectValue prepared = traits.keepStatus(keep(STATUS_ANNOTATIONS, object, old), old);
+    ObjectValue enabled = withoutDisabledFields(object, Optional.of(old));
+    ObjectValue prepared = traits.keepStatus(keep(STATUS_ANNOTATIONS, enabled, old), old);
     if (traits.generation().isEmpty()) {
       return prepared;
     }
@@ -41,10 +48,24 @@ record HpaV1Strategy(KindTraits traits, KubernetesVersion version) implements St
         .orElse(prepared);
   }
 
+  /// Drops the tolerances, which are in an annotation here, while their gate is disabled.
+  private ObjectValue withoutDisabledFields(ObjectValue autoscaler, Optional<ObjectValue> old) {
+    if (FeatureGate.HPA_CONFIGURABLE_TOLERANCE.isEnabledIn(features)) {
+      return autoscaler;
+    }
+    HpaConversion conversion = new HpaConversion();
+    ObjectValue dropped =
+        HorizontalPodAutoscalerKind.TOLERANCES.drop(
+            conversion.toStorage(autoscaler), old.map(conversion::toStorage));
+    return keep(
+        List.<String[]>of(HpaConversion.BEHAVIOUR), autoscaler, conversion.fromStorage(dropped));
+  }
+
   private ObjectValue inV2(ObjectValue autoscaler) {
     ObjectValue converted = new HpaConversion().toStorage(autoscaler);
     try {
-      return ObjectNormalizer.normalize(converted, BuiltInSchemas.of(version, V2)).object();
+      return ObjectNormalizer.normalize(converted, BuiltInSchemas.of(features.version(), V2))
+          .object();
     } catch (IllTypedException inAnnotation) {
       // The write fails later.
       return converted;

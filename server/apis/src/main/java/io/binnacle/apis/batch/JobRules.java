@@ -1,6 +1,7 @@
 package io.binnacle.apis.batch;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.GoPodStructs;
@@ -155,8 +156,11 @@ final class JobRules implements KindRules {
     GoPodStructs structs = GoPodStructs.forVersionOf(spec);
     ObjectValue newTemplate = spec.field("template").object();
     ObjectValue oldTemplate = oldSpec.field("template").object();
-    if (isSuspendedWithoutPods(oldJob)) {
+    if (allowsNewSchedulingDirectives(oldJob)) {
       oldTemplate = SuspendedJobTemplate.withSchedulingOf(oldTemplate, newTemplate);
+    }
+    if (spec.isEnabled(FeatureGate.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS)
+        && isSuspendedWithoutPods(oldJob)) {
       ObjectValue pod = newTemplate.object("spec").orElse(ObjectValue.empty());
       ObjectValue oldPod =
           SuspendedJobTemplate.withResourcesOf(
@@ -169,6 +173,12 @@ final class JobRules implements KindRules {
         .equals(structs.of("PodTemplateSpec", oldTemplate))) {
       reportImmutable(spec.field("template"), "PodTemplateSpec");
     }
+  }
+
+  private static boolean allowsNewSchedulingDirectives(ValidatedField job) {
+    return job.isEnabled(FeatureGate.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS)
+        ? isSuspendedWithoutPods(job)
+        : job.field("spec", "suspend").isTrue() && !job.field("status", "startTime").isPresent();
   }
 
   /// Whether a Job is suspended, and has either never started or stopped all of its pods.

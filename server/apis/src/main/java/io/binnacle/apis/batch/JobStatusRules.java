@@ -269,7 +269,11 @@ final class JobStatusRules {
         && hasChanged("startTime")
         && !isResuming()
         && !spec.field("suspend").isTrue()) {
-      start.reportInvalid("field is immutable for unsuspended job once set", time(start));
+      if (start.features().version().isAtLeast(1, 36)) {
+        start.reportInvalid("field is immutable for unsuspended job once set", time(start));
+      } else {
+        start.reportRequired("startTime cannot be removed for unsuspended job");
+      }
     }
     if (isConditionTrue(old, SUCCESS_CRITERIA_MET) && !isConditionTrue(SUCCESS_CRITERIA_MET)) {
       reportInvalidConditions("cannot disable the SuccessCriteriaMet=True condition");

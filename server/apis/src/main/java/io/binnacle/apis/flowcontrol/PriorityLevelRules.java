@@ -38,7 +38,7 @@ final class PriorityLevelRules implements KindRules {
         }
       }
       default -> {
-        type.checkRequiredEnum(List.of("Exempt", "Limited"));
+        checkType(type, List.of("Exempt", "Limited"));
       }
     }
     MandatoryFlowControlRules.checkPriorityLevel(object);
@@ -70,6 +70,14 @@ final class PriorityLevelRules implements KindRules {
       union.field(member).reportRequired();
     }
     union.field("type").requireNonEmpty();
+  }
+
+  private static void checkType(ValidatedField type, List<String> supported) {
+    if (type.features().version().isAtLeast(1, 36)) {
+      type.checkRequiredEnum(supported);
+    } else {
+      type.requireOneOf(supported);
+    }
   }
 
   private static void checkShares(ValidatedField shares) {
@@ -104,7 +112,7 @@ final class PriorityLevelRules implements KindRules {
         }
       }
       default -> {
-        type.checkRequiredEnum(List.of("Queue", "Reject"));
+        checkType(type, List.of("Queue", "Reject"));
       }
     }
   }

@@ -10,6 +10,8 @@ import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
@@ -17,16 +19,16 @@ import java.util.List;
 public final class IngressClassKind {
   private IngressClassKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("networking.k8s.io/v1", "IngressClass", "ingressclasses")
         .traits(KindTraits.plain().withGeneration("spec"))
         .defaults(constant("networking.v1.IngressClassParametersReference", "scope", "Cluster"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
         .rules(new IngressClassRules())
-        .table(IngressClassKind.class, IngressClassKind::cells);
+        .table(IngressClassKind.class, o -> cells(o, features.version()));
   }
 
-  private static List<Value> cells(PrintedObject o) {
+  private static List<Value> cells(PrintedObject o, KubernetesVersion version) {
     boolean isDefault =
         o.child("metadata", "annotations")
             .text("ingressclass.kubernetes.io/is-default-class")
@@ -42,7 +44,7 @@ public final class IngressClassKind {
               + o.text("spec", "parameters", "name");
     }
     return row(
-        o.name() + (isDefault ? " (default)" : ""),
+        o.name() + (isDefault && version.isAtLeast(1, 36) ? " (default)" : ""),
         o.text("spec", "controller"),
         parameters,
         o.age());

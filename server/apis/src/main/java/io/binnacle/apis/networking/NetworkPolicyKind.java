@@ -8,9 +8,11 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.apis.kind.MetadataRules.Check;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -20,13 +22,16 @@ import java.util.List;
 public final class NetworkPolicyKind {
   private NetworkPolicyKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies")
         .shortNames("netpol")
         .traits(KindTraits.plain().withGeneration("spec").withEmptyDistinctFromAbsent())
         .defaults(
             constant("networking.v1.NetworkPolicyPort", "protocol", "TCP"),
             computed("networking.v1.NetworkPolicySpec", NetworkPolicyKind::withPolicyTypes))
+        .when(
+            !features.version().isAtLeast(1, 36),
+            policy -> policy.metadataChecks("", Check.AS_NEW, Check.AS_CHANGED))
         .rules(new NetworkPolicyRules())
         .warnings(KindWarnings.onCreateAndUpdate(NetworkPolicyKind::checkNetworkPolicy))
         .table(

@@ -26,6 +26,10 @@ final class NetworkPolicyRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField before = object.other(old).field("spec");
     boolean allowAnyLabelValue = !SelectorRules.isValid(before.field("podSelector"));
+    if (!object.features().version().isAtLeast(1, 36)) {
+      // These versions first validate the policy as a new one, which repeats errors.
+      checkSpec(object.field("spec"), cidrs(before), allowAnyLabelValue);
+    }
     checkSpec(object.field("spec"), cidrs(before), allowAnyLabelValue);
   }
 

@@ -9,6 +9,7 @@ import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.Optional;
@@ -18,12 +19,22 @@ import java.util.Set;
 public final class RuntimeClassRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
-    object.field("handler").checkRequired(NameRules::dnsLabel);
+    KubernetesVersion version = object.features().version();
+    ValidatedField handler = object.field("handler");
+    if (version.isAtLeast(1, 36)) {
+      handler.checkRequired(NameRules::dnsLabel);
+    } else {
+      NameRules.dnsLabel(handler.text()).forEach(handler::reportInvalidString);
+    }
     checkOverhead(object.field("overhead"));
     SelectorRules.checkLabels(object.field("scheduling", "nodeSelector"));
     ValidatedField tolerations = object.field("scheduling", "tolerations");
     boolean allowLtAndGt = false;
-    TolerationRules.check(tolerations, allowLtAndGt);
+    TolerationRules.check(
+        version.isAtLeast(1, 35)
+            ? tolerations
+            : tolerations.withPath(tolerations.path() + ".tolerations"),
+        allowLtAndGt);
     Set<ObjectValue> seen = new HashSet<>();
     for (ValidatedField toleration : tolerations.items()) {
       if (!seen.add(GoStruct.of(toleration.object(), "key,operator,value,effect"))) {

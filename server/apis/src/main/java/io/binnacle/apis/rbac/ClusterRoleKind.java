@@ -1,23 +1,21 @@
 package io.binnacle.apis.rbac;
 
-import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
-import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
-
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 
 /// The kind ClusterRole of `rbac.authorization.k8s.io/v1`.
 public final class ClusterRoleKind {
   private ClusterRoleKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped(
             "rbac.authorization.k8s.io/v1", "ClusterRole", "clusterroles")
         .traits(KindTraits.plain().withCreateOnUpdate())
         .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .metadataChecks("", RbacUpdates.metadataChecks(features))
         .rules(new RoleRules(/* namespaced= */ false));
   }
 }

@@ -3,13 +3,12 @@ package io.binnacle.apis.rbac;
 import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
-import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
-import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 
@@ -19,14 +18,14 @@ public final class RoleBindingKind {
 
   private RoleBindingKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
         .traits(KindTraits.plain().withCreateOnUpdate())
         .defaults(
             constant("rbac.v1.RoleRef", "apiGroup", "rbac.authorization.k8s.io"),
             computed("rbac.v1.Subject", RoleBindingKind::withApiGroup))
         .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", AS_NEW, AS_CHANGED)
+        .metadataChecks("", RbacUpdates.metadataChecks(features))
         .rules(new RoleBindingRules(/* namespaced= */ true))
         .table(RoleBindingKind.class, RoleBindingCells::roleBinding);
   }

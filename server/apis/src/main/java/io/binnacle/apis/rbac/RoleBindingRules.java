@@ -29,6 +29,9 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
+    if (RbacUpdates.areValidatedTwice(object.features())) {
+      validateCreate(object);
+    }
     ValidatedField role = object.field("roleRef");
     if (!role.object().equals(object.other(old).field("roleRef").object())) {
       role.reportInvalid(

@@ -21,5 +21,7 @@ created:
 - {sent: {/metadata/generation: 5}, comes: {/metadata/generation: 5}, source: pkg/registry/autoscaling/horizontalpodautoscaler PrepareForCreate}
 - {kubernetes: "1.37", sent: {}, comes: {/metadata/generation: 1}, source: pkg/registry/autoscaling/horizontalpodautoscaler}
 - {kubernetes: "1.37", gates: {HPAGeneration: false}, sent: {}, comes: {/metadata/generation: null}, source: pkg/registry/autoscaling/horizontalpodautoscaler}
+- {kubernetes: "1.34", sent: {/spec/behavior: {scaleUp: {tolerance: 50m}}}, comes: {/spec/behavior/scaleUp/tolerance: null, /spec/behavior/scaleUp/selectPolicy: Max}, source: pkg/registry/autoscaling dropDisabledFields}
+- {kubernetes: "1.35", sent: {/spec/behavior: {scaleUp: {tolerance: 50m}}}, comes: {/spec/behavior/scaleUp/tolerance: 50m}, source: pkg/registry/autoscaling dropDisabledFields}
 updated:
 - {kubernetes: "1.37", sent: {/spec/maxReplicas: 9}, comes: {/metadata/generation: 2}, source: pkg/registry/autoscaling/horizontalpodautoscaler}

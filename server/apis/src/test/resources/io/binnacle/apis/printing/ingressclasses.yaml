@@ -17,3 +17,7 @@ rows:
 - name: with parameters of the core
   object: {spec: {controller: example.com/c, parameters: {kind: ConfigMap, name: external, namespace: d, scope: Namespace}}}
   cells: ["x", "example.com/c", "ConfigMap/external", "60m"]
+- name: the default before 1.36
+  kubernetes: "1.35"
+  object: {metadata: {annotations: {ingressclass.kubernetes.io/is-default-class: 'true'}}, spec: {controller: example.com/c}}
+  cells: ["x", "example.com/c", "<none>", "60m"]

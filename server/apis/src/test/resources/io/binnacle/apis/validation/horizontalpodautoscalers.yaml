@@ -73,6 +73,11 @@ create:
   errors: ["spec.minReplicas: Invalid value: 0: must be greater than or equal to 1"]
 - gates: {HPAScaleToZero: true}
   change: *zero
+- kubernetes: "1.35"
+  change: {/spec/maxReplicas: 0}
+  errors:
+  - "spec.maxReplicas: Invalid value: 0: must be greater than 0"
+  - "spec.maxReplicas: Invalid value: 0: must be greater than or equal to `minReplicas`"
 update:
 - from: {/spec/scaleTargetRef/apiVersion: v1}
   change: {/spec/maxReplicas: 3}

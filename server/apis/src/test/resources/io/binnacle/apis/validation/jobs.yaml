@@ -193,3 +193,8 @@ status:
 - change: {/status: {ready: 2, active: 1}}
   errors:
   - "status.ready: Invalid value: 2: cannot set more ready pods than active"
+- kubernetes: "1.35"
+  from: {/status: {startTime: "2026-01-01T00:00:00Z"}}
+  change: {/status/startTime: "2026-01-02T00:00:00Z"}
+  errors:
+  - "status.startTime: Required value: startTime cannot be removed for unsuspended job"

@@ -53,3 +53,8 @@ create:
 update:
 - from: {/spec/ingress/0/from/0/ipBlock/cidr: 10.0.0.1/8}
   change: {/metadata/labels: {a: b}}
+- kubernetes: "1.35"
+  change: {/spec/ingress: [{from: [{}]}]}
+  errors:
+  - "spec.ingress[0].from[0]: Required value: must specify a peer"
+  - "spec.ingress[0].from[0]: Required value: must specify a peer"

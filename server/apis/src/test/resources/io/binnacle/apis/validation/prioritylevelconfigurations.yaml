@@ -39,6 +39,10 @@ create:
   change: {/spec/limited/limitResponse/queuing: {}}
   errors:
   - "spec.limited.limitResponse.queuing: Forbidden"
+- kubernetes: "1.35"
+  change: {/spec/type: ""}
+  errors:
+  - "spec.type: Unsupported value: \"\": supported values: \"Exempt\", \"Limited\""
 update:
 - from: {/metadata/name: catch-all, /spec: {type: Limited, limited: {nominalConcurrencyShares: 5, limitResponse: {type: Reject}, lendablePercent: 0}}}
   change: {/spec/limited/nominalConcurrencyShares: 6}

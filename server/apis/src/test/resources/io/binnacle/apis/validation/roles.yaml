@@ -13,3 +13,9 @@ create:
   - "rules[0].apiGroups: Required value: resource rules must supply at least one api group"
   - "rules[0].resources: Required value: resource rules must supply at least one resource"
   - "rules[0].verbs: Required value"
+update:
+- kubernetes: "1.34"
+  change: {/rules: [{apiGroups: [""], resources: [pods]}]}
+  errors:
+  - "rules[0].verbs: Required value: verbs must contain at least one value"
+  - "rules[0].verbs: Required value: verbs must contain at least one value"

@@ -18,6 +18,14 @@ create:
   errors:
   - "scheduling.tolerations[0].operator: Unsupported value: \"X\": supported values: \"Equal\", \"Exists\""
   - "handler: Invalid value: \"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\": must be no more than 63 bytes"
+- kubernetes: "1.35"
+  change: {/handler: ""}
+  errors:
+  - "handler: Invalid value: \"\": a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
+- kubernetes: "1.34"
+  change: {/scheduling: {tolerations: [{key: a, effect: NoSchedule, tolerationSeconds: 1}]}}
+  errors:
+  - "scheduling.tolerations.tolerations[0].effect: Invalid value: \"NoSchedule\": effect must be 'NoExecute' when `tolerationSeconds` is set"
 update:
 - change: {/handler: b}
   errors: ["handler: Invalid value: \"b\": field is immutable"]

@@ -1,0 +1,36 @@
+package io.binnacle.apis.apiextensions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.Kinds;
+import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.spi.value.ObjectValue;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SchemaFormatWarningsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "1.34, string, k8s-short-name, 1",
+    "1.35, string, k8s-short-name, 0",
+    "1.35, string, int32, 1",
+    "1.35, integer, uint8, 0",
+    "1.36, integer, uint8, 1"
+  })
+  void dependOnTheVersion(String version, String type, String format, int count) throws Exception {
+    ObjectValue crd =
+        (ObjectValue)
+            YamlReader.parse(
+                    "spec: {versions: [{schema: {openAPIV3Schema: {type: %s, format: %s}}}]}"
+                        .formatted(type, format))
+                .value();
+    KindDefinition kind =
+        Kinds.of(
+            KubernetesRelease.of(version).defaults(),
+            "customresourcedefinitions.apiextensions.k8s.io");
+
+    assertThat(kind.createWarnings(crd)).hasSize(count);
+  }
+}
