@@ -140,7 +140,10 @@ public final class HpaController implements TypedController {
               target.scale().status().selector(),
               target.scale().status().replicas(),
               ReplicaCalculation.of(
-                  autoscaler, current, settings.horizontalPodAutoscalerTolerance()),
+                  autoscaler,
+                  current,
+                  settings.horizontalPodAutoscalerTolerance(),
+                  context.kubernetesFeatures()),
               served,
               settings,
               context.kubernetesFeatures().version(),

@@ -1,7 +1,9 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.autoscaler.UsageTarget.Usage;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.autoscaling.v2.HPAScalingRules;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscalerBehavior;
@@ -22,7 +24,13 @@ record ReplicaCalculation(int current, double downTolerance, double upTolerance)
   record Proposal(int replicas, Usage usage) {}
 
   static ReplicaCalculation of(
-      HorizontalPodAutoscaler autoscaler, int current, double defaultTolerance) {
+      HorizontalPodAutoscaler autoscaler,
+      int current,
+      double defaultTolerance,
+      KubernetesFeatures features) {
+    if (!FeatureGate.HPA_CONFIGURABLE_TOLERANCE.isEnabledIn(features)) {
+      return new ReplicaCalculation(current, defaultTolerance, defaultTolerance);
+    }
     HorizontalPodAutoscalerBehavior behavior = autoscaler.spec().behavior();
     return new ReplicaCalculation(
         current,

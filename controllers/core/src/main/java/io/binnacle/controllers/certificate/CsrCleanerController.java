@@ -4,6 +4,7 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.views.client.Triggers;
@@ -20,10 +21,12 @@ import java.util.Optional;
 public final class CsrCleanerController implements TypedController {
 
   private final TypedInformer<CertificateSigningRequest> csrs;
+  private final KubernetesVersion version;
   private final Clock clock;
 
   public CsrCleanerController(PluginContext context) {
     this.csrs = TypedInformer.of(context, CertificateSigningRequest.TYPE);
+    this.version = context.kubernetesFeatures().version();
     this.clock = context.clock();
   }
 
@@ -40,7 +43,7 @@ public final class CsrCleanerController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     Optional<CertificateSigningRequest> csr = csrs.get(key);
-    Optional<Instant> end = csr.flatMap(Retention::endOf);
+    Optional<Instant> end = csr.flatMap(request -> Retention.endOf(request, version));
     if (csr.isEmpty() || end.isEmpty()) {
       return new Result.Done();
     }

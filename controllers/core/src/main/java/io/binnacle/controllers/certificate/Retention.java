@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.views.certificates.v1.CertificateSigningRequestCondition;
 import io.binnacle.x509.Certificates;
@@ -21,17 +22,19 @@ final class Retention {
   private Retention() {}
 
   /// Returns when a request can be deleted; empty if there is no such time.
-  static Optional<Instant> endOf(CertificateSigningRequest csr) {
+  static Optional<Instant> endOf(CertificateSigningRequest csr, KubernetesVersion version) {
     if (csr.status().conditions().isEmpty()) {
       return csr.metadata().creationTimestamp().map(created -> created.plus(WHILE_PENDING));
     }
     return csr.status().conditions().stream()
-        .flatMap(condition -> possibleEnds(csr, condition))
+        .flatMap(condition -> possibleEnds(csr, condition, version))
         .min(Instant::compareTo);
   }
 
   private static Stream<Instant> possibleEnds(
-      CertificateSigningRequest csr, CertificateSigningRequestCondition condition) {
+      CertificateSigningRequest csr,
+      CertificateSigningRequestCondition condition,
+      KubernetesVersion version) {
     Optional<Instant> update = condition.lastUpdateTime();
     return switch (condition.type()) {
       case Csrs.DENIED, Csrs.FAILED -> update.map(time -> time.plus(AFTER_DECISION)).stream();
@@ -40,7 +43,10 @@ final class Retention {
               ? Stream.concat(
                   update.map(time -> time.plus(AFTER_DECISION)).stream(),
                   certificateEnd(csr).stream())
-              : update.map(time -> time.plus(WHILE_PENDING)).stream();
+              : update
+                  .filter(_ -> version.isAtLeast(1, 35))
+                  .map(time -> time.plus(WHILE_PENDING))
+                  .stream();
       default -> Stream.empty();
     };
   }

@@ -10,6 +10,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
@@ -30,6 +31,7 @@ public final class DeploymentController implements TypedController {
   private final TypedInformer<ReplicaSet> replicaSets;
   private final ControllerRefManager<Deployment, ReplicaSet> refManager;
   private final ControllerRefManager<ReplicaSet, Pod> podRefManager;
+  private final KubernetesFeatures features;
   private final Clock clock;
 
   public DeploymentController(PluginContext context) {
@@ -38,6 +40,7 @@ public final class DeploymentController implements TypedController {
     this.refManager = new ControllerRefManager<>(deployments, replicaSets);
     this.podRefManager =
         new ControllerRefManager<>(replicaSets, TypedInformer.of(context, Pod.TYPE));
+    this.features = context.kubernetesFeatures();
     this.clock = context.clock();
   }
 
@@ -83,9 +86,13 @@ public final class DeploymentController implements TypedController {
     Instant now = clock.instant();
     try {
       ReplicaSets owned =
-          ReplicaSets.of(deployment, refManager.claim(deployment, selectorOf(deployment), client));
+          ReplicaSets.of(
+              deployment,
+              refManager.claim(deployment, selectorOf(deployment), client),
+              features.version());
       Optional<Instant> next =
-          new Rollout(deployment, owned, podRefManager::controlledBy, client, now).advance();
+          new Rollout(deployment, owned, podRefManager::controlledBy, client, features, now)
+              .advance();
       return next.<Result>map(time -> again(Duration.between(now, time)))
           .orElseGet(Result.Done::new);
     } catch (ApiFailure e) {

@@ -6,6 +6,7 @@ import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.DeploymentSpec;
 import io.binnacle.views.apps.v1.ReplicaSet;
@@ -19,7 +20,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Creates the ReplicaSet for a new template.
-record ReplicaSetCreation(TypedClient client, RolloutControl control, Instant now) {
+record ReplicaSetCreation(
+    TypedClient client, RolloutControl control, KubernetesVersion version, Instant now) {
   private static final int MAX_NAME = 253;
 
   /// A new ReplicaSet, and the Deployment with the resulting changes of its status.
@@ -93,7 +95,8 @@ record ReplicaSetCreation(TypedClient client, RolloutControl control, Instant no
         .fetch(ReplicaSet.TYPE, replicaSet.key())
         .filter(
             other ->
-                ReplicaSets.hasTemplateOf(deployment, other) && other.isControlledBy(deployment));
+                ReplicaSets.hasTemplateOf(deployment, other, version)
+                    && other.isControlledBy(deployment));
   }
 
   private void reportFailure(Deployment deployment, ReplicaSet replicaSet, ApiFailure failure)

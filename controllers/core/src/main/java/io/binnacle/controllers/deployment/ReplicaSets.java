@@ -1,6 +1,7 @@
 package io.binnacle.controllers.deployment;
 
 import io.binnacle.controllers.common.pod.TemplateComparison;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
 import io.binnacle.views.apps.v1.ReplicaSetStatus;
@@ -33,11 +34,11 @@ record ReplicaSets(Optional<ReplicaSet> current, List<ReplicaSet> old) {
 
   /// Finds the current one among the ReplicaSets of a Deployment. Of several with the same
   /// template, the one with the latest revision has the pods; if that is a tie, the oldest wins.
-  static ReplicaSets of(Deployment deployment, List<ReplicaSet> owned) {
+  static ReplicaSets of(Deployment deployment, List<ReplicaSet> owned, KubernetesVersion version) {
     List<ReplicaSet> byAge = owned.stream().sorted(BY_AGE).toList();
     Optional<ReplicaSet> current =
         byAge.stream()
-            .filter(replicaSet -> hasTemplateOf(deployment, replicaSet))
+            .filter(replicaSet -> hasTemplateOf(deployment, replicaSet, version))
             .min(Comparator.comparingLong(Revisions::of).reversed().thenComparing(BY_AGE));
     return new ReplicaSets(
         current,
@@ -46,8 +47,10 @@ record ReplicaSets(Optional<ReplicaSet> current, List<ReplicaSet> old) {
 
   /// Whether a ReplicaSet has the template of a Deployment. Compares the templates and not their
   /// hashes: other versions of Kubernetes compute other hashes.
-  static boolean hasTemplateOf(Deployment deployment, ReplicaSet replicaSet) {
+  static boolean hasTemplateOf(
+      Deployment deployment, ReplicaSet replicaSet, KubernetesVersion version) {
     return TemplateComparison.isSame(
+        version,
         withoutHash(replicaSet.spec().template()).json(),
         withoutHash(deployment.spec().template()).json());
   }

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.deployment;
 
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
 import io.binnacle.views.core.v1.PodTemplateSpec;
@@ -17,14 +18,16 @@ record Rollback(Deployment deployment, EventType type, String reason, String mes
   static final String ANNOTATION = "deprecated.deployment.rollback.to";
 
   /// Returns the rollback that the annotation of a Deployment requests; empty if it has none.
-  static Optional<Rollback> of(Deployment deployment, ReplicaSets replicaSets) {
+  static Optional<Rollback> of(
+      Deployment deployment, ReplicaSets replicaSets, KubernetesVersion version) {
     return deployment
         .annotation(ANNOTATION)
         .filter(revision -> revision.matches("\\d{1,18}"))
-        .map(revision -> to(Long.parseLong(revision), deployment, replicaSets));
+        .map(revision -> to(Long.parseLong(revision), deployment, replicaSets, version));
   }
 
-  private static Rollback to(long requested, Deployment deployment, ReplicaSets replicaSets) {
+  private static Rollback to(
+      long requested, Deployment deployment, ReplicaSets replicaSets, KubernetesVersion version) {
     Deployment withoutRequest = deployment.withoutAnnotation(ANNOTATION);
     long revision = requested == 0 ? previous(replicaSets) : requested;
     Optional<ReplicaSet> target =
@@ -41,7 +44,7 @@ record Rollback(Deployment deployment, EventType type, String reason, String mes
               : "Unable to find the revision to rollback to.");
     }
     String name = "deployment \"" + deployment.name() + "\"";
-    if (ReplicaSets.hasTemplateOf(deployment, target.get())) {
+    if (ReplicaSets.hasTemplateOf(deployment, target.get(), version)) {
       return new Rollback(
           withoutRequest,
           EventType.WARNING,

@@ -5,6 +5,7 @@ import io.binnacle.controllers.deployment.ScalePlan.Resize;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
 import io.binnacle.views.client.TypedClient;
@@ -26,6 +27,7 @@ final class Rollout {
   private final Function<ReplicaSet, List<Pod>> podsOf;
   private final TypedClient client;
   private final RolloutControl control;
+  private final KubernetesFeatures features;
   private final Instant now;
 
   /// The Deployment with the changes of its status in this step.
@@ -39,6 +41,7 @@ final class Rollout {
       ReplicaSets replicaSets,
       Function<ReplicaSet, List<Pod>> podsOf,
       TypedClient client,
+      KubernetesFeatures features,
       Instant now) {
     this.stored = deployment;
     this.limits = RolloutLimits.of(deployment);
@@ -46,6 +49,7 @@ final class Rollout {
     this.podsOf = podsOf;
     this.client = client;
     this.control = new RolloutControl(client, deployment);
+    this.features = features;
     this.now = now;
     this.deployment = deployment;
     this.replicaSets = replicaSets;
@@ -57,7 +61,7 @@ final class Rollout {
   Optional<Instant> advance() throws SpiException {
     if (stored.isBeingDeleted()) {
       updateCurrent();
-      control.writeStatus(new RolloutStatus(replicaSets, now).withCounts(deployment));
+      control.writeStatus(new RolloutStatus(replicaSets, features, now).withCounts(deployment));
       return Optional.empty();
     }
     recordPause();
@@ -69,10 +73,10 @@ final class Rollout {
       if (isPaused) {
         control.deleteOldReplicaSets(replicaSets.old());
       }
-      control.writeStatus(new RolloutStatus(replicaSets, now).withCounts(deployment));
+      control.writeStatus(new RolloutStatus(replicaSets, features, now).withCounts(deployment));
       return Optional.empty();
     }
-    Optional<Rollback> rollback = Rollback.of(deployment, replicaSets);
+    Optional<Rollback> rollback = Rollback.of(deployment, replicaSets, features.version());
     if (rollback.isPresent()) {
       client.update(rollback.get().deployment());
       client.recordEvent(
@@ -89,7 +93,8 @@ final class Rollout {
           "UNKNOWN_STRATEGY",
           "unexpected deployment strategy type: " + stored.spec().strategy().type());
     }
-    Deployment updated = new RolloutStatus(replicaSets, now).withCountsAndConditions(deployment);
+    Deployment updated =
+        new RolloutStatus(replicaSets, features, now).withCountsAndConditions(deployment);
     // Without replicas, the status is complete while old pods terminate. Recreate finds those pods
     // through their ReplicaSets.
     if (RolloutStatus.isComplete(updated) && (limits.isRollingUpdate() || !hasOldPods())) {
@@ -208,7 +213,8 @@ final class Rollout {
   private void createCurrent(int size) throws SpiException {
     long revision = Revisions.latest(replicaSets.old()) + 1;
     ReplicaSetCreation.Outcome outcome =
-        new ReplicaSetCreation(client, control, now).create(deployment, size, revision);
+        new ReplicaSetCreation(client, control, features.version(), now)
+            .create(deployment, size, revision);
     deployment = outcome.deployment();
     replicaSets = replicaSets.withCurrent(outcome.replicaSet());
     setRevision(revision);

@@ -4,7 +4,9 @@ import static io.binnacle.controllers.deployment.DeploymentConditions.AVAILABLE;
 import static io.binnacle.controllers.deployment.DeploymentConditions.PROGRESSING;
 import static io.binnacle.controllers.deployment.DeploymentConditions.REPLICA_FAILURE;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.DeploymentCondition;
 import io.binnacle.views.apps.v1.DeploymentStatus;
@@ -17,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Computes the `status` of a Deployment, which `kubectl rollout status` shows.
-record RolloutStatus(ReplicaSets replicaSets, Instant now) {
+record RolloutStatus(ReplicaSets replicaSets, KubernetesFeatures features, Instant now) {
   static final String COMPLETE = "NewReplicaSetAvailable";
   static final String TIMED_OUT = "ProgressDeadlineExceeded";
 
@@ -26,7 +28,8 @@ record RolloutStatus(ReplicaSets replicaSets, Instant now) {
     int available = replicaSets.total(ReplicaSetStatus::availableReplicas);
     int terminating = replicaSets.total(status -> status.terminatingReplicas().orElse(0));
     boolean isTerminatingKnown =
-        replicaSets.all().stream().allMatch(RolloutStatus::reportsTerminatingPods);
+        FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS.isEnabledIn(features)
+            && replicaSets.all().stream().allMatch(RolloutStatus::reportsTerminatingPods);
     DeploymentStatus counted =
         deployment
             .status()

@@ -2,6 +2,7 @@ package io.binnacle.controllers.history;
 
 import io.binnacle.controllers.common.SortedJson;
 import io.binnacle.controllers.common.pod.TemplateComparison;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -46,7 +47,7 @@ public record Revision(ControllerRevision object) {
     return PodTemplateSpec.of(patch.without(PATCH_DIRECTIVE));
   }
 
-  boolean hasTemplate(PodTemplateSpec other) {
-    return TemplateComparison.isSame(template().json(), other.json());
+  boolean hasTemplate(PodTemplateSpec other, KubernetesVersion version) {
+    return TemplateComparison.isSame(version, template().json(), other.json());
   }
 }

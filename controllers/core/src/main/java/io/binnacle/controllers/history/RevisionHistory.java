@@ -7,6 +7,7 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ResourceObject;
@@ -35,6 +36,7 @@ public final class RevisionHistory<O extends ResourceObject<O>> {
   private static final int MAX_PREFIX = 223;
 
   private final ControllerRefManager<O, ControllerRevision> refManager;
+  private final KubernetesVersion version;
   private final String hashLabel;
   private final Function<O, PodTemplateSpec> templateOf;
   private final ToIntFunction<O> collisionsOf;
@@ -49,6 +51,7 @@ public final class RevisionHistory<O extends ResourceObject<O>> {
       ToIntFunction<O> collisionsOf) {
     this.refManager =
         new ControllerRefManager<>(workloads, TypedInformer.of(context, ControllerRevision.TYPE));
+    this.version = context.kubernetesFeatures().version();
     this.hashLabel = hashLabel;
     this.templateOf = templateOf;
     this.collisionsOf = collisionsOf;
@@ -106,7 +109,9 @@ public final class RevisionHistory<O extends ResourceObject<O>> {
 
   private Optional<Revision> withTemplateOf(O owner, List<Revision> revisions) {
     PodTemplateSpec template = templateOf.apply(owner);
-    return revisions.reversed().stream().filter(each -> each.hasTemplate(template)).findFirst();
+    return revisions.reversed().stream()
+        .filter(each -> each.hasTemplate(template, version))
+        .findFirst();
   }
 
   private static long nextNumber(List<Revision> revisions) {
@@ -124,7 +129,7 @@ public final class RevisionHistory<O extends ResourceObject<O>> {
         }
         ObjectKey key = new ObjectKey(owner.namespace(), revision.name());
         Optional<Revision> existing = client.fetch(ControllerRevision.TYPE, key).map(Revision::new);
-        if (existing.isPresent() && existing.get().hasTemplate(templateOf.apply(owner))) {
+        if (existing.isPresent() && existing.get().hasTemplate(templateOf.apply(owner), version)) {
           return new Current(existing.get(), collisions);
         }
       }

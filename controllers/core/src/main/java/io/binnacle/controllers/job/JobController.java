@@ -10,6 +10,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.client.Indexer;
@@ -37,6 +38,7 @@ public final class JobController implements TypedController {
   private final TypedInformer<Job> jobs;
   private final TypedInformer.Index<Pod> trackedPods;
   private final ControllerRefManager<Job, Pod> refManager;
+  private final KubernetesFeatures features;
   private final Clock clock;
   private final RetryLimit retryLimit = new RetryLimit();
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
@@ -49,6 +51,7 @@ public final class JobController implements TypedController {
     this.jobs = TypedInformer.of(context, Job.TYPE);
     this.trackedPods = pods.index(TRACKING_JOB);
     this.refManager = new ControllerRefManager<>(jobs, pods).withFinalizer(TrackingFinalizer.NAME);
+    this.features = context.kubernetesFeatures();
     this.clock = context.clock();
   }
 
@@ -88,7 +91,7 @@ public final class JobController implements TypedController {
             .map(JobBackoff::backoff)
             .orElse(Backoff.NONE);
     JobReconciliation reconciliation =
-        new JobReconciliation(job, pods, backoff, client, clock.instant());
+        new JobReconciliation(job, pods, backoff, client, features, clock.instant());
     try {
       return reconciliation.run(counted -> backoffs.put(key, new JobBackoff(uid, counted)));
     } catch (SpiException e) {

@@ -1,11 +1,13 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.workload.PodControl;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.batch.v1.JobStatus;
 import io.binnacle.views.batch.v1.UncountedTerminatedPods;
@@ -31,11 +33,18 @@ final class JobReconciliation {
   private final Backoff backoff;
   private final TypedClient client;
   private final PodControl podControl;
+  private final boolean keepsStartWhileSuspended;
   private final Instant now;
 
   /// @param pods all pods of the Job
   /// @param backoff the delay after the pods that have been counted
-  JobReconciliation(Job job, List<Pod> pods, Backoff backoff, TypedClient client, Instant now) {
+  JobReconciliation(
+      Job job,
+      List<Pod> pods,
+      Backoff backoff,
+      TypedClient client,
+      KubernetesFeatures features,
+      Instant now) {
     this.job = job;
     this.state = new JobState(started(job, now), pods);
     this.retried = RetriedIndexes.of(state);
@@ -43,6 +52,8 @@ final class JobReconciliation {
     this.backoff = backoff.after(state.newSuccesses(), state.newFailures());
     this.client = client;
     this.podControl = new PodControl(client, job);
+    this.keepsStartWhileSuspended =
+        !FeatureGate.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS.isEnabledIn(features);
     this.now = now;
   }
 
@@ -128,7 +139,10 @@ final class JobReconciliation {
             isSuspended ? "JobSuspended" : "JobResumed",
             isSuspended ? "Job suspended" : "Job resumed");
     Job after = JobConditions.with(before, condition, now);
-    Optional<Instant> start = isSuspended ? Optional.empty() : Optional.of(now);
+    Optional<Instant> start =
+        isSuspended
+            ? before.status().startTime().filter(_ -> keepsStartWhileSuspended)
+            : Optional.of(now);
     return after.equals(before) ? before : after.withStatus(status -> status.withStartTime(start));
   }
 

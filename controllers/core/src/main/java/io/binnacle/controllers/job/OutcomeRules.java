@@ -1,5 +1,6 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
@@ -65,7 +66,15 @@ record OutcomeRules(JobState state, Instant now) {
 
   /// Returns how long the Job may still run; empty if that is not limited.
   Optional<Duration> timeToDeadline() {
-    Optional<Instant> start = state.job().status().startTime().filter(_ -> !state.isSuspended());
+    // A Job that is being resumed can still have the start time from before its suspension.
+    boolean isResuming = Conditions.isTrue(state.job(), JobConditions.SUSPENDED);
+    Optional<Instant> start =
+        state
+            .job()
+            .status()
+            .startTime()
+            .filter(_ -> !state.isSuspended())
+            .map(time -> isResuming ? now : time);
     return state
         .spec()
         .activeDeadlineSeconds()

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.replicaset;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.RetryLimit;
@@ -47,6 +48,7 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
   private final TypedInformer<O> owners;
   private final Function<O, LabelSelector> selectorOf;
   private final ControllerRefManager<O, Pod> refManager;
+  private final boolean reportsTerminating;
   private final Clock clock;
   private final RetryLimit retryLimit = new RetryLimit();
 
@@ -65,6 +67,10 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
     this.owners = TypedInformer.of(context, type);
     this.selectorOf = selectorOf;
     this.refManager = new ControllerRefManager<>(owners, TypedInformer.of(context, Pod.TYPE));
+    this.reportsTerminating =
+        type.equals(ReplicaSet.TYPE)
+            && FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS.isEnabledIn(
+                context.kubernetesFeatures());
     this.clock = context.clock();
   }
 
@@ -101,8 +107,7 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
     ReplicaStatus status = new ReplicaStatus(ReplicaSet.of(owner.json()), active, now);
     long terminating =
         claimed.stream().filter(pod -> isTerminating(pod) && selector.selects(pod.json())).count();
-    Optional<Integer> reported =
-        Optional.of((int) terminating).filter(_ -> owner instanceof ReplicaSet);
+    Optional<Integer> reported = Optional.of((int) terminating).filter(_ -> reportsTerminating);
     O updated = owners.type().view(status.update(reported, failure).json());
     if (!updated.equals(owner)) {
       client.updateStatus(updated);

@@ -22,8 +22,7 @@ record ReplicaStatus(ReplicaSet owner, List<Pod> active, Instant now) {
 
   /// Returns the owner with its new status; the same as before if nothing has changed.
   ///
-  /// @param terminating how many of its pods are being deleted; empty for a ReplicationController,
-  ///   which does not report them
+  /// @param terminating how many of its pods are being deleted; empty if it does not report them
   /// @param failure why pods could not be created or deleted
   ReplicaSet update(Optional<Integer> terminating, Optional<SpiException> failure) {
     MapView<String> labels = owner.spec().template().metadata().labels();

@@ -2,9 +2,12 @@ package io.binnacle.controllers.autoscaler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
+import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,5 +100,17 @@ class ReplicaCalculationTest {
   @CsvSource({"1m30s, PT1M30S", "14.98s, PT14.98S", "0s, PT0S", "1h, PT1H", "250ms, PT0.25S"})
   void readsTheDurationsOfMetrics(String text, String duration) {
     assertThat(GoDuration.parseNonNegative(text)).hasToString("Optional[" + duration + "]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.34, false", "1.35, true"})
+  void aStoredToleranceNeedsItsGate(String version, boolean isTolerated) {
+    HorizontalPodAutoscaler autoscaler =
+        HorizontalPodAutoscaler.of(
+            TestCluster.parse("spec: {behavior: {scaleUp: {tolerance: 500m}}}"));
+    ReplicaCalculation calculation =
+        ReplicaCalculation.of(autoscaler, 1, 0.1, KubernetesRelease.of(version).defaults());
+
+    assertThat(calculation.isTolerated(1.3)).isEqualTo(isTolerated);
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.controllers.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.certificate.crypto.TestRequest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
@@ -116,7 +117,19 @@ class SignerTest {
                         metadata: {creationTimestamp: "2026-01-01T00:00:00Z"}
                         status: {certificate: "%s", conditions: [%s]}
                         """
-                            .formatted(certificate, list)))))
+                            .formatted(certificate, list))),
+                KubernetesRelease.DEFAULT.version()))
         .isEqualTo(Optional.ofNullable(end).map(hours -> NOW.plus(Duration.ofHours(hours))));
+  }
+
+  @Test
+  void before135AnApprovedRequestIsKeptUntilItIsSigned() {
+    CertificateSigningRequest approved =
+        CertificateSigningRequest.of(
+            TestCluster.parse(
+                "status: {conditions: [{type: Approved, lastUpdateTime: '2026-01-01T01:00:00Z'}]}"));
+
+    assertThat(Retention.endOf(approved, KubernetesRelease.of("1.34").version())).isEmpty();
+    assertThat(Retention.endOf(approved, KubernetesRelease.of("1.35").version())).isPresent();
   }
 }

@@ -5,6 +5,7 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Conditions;
@@ -261,7 +262,12 @@ class DeploymentControllerTest {
         new ReplicaSets(Optional.empty(), ReplicaSet.TYPE.views(cluster.list(REPLICA_SETS)));
     Rollout rollout =
         new Rollout(
-            imported, outdated, _ -> List.of(), new TypedClient(cluster.client()), cluster.now());
+            imported,
+            outdated,
+            _ -> List.of(),
+            new TypedClient(cluster.client()),
+            KubernetesRelease.DEFAULT.defaults(),
+            cluster.now());
     assertThatThrownBy(rollout::advance).hasMessage("unexpected deployment strategy type: Canary");
     assertThat(size("v1")).contains(1L);
   }

@@ -2,7 +2,9 @@ package io.binnacle.controllers.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.spi.value.Value;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
 import java.util.List;
@@ -24,7 +26,10 @@ class ReplicaSetsTest {
     ReplicaSet replicaSet = workload("a", 1, "1Ki");
 
     assertThat(
-            ReplicaSets.of(Deployment.of(workload("web", 1, "1024").json()), List.of(replicaSet))
+            ReplicaSets.of(
+                    Deployment.of(workload("web", 1, "1024").json()),
+                    List.of(replicaSet),
+                    KubernetesRelease.DEFAULT.version())
                 .current())
         .contains(replicaSet);
   }
@@ -34,7 +39,34 @@ class ReplicaSetsTest {
   void doesNotReturnToAnEarlierReplicaSetWithTheSameTemplate() {
     List<ReplicaSet> owned = List.of(workload("a", 1, "1Ki"), workload("b", 2, "1024"));
 
-    assertThat(ReplicaSets.of(Deployment.of(workload("web", 2, "1024").json()), owned).current())
+    assertThat(
+            ReplicaSets.of(
+                    Deployment.of(workload("web", 2, "1024").json()),
+                    owned,
+                    KubernetesRelease.DEFAULT.version())
+                .current())
         .contains(owned.getLast());
+  }
+
+  @Test
+  void ignoresAFieldThatARollbackHasRemovedFromTheDeployment() {
+    Deployment deployment = Deployment.of(workload("web", 1, "1Ki").json());
+    List<ReplicaSet> owned =
+        List.of(
+            ReplicaSet.of(
+                workload("a", 1, "1Ki")
+                    .json()
+                    .withAt(
+                        Value.of("g"),
+                        "spec",
+                        "template",
+                        "spec",
+                        "schedulingGroup",
+                        "podGroupName")));
+
+    assertThat(ReplicaSets.of(deployment, owned, KubernetesRelease.of("1.35").version()).old())
+        .isEmpty();
+    assertThat(ReplicaSets.of(deployment, owned, KubernetesRelease.of("1.36").version()).old())
+        .isEqualTo(owned);
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.controllers.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ObjectValue;
@@ -81,7 +82,9 @@ class RolloutStatusTest {
     ReplicaSets replicaSets =
         new ReplicaSets(
             Optional.of(replicaSet("new", current, available)), List.of(replicaSet("old", old, 0)));
-    Deployment after = new RolloutStatus(replicaSets, at(second)).withCountsAndConditions(before);
+    Deployment after =
+        new RolloutStatus(replicaSets, KubernetesRelease.DEFAULT.defaults(), at(second))
+            .withCountsAndConditions(before);
     ObjectValue condition = Conditions.find(after, "Progressing").orElseThrow().json();
     assertThat(condition.text("status")).contains(status);
     assertThat(condition.text("reason")).contains(reason);
@@ -110,7 +113,7 @@ class RolloutStatusTest {
     ReplicaSets replicaSets =
         new ReplicaSets(Optional.of(replicaSet("new", 2, 1)), List.of(replicaSet("old", 2, 2)));
     ObjectValue status =
-        new RolloutStatus(replicaSets, at(0))
+        new RolloutStatus(replicaSets, KubernetesRelease.DEFAULT.defaults(), at(0))
             .withCounts(deployment("True", "ReplicaSetUpdated", "collisionCount: 4"))
             .status()
             .json();

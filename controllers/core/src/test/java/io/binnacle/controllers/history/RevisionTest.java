@@ -2,8 +2,10 @@ package io.binnacle.controllers.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.ContentHash;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.views.apps.v1.ControllerRevision;
@@ -13,6 +15,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class RevisionTest {
+  private static final KubernetesVersion VERSION = KubernetesRelease.DEFAULT.version();
   private static final ObjectValue WORKLOAD =
       TestCluster.parse(
           """
@@ -45,7 +48,7 @@ class RevisionTest {
             .withAt(Value.of("foo"), "metadata", "labels", "app");
     ObjectValue older = WORKLOAD.withAt(withNull, "spec", "template");
     assertThat(ContentHash.of(dataOf(older), none)).isEqualTo("c77f6d978");
-    assertThat(revisionOf(older).hasTemplate(templateOf(WORKLOAD)))
+    assertThat(revisionOf(older).hasTemplate(templateOf(WORKLOAD), VERSION))
         .as("a template that an older Kubernetes wrote is the same")
         .isTrue();
   }
@@ -60,8 +63,9 @@ class RevisionTest {
   @Test
   void restoresTheTemplate() {
     Revision revision = revisionOf(WORKLOAD);
-    ObjectValue changed = WORKLOAD.withAt(Value.of("other"), "spec", "template", "metadata", "x");
-    assertThat(revision.hasTemplate(templateOf(changed))).isFalse();
+    ObjectValue changed =
+        WORKLOAD.withAt(Value.of("other"), "spec", "template", "metadata", "name");
+    assertThat(revision.hasTemplate(templateOf(changed), VERSION)).isFalse();
     assertThat(revision.template()).isEqualTo(templateOf(WORKLOAD));
   }
 
@@ -70,7 +74,9 @@ class RevisionTest {
     String workload = "spec: {template: {spec: {overhead: {memory: '%s'}}}}";
     Revision revision = revisionOf(TestCluster.parse(workload.formatted("1Ki")));
 
-    assertThat(revision.hasTemplate(templateOf(TestCluster.parse(workload.formatted("1024")))))
+    assertThat(
+            revision.hasTemplate(
+                templateOf(TestCluster.parse(workload.formatted("1024"))), VERSION))
         .isTrue();
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.controllers.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -47,7 +48,12 @@ class JobReconciliationTest {
     FakeApi api = new FakeApi();
     JobReconciliation reconciliation =
         new JobReconciliation(
-            job, pods, Backoff.NONE, new TypedClient(api.client()), Instant.EPOCH);
+            job,
+            pods,
+            Backoff.NONE,
+            new TypedClient(api.client()),
+            KubernetesRelease.DEFAULT.defaults(),
+            Instant.EPOCH);
 
     assertThatThrownBy(() -> reconciliation.run(_ -> {})).isInstanceOf(ApiFailure.class);
 

@@ -1,5 +1,11 @@
 package io.binnacle.controllers.common.pod;
 
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.schema.ListSchema;
+import io.binnacle.apimachinery.schema.Schema;
+import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -12,8 +18,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Compares pod templates by meaning, like `Semantic.DeepEqual` in Kubernetes, so that a change of
-/// notation replaces no pods.
+/// notation replaces no pods. Neither does an upgrade or rollback that removes a field: the
+/// workload loses such a field with its next write, while its ReplicaSets or revisions can keep it.
 public final class TemplateComparison {
+  private static final GroupVersionKind POD_TEMPLATE = GroupVersionKind.of("v1", "PodTemplate");
+
   /// The maps whose values are quantities.
   private static final Set<String> RESOURCE_LISTS = Set.of("limits", "requests", "overhead");
 
@@ -26,9 +35,33 @@ public final class TemplateComparison {
 
   private TemplateComparison() {}
 
-  /// Whether two `PodTemplateSpec`s describe the same pods.
-  public static boolean isSame(ObjectValue template, ObjectValue other) {
-    return isSame("", "", template, other);
+  /// Whether two `PodTemplateSpec`s describe the same pods in a Kubernetes version.
+  public static boolean isSame(KubernetesVersion version, ObjectValue template, ObjectValue other) {
+    if (template.equals(other)) {
+      return true;
+    }
+    Schema schema =
+        BuiltInSchemas.of(version, POD_TEMPLATE).field("template").orElseThrow().schema();
+    return isSame("", "", knownPart(template, schema), knownPart(other, schema));
+  }
+
+  /// Returns a value without the fields that its schema does not have.
+  private static Value knownPart(Value value, Schema schema) {
+    return switch (value) {
+      case ObjectValue object when schema instanceof StructSchema struct -> {
+        ObjectValue.Builder known = ObjectValue.builder(object.size());
+        for (String name : object.names()) {
+          struct
+              .field(name)
+              .ifPresent(
+                  field -> known.append(name, knownPart(memberOf(object, name), field.schema())));
+        }
+        yield known.build();
+      }
+      case ListValue list when schema instanceof ListSchema items ->
+          new ListValue(list.stream().map(item -> knownPart(item, items.element())).toList());
+      default -> value;
+    };
   }
 
   private static boolean isSame(String parent, String name, Value one, Value other) {

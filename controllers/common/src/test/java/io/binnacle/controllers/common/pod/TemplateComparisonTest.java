@@ -2,6 +2,7 @@ package io.binnacle.controllers.common.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,20 +19,24 @@ class TemplateComparisonTest {
           spec: {resources: {requests: {cpu: %s}}} | 1k | "1e3" | true
           spec: {overhead: {memory: %s}} | 1Ki | "1024" | true
           spec: {volumes: [{emptyDir: {sizeLimit: %s}}]} | 1Ki | "1024" | true
-          spec: {env: [{valueFrom: {resourceFieldRef: {divisor: %s}}}]} | 1k | "1e3" | true
-          spec: {env: [{value: %s}]} | 1Ki | "1024" | false
+          spec: {containers: [{env: [{valueFrom: {resourceFieldRef: {divisor: %s}}}]}]} | 1k | "1e3" | true
+          spec: {containers: [{env: [{value: %s}]}]} | 1Ki | "1024" | false
           metadata: {labels: {sizeLimit: %s}} | 1Ki | "1024" | false
           metadata: %s | {labels: {}, creationTimestamp: null} | {} | true
           metadata: %s | {labels: {a: ""}} | {} | false
           spec: %s | {tolerations: []} | {} | true
           spec: {volumes: [%s]} | {emptyDir: {}} | {} | false
-          spec: {args: %s} | [a] | [a, b] | false
+          spec: {containers: [{args: %s}]} | [a] | [a, b] | false
+          spec: %s | {workloadRef: {name: a}} | {} | true
+          spec: {containers: [%s]} | {name: a, removedField: 1} | {name: a} | true
           """)
   void comparesByMeaning(String template, String one, String other, boolean isSame) {
     ObjectValue first = TestCluster.parse(template.formatted(one));
     ObjectValue second = TestCluster.parse(template.formatted(other));
 
-    assertThat(TemplateComparison.isSame(first, second)).isEqualTo(isSame);
-    assertThat(TemplateComparison.isSame(second, first)).isEqualTo(isSame);
+    assertThat(TemplateComparison.isSame(KubernetesRelease.DEFAULT.version(), first, second))
+        .isEqualTo(isSame);
+    assertThat(TemplateComparison.isSame(KubernetesRelease.DEFAULT.version(), second, first))
+        .isEqualTo(isSame);
   }
 }
