@@ -11,23 +11,15 @@ public final class AddressWarnings {
   private AddressWarnings() {}
 
   public static void checkAddress(ValidatedField address, List<String> warnings) {
-    checkAddress(address.path(), address.text(), warnings);
-  }
-
-  public static void checkAddress(String path, String text, List<String> warnings) {
+    String path = address.path();
+    String text = address.text();
     Optional<IpAddress> parsed = IpAddress.parse(text);
     if (parsed.isEmpty()) {
       return;
     }
     String canonical = parsed.get().toString();
     if (parsed.get().form() != IpAddress.Form.PLAIN) {
-      warnings.add(
-          path
-              + ": non-standard IP address \""
-              + text
-              + "\" is invalid: use \""
-              + canonical
-              + "\"");
+      warnings.add(nonStandard(address, "IP address", canonical));
     } else if (!parsed.get().isIpv4() && !canonical.equals(text)) {
       warnings.add(
           path
@@ -65,8 +57,7 @@ public final class AddressWarnings {
     }
     if (cidr.hasLeadingZeros() || address.form() != IpAddress.Form.PLAIN) {
       standard = false;
-      warnings.add(
-          prefix + "non-standard CIDR value \"" + text + "\" is invalid: use \"" + cidr + "\"");
+      warnings.add(nonStandard(network, "CIDR value", cidr.toString()));
     }
     if (standard && !address.isIpv4() && !cidr.toString().equals(text)) {
       warnings.add(
@@ -79,14 +70,20 @@ public final class AddressWarnings {
     }
   }
 
+  private static String nonStandard(ValidatedField field, String what, String canonical) {
+    String verdict =
+        field.features().version().isAtLeast(1, 36)
+            ? "is invalid"
+            : "will be considered invalid in a future Kubernetes release";
+    return "%s: non-standard %s \"%s\" %s: use \"%s\""
+        .formatted(field.path(), what, field.text(), verdict, canonical);
+  }
+
   /// Checks the addresses in `status.loadBalancer` of Services and Ingresses. As in upstream, the
   /// reported path lacks `.ip`.
   public static void checkLoadBalancerStatus(ValidatedField object, List<String> warnings) {
     for (ValidatedField ingress : object.field("status", "loadBalancer", "ingress").items()) {
-      String address = ingress.field("ip").text();
-      if (!address.isEmpty()) {
-        checkAddress(ingress.path(), address, warnings);
-      }
+      checkAddress(ingress.field("ip").withPath(ingress.path()), warnings);
     }
   }
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Sends the same writes to Kubernetes 1.34, 1.35 and 1.36, and compares what a client can rely on
@@ -44,6 +45,19 @@ class OlderVersionsTest {
   @TestFactory
   Stream<DynamicContainer> everyRowIsAFact() throws Exception {
     return FactTables.of(OlderVersionsTest.class, "older-versions.yaml", this::rows);
+  }
+
+  @Test
+  void theWarningAboutAnAcceptedAddressAnnouncesItsRejection() {
+    EngineFixture engine = engines.get("1.35");
+
+    engine.send(
+        "POST /api/v1/nodes",
+        "{\"metadata\":{\"name\":\"a\"},\"spec\":{\"podCIDR\":\"010.0.0.0/8\"}}");
+
+    assertThat(engine.warnings.texts())
+        .containsExactly(
+            "spec.podCIDRs[0]: non-standard CIDR value \"010.0.0.0/8\" will be considered invalid in a future Kubernetes release: use \"10.0.0.0/8\"");
   }
 
   private List<DynamicTest> rows(ObjectValue table) {
