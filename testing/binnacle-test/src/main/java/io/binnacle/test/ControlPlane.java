@@ -7,16 +7,21 @@ import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embedded.WebhookCertificate;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /// A running Kubernetes control plane. Thread-safe. Methods throw a [ControlPlaneException] when
 /// they fail.
 public final class ControlPlane implements AutoCloseable {
   private static final Duration QUIESCENCE_TIMEOUT = Duration.ofSeconds(30);
+  private static final Pattern GIT_VERSION = Pattern.compile("\"gitVersion\": *\"v(\\d+)\\.(\\d+)");
 
   private final EmbeddedControlPlane server;
 
@@ -79,6 +84,34 @@ public final class ControlPlane implements AutoCloseable {
   /// Handles a request of the administrator directly, without a client or a port.
   public HttpReply send(HttpCall call) {
     return server.send(call);
+  }
+
+  /// Returns the Kubernetes version that the control plane serves, such as `1.36`.
+  public String kubernetesVersion() {
+    MatchResult version = version();
+    return version.group(1) + "." + version.group(2);
+  }
+
+  /// Whether the control plane serves this Kubernetes version or a later one.
+  public boolean isKubernetesAtLeast(int major, int minor) {
+    MatchResult version = version();
+    int ownMajor = Integer.parseInt(version.group(1));
+    return ownMajor == major ? Integer.parseInt(version.group(2)) >= minor : ownMajor > major;
+  }
+
+  private MatchResult version() {
+    String body;
+    try (HttpReply reply = send(HttpCall.get("/version"))) {
+      body = new String(reply.body().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new ControlPlaneException("cannot read the Kubernetes version: " + e, e);
+    }
+    return GIT_VERSION
+        .matcher(body)
+        .results()
+        .findFirst()
+        .orElseThrow(
+            () -> new ControlPlaneException("cannot read the Kubernetes version: " + body));
   }
 
   /// Returns the time of the control plane's clock.

@@ -2,8 +2,10 @@ package io.binnacle.test;
 
 import io.binnacle.embedded.ControlPlaneException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -38,13 +40,18 @@ final class ControlPlaneExtension
   }
 
   @Override
-  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+  public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    // VersionMatrixExtension skips this call of a @BeforeAll or @AfterAll method.
+    if (parameter.getDeclaringExecutable() instanceof Method
+        && TestSettings.sharesInEachRepetition(context)) {
+      return null;
+    }
     return resolve(parameter.getParameter().getType(), context);
   }
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    if (TestSettings.of(context).isShared()) {
+    if (TestSettings.of(context).isShared() && !MatrixVersion.enclosesRepetitions(context)) {
       fields(context)
           .injectStatic(context.getRequiredTestClass(), field -> resolve(field.getType(), context));
     }
@@ -85,6 +92,12 @@ final class ControlPlaneExtension
               + type.getSimpleName()
               + " in the test or in @BeforeEach, or use @BinnacleTest(shared = true) to share"
               + " one");
+    }
+    if (MatrixVersion.enclosesRepetitions(context)) {
+      throw new ParameterResolutionException(
+          "there is no control plane for all Kubernetes versions, since each has its own: use the "
+              + type.getSimpleName()
+              + " in a test or a lifecycle method");
     }
     ExtensionContext owner = settings.owner();
     return owner

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
@@ -14,6 +16,7 @@ import org.opentest4j.TestAbortedException;
 /// The file with the requests and events of a failed test. Not thread-safe.
 final class FailureReport {
   private static final String NAME = "binnacle-test";
+  private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)");
   private static final String CONTENT = "requests and events of this test: ";
 
   private final ExtensionContext test;
@@ -95,15 +98,19 @@ final class FailureReport {
     return Files.createTempDirectory(NAME + "-");
   }
 
-  /// Returns the name of the file: the test's class and method, with the number of the invocation
-  /// if there are several.
+  /// Returns the name of the file: the test's class and method, with the numbers of the invocations
+  /// if the class or the method has several.
   private static String name(ExtensionContext test) {
-    String id = test.getUniqueId();
-    int number = id.lastIndexOf("-invocation:#");
+    String numbers =
+        INVOCATION
+            .matcher(test.getUniqueId())
+            .results()
+            .map(found -> "-" + found.group(1))
+            .collect(Collectors.joining());
     return test.getRequiredTestClass().getName()
         + "."
         + test.getRequiredTestMethod().getName()
-        + (number < 0 ? "" : "-" + id.substring(number).replaceAll("\\D", ""))
+        + numbers
         + ".txt";
   }
 }

@@ -19,7 +19,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 record TestSettings(
     ExtensionContext owner, boolean isShared, BinnacleTest annotation, List<String> manifests) {
   private static final String ALL_CONTROLLERS = "*";
-  private static final String VERSION_PARAMETER = "binnacle.test.kubernetesVersion";
+  static final String VERSION_PARAMETER = "binnacle.test.kubernetesVersion";
 
   static TestSettings of(ExtensionContext test) {
     List<ExtensionContext> contextsFromInnermost = new ArrayList<>();
@@ -37,6 +37,13 @@ record TestSettings(
             .orElseThrow(() -> new IllegalStateException("no @BinnacleTest on " + test));
     boolean isShared = annotation.shared() && annotated.getTestMethod().isEmpty();
     ExtensionContext owner = isShared ? annotated : test;
+    if (!MatrixVersion.of(test).equals(MatrixVersion.of(owner))) {
+      throw new ControlPlaneException(
+          "@ForEachKubernetesVersion within "
+              + owner.getDisplayName()
+              + ": all of its tests share one control plane: repeat that class instead, or add"
+              + " @BinnacleTest to the repeated test");
+    }
     List<String> manifests = new ArrayList<>();
     Optional<AnnotatedElement> seen = Optional.empty();
     boolean isWithinOwner = true;
@@ -58,6 +65,13 @@ record TestSettings(
       }
     }
     return new TestSettings(owner, isShared, annotation, manifests);
+  }
+
+  /// Whether a context is that of a repeated class whose tests share a control plane for each
+  /// version.
+  static boolean sharesInEachRepetition(ExtensionContext context) {
+    return MatrixVersion.enclosesRepetitions(context)
+        && find(context, BinnacleTest.class).filter(BinnacleTest::shared).isPresent();
   }
 
   /// Starts the control plane of the test, as a fork of a warm one.
@@ -90,13 +104,22 @@ record TestSettings(
 
   /// Returns the version, unless a flag selects it.
   private Optional<String> kubernetesVersion() {
-    if (!annotation.kubernetesVersion().isEmpty()) {
-      return Optional.of(annotation.kubernetesVersion());
-    }
+    boolean isElement = !annotation.kubernetesVersion().isEmpty();
     boolean isFlag =
         Arrays.stream(annotation.flags())
             .anyMatch(flag -> flag.matches("--(kubernetes|emulated)-version(=.*)?"));
-    return isFlag ? Optional.empty() : owner.getConfigurationParameter(VERSION_PARAMETER);
+    Optional<String> repeated = MatrixVersion.of(owner).map(MatrixVersion::version);
+    if (repeated.isPresent() && (isElement || isFlag)) {
+      throw new ControlPlaneException(
+          "both @ForEachKubernetesVersion and @BinnacleTest select the Kubernetes version: remove"
+              + " it from @BinnacleTest, or move the test out of the repeated class");
+    }
+    if (isElement) {
+      return Optional.of(annotation.kubernetesVersion());
+    }
+    return isFlag
+        ? Optional.empty()
+        : repeated.or(() -> owner.getConfigurationParameter(VERSION_PARAMETER));
   }
 
   private static <A extends Annotation> Optional<A> find(ExtensionContext context, Class<A> type) {
