@@ -219,6 +219,54 @@ class EnvtestCommandIT {
   }
 
   @Test
+  void aMatrixRunsEachVersionAfreshAndReportsTheFirstFailure() throws Exception {
+    String script =
+        """
+        "$KUBEBUILDER_ASSETS/kube-apiserver" --version
+        echo "$GODEBUG"
+        "$KUBEBUILDER_ASSETS/kube-apiserver" --no-such-flag 2>/dev/null
+        case $BINNACLE_KUBERNETES_VERSION in 1.34) exit 3 ;; 1.35) exit 4 ;; esac
+        """;
+    ProcessBuilder builder = matrix("1.37,1.34,1.35,latest", script);
+    builder.environment().put("GODEBUG", "own=1");
+
+    Program program = start(builder, "");
+
+    assertThat(exitStatus(program.process())).isEqualTo(3);
+    List<String> lines = Files.readAllLines(program.out());
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("Kubernetes"))
+        .map(line -> line.substring(0, 16))
+        .containsExactly("Kubernetes v1.37", "Kubernetes v1.34", "Kubernetes v1.35");
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("own=1,"))
+        .hasSize(3)
+        .doesNotHaveDuplicates();
+    assertThat(Files.readAllLines(program.err()))
+        .filteredOn(line -> line.contains("cannot start"))
+        .hasSize(3);
+    assertThat(program.err())
+        .content()
+        .containsPattern(
+            "1.37 +passed +\\S+s\n1.34 +failed \\(exit code 3\\) .*\n1.35 +failed \\(exit code 4");
+  }
+
+  @Test
+  void aSignalEndsAMatrixEvenIfTheCommandSucceeds() throws Exception {
+    Program program =
+        start(matrix("all", "trap 'exit 0' TERM; kill $PPID; while :; do sleep 0.1; done"), "");
+
+    assertThat(exitStatus(program.process())).isEqualTo(128 + 15);
+    assertThat(program.err()).content().containsPattern("interrupted .*\n(\\S+ +not run\n)+$");
+  }
+
+  private ProcessBuilder matrix(String versions, String script) {
+    ProcessBuilder builder = envtest(directory, "sh", "-c", script);
+    builder.command().add(builder.command().indexOf("--"), "--kubernetes-version=" + versions);
+    return builder;
+  }
+
+  @Test
   void aCommandWithoutAControlPlaneIsReported() throws Exception {
     assertThat(warnings("true"))
         .singleElement()

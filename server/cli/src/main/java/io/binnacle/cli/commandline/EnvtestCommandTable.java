@@ -14,14 +14,15 @@ final class EnvtestCommandTable {
     return List.of(
         command(
                 "envtest",
-                "Run Go tests with one process hosting all of their envtest control planes.",
+                "Run Go tests with one process hosting all of their envtest control planes."
+                    + " If --kubernetes-version is a comma-separated list or all, runs the command once for each version and prints a summary.",
                 CommandSettings.KUBERNETES,
                 EnvtestCommand::run,
                 EnvtestCommand.COMMAND)
             .withExample("Run the tests of an operator", "binnacle envtest -- go test ./...")
             .withExample(
-                "Run them on the project's Kubernetes version",
-                "binnacle envtest --kubernetes-version go.mod -- go test ./..."),
+                "Run them on the oldest version and on that of the project",
+                "binnacle envtest --kubernetes-version 1.34,go.mod -- go test ./..."),
         command(
                 "envtest-assets",
                 "Create a KUBEBUILDER_ASSETS directory that makes envtest run Binnacle.",

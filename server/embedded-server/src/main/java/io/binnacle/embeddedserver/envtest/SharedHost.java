@@ -21,30 +21,56 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Runs every `etcd` and `kube-apiserver` of `binnacle envtest` in this process. Thread-safe.
 public final class SharedHost {
+  private static final long STOP_TIMEOUT_SECONDS = 30;
+
   private final Path jarFolder = JarLocation.folder();
   private final Map<String, HostedEtcd> etcds = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> preloaded = new CompletableFuture<>();
   private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean isStarted = new AtomicBoolean();
+
+  private final Set<Program> running = ConcurrentHashMap.newKeySet();
   private volatile boolean hasRunApiServer;
+
+  /// A running `etcd` or `kube-apiserver`.
+  private record Program(CompletableFuture<?> stop, CompletableFuture<Void> ended) {}
 
   /// @param stopped completes when the program `etcd` has ended
   private record HostedEtcd(SharedMemoryStore objects, CompletableFuture<?> stopped) {}
 
-  /// Starts to serve the scripts, and continues until the process ends.
+  /// Starts to serve the scripts, and continues until the process ends. Can be called again with
+  /// another queue.
   ///
   /// @param queue the named pipe to which the scripts write their requests
   /// @param warnings receives each distinct warning once, since envtest discards the output of the
   ///   scripts
   public void start(Path queue, Consumer<String> warnings) throws IOException {
-    ServerOutput.install();
     // A pipe that is also open for writing does not end when a script closes it.
     RandomAccessFile pipe = new RandomAccessFile(queue.toFile(), "rw");
-    Thread.ofPlatform().daemon().name("envtest-preload").start(this::preload);
+    if (!isStarted.getAndSet(true)) {
+      ServerOutput.install();
+      Thread.ofPlatform().daemon().name("envtest-preload").start(this::preload);
+    }
     Thread.ofPlatform().daemon().name("envtest-queue").start(() -> accept(pipe, queue, warnings));
+  }
+
+  /// Stops the programs that a command has left running, so that the next command finds their ports
+  /// free, and forgets what has happened so far.
+  public void reset() {
+    List<Program> left = List.copyOf(running);
+    left.forEach(program -> program.stop().complete(null));
+    // A server that is stuck, as on a pipe that nobody reads, must not hold up the other runs.
+    CompletableFuture.allOf(left.stream().map(Program::ended).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .join();
+    printedWarnings.clear();
+    hasRunApiServer = false;
   }
 
   /// Whether the script `kube-apiserver` was called.
@@ -79,14 +105,22 @@ public final class SharedHost {
 
   private void serve(Path request, Consumer<String> warnings) {
     try {
-      StandIn.serve(
-          request,
-          (call, stop) ->
-              call.program().equals("etcd")
-                  ? runEtcd(call, stop)
-                  : runApiServer(call, stop, warnings));
+      StandIn.serve(request, (call, stop) -> run(call, stop, warnings));
     } catch (IOException killed) {
       // Nobody is left to report to.
+    }
+  }
+
+  private int run(Call call, CompletableFuture<?> stop, Consumer<String> warnings) {
+    Program program = new Program(stop, new CompletableFuture<>());
+    running.add(program);
+    try {
+      return call.program().equals("etcd")
+          ? runEtcd(call, stop)
+          : runApiServer(call, stop, warnings);
+    } finally {
+      running.remove(program);
+      program.ended().complete(null);
     }
   }
 

@@ -31,8 +31,14 @@ public final class KubernetesSettings {
 
   /// Returns the selection. [#release] warns of a version that it ignores.
   public static KubernetesSelection of(Configuration configuration) throws SpiException {
+    return of(configuration, release(configuration, _ -> {}));
+  }
+
+  /// Returns the selection with another version than the configured one.
+  public static KubernetesSelection of(
+      Configuration configuration, Optional<KubernetesRelease> release) throws SpiException {
     return new KubernetesSelection(
-        release(configuration, _ -> {}),
+        release,
         items(configuration, Setting.FEATURE_GATES),
         items(configuration, Setting.RUNTIME_CONFIG),
         isLenient(configuration));

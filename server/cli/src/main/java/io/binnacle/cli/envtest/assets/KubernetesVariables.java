@@ -1,10 +1,12 @@
 package io.binnacle.cli.envtest.assets;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.SpiException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -16,14 +18,19 @@ public final class KubernetesVariables {
   /// because a test runs in another directory.
   public static Map<String, String> of(Configuration configuration, Consumer<String> warnings)
       throws SpiException {
+    return of(configuration, KubernetesSettings.release(configuration, warnings));
+  }
+
+  /// Does the same for one of the versions that the configuration lists.
+  public static Map<String, String> of(
+      Configuration configuration, Optional<KubernetesRelease> release) {
     Map<String, String> variables = new TreeMap<>();
     for (Setting<?> setting : KubernetesSettings.ALL) {
       if (configuration.isSet(setting)) {
         variables.put(setting.variable(), configuration.text(setting));
       }
     }
-    String version =
-        KubernetesSettings.release(configuration, warnings).map(Object::toString).orElse("");
+    String version = release.map(Object::toString).orElse("");
     variables.replace(Setting.KUBERNETES_VERSION.variable(), version);
     return variables;
   }

@@ -8,15 +8,18 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 
 /// Passes SIGHUP, SIGINT and SIGTERM on to a child process, which decides whether and when to exit.
 /// This process keeps running, so that the child still has its control planes while it cleans up.
 ///
 /// A shutdown hook cannot tell the signals apart, and the JDK has no other API than `sun.misc`.
 final class SignalForwarding {
+  private static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
+
   private final CompletableFuture<Target> target = new CompletableFuture<>();
   private final AtomicBoolean interrupted = new AtomicBoolean();
 
@@ -26,11 +29,18 @@ final class SignalForwarding {
 
   /// Holds signals back until [#forwardTo]. Call this before the child starts, since a signal that
   /// arrives during the setup ends this process.
-  static SignalForwarding install() {
+  ///
+  /// @param received is called at once with the number of each signal
+  static SignalForwarding install(IntConsumer received) {
     SignalForwarding forwarding = new SignalForwarding();
-    for (String name : List.of("HUP", "INT", "TERM")) {
-      handle(name, () -> forwarding.forward(name));
-    }
+    NUMBERS.forEach(
+        (name, number) ->
+            handle(
+                name,
+                () -> {
+                  received.accept(number);
+                  forwarding.forward(name);
+                }));
     return forwarding;
   }
 

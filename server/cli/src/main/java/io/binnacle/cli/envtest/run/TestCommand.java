@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /// The command that `binnacle envtest` runs, as a child process with this one's standard streams.
@@ -18,11 +20,16 @@ final class TestCommand {
   // The exit statuses of a shell.
   private static final int NOT_EXECUTABLE = 126;
   private static final int NOT_FOUND = 127;
+  private static final int SIGNALED = 128;
+  private static final int SIGINT = 2;
 
   private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
 
   private final List<String> words;
   private final CommandEnvironment environment;
+
+  /// The number of the first signal that asked to stop; 0 before that.
+  private final AtomicInteger stopSignal = new AtomicInteger();
 
   private TestCommand(List<String> words, CommandEnvironment environment) {
     this.words = words;
@@ -56,6 +63,17 @@ final class TestCommand {
     return status != NOT_EXECUTABLE && status != NOT_FOUND;
   }
 
+  /// Returns 128 plus the number of a signal that has arrived since the first run began; empty if
+  /// none has.
+  OptionalInt interruptStatus() {
+    int signal = stopSignal.get();
+    return signal == 0 ? OptionalInt.empty() : OptionalInt.of(SIGNALED + signal);
+  }
+
+  private void noteSignal(int number) {
+    stopSignal.compareAndSet(0, number);
+  }
+
   /// Runs the command, and then terminates the processes that it left running.
   ///
   /// @param variables added to its environment
@@ -64,7 +82,11 @@ final class TestCommand {
     ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
     builder.environment().putAll(variables);
     builder.environment().put("KUBEBUILDER_ASSETS", workspace.assets().toString());
-    SignalForwarding signals = SignalForwarding.install();
+    SignalForwarding signals = SignalForwarding.install(this::noteSignal);
+    // A signal between two runs has no child to go to.
+    if (interruptStatus().isPresent()) {
+      return interruptStatus().getAsInt();
+    }
     Process process;
     try {
       process = builder.start();
@@ -82,6 +104,10 @@ final class TestCommand {
     }
     tree.terminate();
     workspace.setRunning(List.of());
+    // After Ctrl-C, the command can exit before the handler of this process runs.
+    if (process.exitValue() == SIGNALED + SIGINT) {
+      noteSignal(SIGINT);
+    }
     return process.exitValue();
   }
 }

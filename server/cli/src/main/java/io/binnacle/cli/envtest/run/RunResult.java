@@ -1,0 +1,9 @@
+package io.binnacle.cli.envtest.run;
+
+import java.time.Duration;
+
+/// The result of one run of the [TestCommand].
+///
+/// @param status the exit status of the command
+/// @param isInterrupted whether a signal has asked to stop, whatever the command made of it
+record RunResult(int status, boolean isInterrupted, boolean hasRunApiServer, Duration time) {}

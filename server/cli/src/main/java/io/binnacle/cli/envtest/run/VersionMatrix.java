@@ -1,0 +1,67 @@
+package io.binnacle.cli.envtest.run;
+
+import io.binnacle.apimachinery.features.FlagProblems;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.KubernetesSelection;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.KubernetesSettings;
+import io.binnacle.settings.server.KubernetesVersionFlag;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Reads a `--kubernetes-version` that lists several versions.
+final class VersionMatrix {
+  private static final String ALL = "all";
+
+  private VersionMatrix() {}
+
+  /// Returns the versions in the given order, each once; none unless the flag is a list or `all`.
+  ///
+  /// @throws SpiException if one is not served, or if `--unsupported-features` is `fail` and one
+  ///   cannot honor the gates and APIs
+  static List<KubernetesRelease> of(Configuration configuration) throws SpiException {
+    List<String> items =
+        Stream.of(configuration.text(Setting.KUBERNETES_VERSION).split(",", -1))
+            .map(String::strip)
+            .filter(item -> !item.isEmpty())
+            .toList();
+    if (items.size() < 2 && !items.contains(ALL)) {
+      return List.of();
+    }
+    // Never lenient: the summary must not report success for a version that did not run.
+    FlagProblems problems =
+        new FlagProblems(
+            configuration.sourceOf(Setting.KUBERNETES_VERSION), /* isLenient= */ false, _ -> {});
+    Set<KubernetesRelease> releases = new LinkedHashSet<>();
+    for (String item : items) {
+      if (item.equals(ALL)) {
+        releases.addAll(KubernetesRelease.ALL);
+      } else {
+        KubernetesVersionFlag.parse(item, Path.of(""), problems).ifPresent(releases::add);
+      }
+    }
+    // Otherwise, each kube-apiserver warns of what it ignores.
+    if (configuration.isSet(Setting.UNSUPPORTED_FEATURES)) {
+      for (KubernetesRelease release : releases) {
+        checkFeatures(configuration, release);
+      }
+    }
+    return List.copyOf(releases);
+  }
+
+  private static void checkFeatures(Configuration configuration, KubernetesRelease release)
+      throws SpiException {
+    KubernetesSelection selection = KubernetesSettings.of(configuration, Optional.of(release));
+    try {
+      var _ = selection.resolve(release, _ -> {});
+    } catch (SpiException e) {
+      throw SpiException.misconfigured("Kubernetes " + release + ": " + e.getMessage());
+    }
+  }
+}
