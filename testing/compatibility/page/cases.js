@@ -276,6 +276,7 @@ export const cases = {
     await link(page, 'Cluster').click();
     await region(page, 'Store').getByText('Serving').waitFor();
     await region(page, 'Plugins').getByText('storage/raft-mapdb').waitFor();
+    await region(page, 'Kubernetes').getByText('The store records 1.').waitFor();
     const {self} = await api.get('/binnacle/status');
     await api.create(`/binnacle/members/${self}/lead`, {});
     await row(page, '(this server)').getByText('leader').waitFor();

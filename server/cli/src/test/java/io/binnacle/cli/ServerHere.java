@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// The command `dev` in this process, which spares the start of a JVM.
 public final class ServerHere implements AutoCloseable {
@@ -57,8 +58,10 @@ public final class ServerHere implements AutoCloseable {
 
   /// Returns when the server is ready.
   public static ServerHere start(Path data, String... arguments) throws Exception {
-    List<String> words =
-        new ArrayList<>(List.of("dev", "--secure-port", "0", "--data-dir", data.toString()));
+    List<String> words = new ArrayList<>(List.of("dev", "--data-dir", data.toString()));
+    if (Stream.of(arguments).noneMatch(word -> word.startsWith("--secure-port"))) {
+      words.add("--secure-port=0");
+    }
     words.addAll(List.of(arguments));
     CompletableFuture<BinnacleServer> ready = new CompletableFuture<>();
     CompletableFuture<Integer> ended = new CompletableFuture<>();

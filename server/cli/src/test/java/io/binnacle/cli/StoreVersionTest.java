@@ -25,6 +25,8 @@ class StoreVersionTest {
     String backup = scratch.resolve("backup").toString();
     try (ServerHere server = ServerHere.start(original, "--kubernetes-version", "1.37")) {
       assertThat(minorVersion(server)).isEqualTo("37");
+      assertThat(ServerHere.run("status", "--data-dir=" + original))
+          .contains("serves:   Kubernetes 1.37\n");
       ServerHere.run("backup", backup, "--data-dir", original.toString());
     }
     ServerHere.run("restore", backup, "--data-dir", restored.toString());
@@ -32,6 +34,8 @@ class StoreVersionTest {
     // Only 1.37 has this gate, and nothing in the directory shows the version yet.
     try (ServerHere server = ServerHere.start(restored, "--feature-gates", "HPAGeneration=false")) {
       assertThat(minorVersion(server)).isEqualTo("37");
+      assertThat(ServerHere.run("status", "--data-dir=" + restored, "-o", "json"))
+          .contains("\"HPAGeneration=false\"");
     }
     assertThat(restored.resolve("kubernetes-version")).hasContent("1.37\n");
   }

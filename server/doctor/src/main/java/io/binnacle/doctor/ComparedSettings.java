@@ -81,9 +81,10 @@ final class ComparedSettings {
 
   private void addApi() {
     KubernetesFeatures features = options.kubernetes().features();
-    put("the Kubernetes version", features.version().majorMinor());
-    putAll("--feature-gates", NonDefaultFeatures.gates(features));
-    putAll("disabled APIs", NonDefaultFeatures.disabledApis(features));
+    put(SharedSettings.KUBERNETES_VERSION, features.version().majorMinor());
+    putAll(SharedSettings.FEATURE_GATES, NonDefaultFeatures.gates(features));
+    putAll(SharedSettings.ENABLED_APIS, NonDefaultFeatures.enabledApis(features));
+    putAll(SharedSettings.DISABLED_APIS, NonDefaultFeatures.disabledApis(features));
     put("--service-cluster-ip-range", options.serviceClusterIpRange());
     put("--service-node-port-range", options.resources().nodePorts().toString());
     put("--event-ttl", options.resources().eventTtl().toSeconds() + "s");

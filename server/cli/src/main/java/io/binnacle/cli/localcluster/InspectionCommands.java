@@ -5,8 +5,10 @@ import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.command.cluster.FormatFlag;
+import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
+import io.binnacle.settings.server.ExpectedVersion;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -70,7 +72,9 @@ public final class InspectionCommands {
         fields.put("port", port);
       }
       definition.kubeconfig().ifPresent(_ -> fields.put("context", cluster.context().name()));
-      fields.put("nodes", HollowNodeCount.of(definition.configuration(cluster)));
+      Configuration configuration = definition.configuration(cluster);
+      fields.put("nodes", HollowNodeCount.of(configuration));
+      fields.put("kubernetesVersion", ExpectedVersion.of(configuration).toString());
     } catch (SpiException e) {
       request.environment().warn(String.valueOf(e.getMessage()));
     }
@@ -79,14 +83,15 @@ public final class InspectionCommands {
 
   private static void printTable(List<ObjectValue> clusters, PrintStream out) {
     TextTable table = new TextTable();
-    table.add("NAME", "STATUS", "NODES", "PORT", "CONTEXT");
+    table.add("NAME", "STATUS", "NODES", "PORT", "CONTEXT", "KUBERNETES");
     for (ObjectValue cluster : clusters) {
       table.add(
           cluster.text("name").orElseThrow(),
           cluster.text("status").orElseThrow(),
           cluster.integer("nodes").map(String::valueOf).orElse(UNKNOWN),
           cluster.integer("port").map(String::valueOf).orElse(UNKNOWN),
-          cluster.text("context").orElse(UNKNOWN));
+          cluster.text("context").orElse(UNKNOWN),
+          cluster.text("kubernetesVersion").orElse(UNKNOWN));
     }
     table.print(out);
   }

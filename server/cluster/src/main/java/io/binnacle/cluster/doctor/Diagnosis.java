@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 /// The result of all checks, with the most urgent findings first.
 ///
 /// @param servers the servers that the findings cover; none for a stopped data directory
-
-public record Diagnosis(List<String> servers, List<Finding> findings) {
+/// @param kubernetes empty if no server has reported a Kubernetes version
+public record Diagnosis(
+    List<String> servers, List<Finding> findings, Optional<ServedKubernetes> kubernetes) {
   public Diagnosis {
     servers = servers.stream().sorted().toList();
     findings =
@@ -24,8 +25,13 @@ public record Diagnosis(List<String> servers, List<Finding> findings) {
             .toList();
   }
 
+  public Diagnosis(List<String> servers, List<Finding> findings) {
+    this(servers, findings, Optional.empty());
+  }
+
   public Diagnosis with(List<Finding> more) {
-    return new Diagnosis(servers, Stream.concat(findings.stream(), more.stream()).toList());
+    return new Diagnosis(
+        servers, Stream.concat(findings.stream(), more.stream()).toList(), kubernetes);
   }
 
   /// Returns the findings on which an administrator should act.
@@ -39,14 +45,19 @@ public record Diagnosis(List<String> servers, List<Finding> findings) {
   }
 
   public ObjectValue toJson() {
-    return ObjectValue.builder()
-        .put("result", worst().map(Severity::id).orElse("ok"))
-        .put("servers", TextLists.of(servers))
-        .put("findings", Finding.toJson(findings))
-        .build();
+    ObjectValue.Builder json =
+        ObjectValue.builder()
+            .put("result", worst().map(Severity::id).orElse("ok"))
+            .put("servers", TextLists.of(servers))
+            .put("findings", Finding.toJson(findings));
+    kubernetes.ifPresent(served -> json.put("kubernetes", served.toJson()));
+    return json.build();
   }
 
   public static Diagnosis of(ObjectValue json) {
-    return new Diagnosis(json.texts("servers"), Finding.listOf(json));
+    return new Diagnosis(
+        json.texts("servers"),
+        Finding.listOf(json),
+        json.object("kubernetes").map(ServedKubernetes::of));
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.cluster.release.ClusterFeatures;
+import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
@@ -10,6 +12,7 @@ import io.binnacle.spi.storage.StorageHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Handles `/binnacle/doctor`. `GET` returns the findings from the servers' last reports and writes
@@ -71,6 +74,7 @@ public final class Doctor {
     Roster roster = Roster.alone(self);
     ClockOffsets clocks = ClockOffsets.NONE;
     boolean isComplete = health.readable();
+    Map<String, SharedSettings> settings = new TreeMap<>(Map.of(self, local.settings()));
     try {
       roster = Roster.of(storage, self);
       if (roster.hasOthers()) {
@@ -78,35 +82,57 @@ public final class Doctor {
         SurveyResult last = store.result();
         clocks = last.clocks().only(roster.all());
         findings.addAll(clocks.findings());
-        findings.addAll(findingsOfReports(roster, store.reports(), last));
+        addReports(roster, store.reports(), last, findings, settings);
       }
     } catch (StorageException e) {
       isComplete = false;
       findings.add(unreadableReports(e));
     }
+    Optional<ServedKubernetes> kubernetes = kubernetes(settings);
+    kubernetes.ifPresent(served -> findings.addAll(served.findings()));
+    findings.addAll(
+        SettingDifferences.of(
+            kubernetes.map(served -> served.comparable(settings)).orElse(settings)));
     findings.addAll(
         StoreChecks.of(health, storage.problems(), roster, storage.membership().isPresent()));
     return new Examination(
-        roster, new Diagnosis(List.copyOf(roster.all()), findings), clocks, isComplete);
+        roster, new Diagnosis(List.copyOf(roster.all()), findings, kubernetes), clocks, isComplete);
   }
 
-  private List<Finding> findingsOfReports(
-      Roster roster, Map<String, ServerReport> reports, SurveyResult last) {
-    List<Finding> findings = new ArrayList<>();
-    Map<String, SharedSettings> settings = new TreeMap<>();
+  /// Adds the findings and the settings of the other servers.
+  private void addReports(
+      Roster roster,
+      Map<String, ServerReport> reports,
+      SurveyResult last,
+      List<Finding> findings,
+      Map<String, SharedSettings> settings) {
     for (String server : roster.all()) {
       ServerReport report = reports.get(server);
       if (server.equals(self)) {
-        settings.put(self, local.settings());
-      } else if (report != null && report.request() >= last.request()) {
+        continue;
+      }
+      if (report != null && report.request() >= last.request()) {
         settings.put(server, report.settings());
         report.findings().forEach(finding -> findings.add(finding.onServer(server)));
       } else if (last.silent().contains(server) && roster.running().contains(server)) {
         findings.add(unknown(server));
       }
     }
-    findings.addAll(SettingDifferences.of(settings));
-    return findings;
+  }
+
+  /// Reads the recorded version from its mark, which needs no quorum. Returns empty if the store
+  /// cannot be read, which [StoreChecks] reports.
+  private Optional<ServedKubernetes> kubernetes(Map<String, SharedSettings> settings) {
+    List<ServedKubernetes.Server> servers = ServedKubernetes.serversOf(settings);
+    if (servers.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      String recorded = VersionRecord.ofFeatures(new ClusterFeatures(storage).inUse()).toString();
+      return Optional.of(new ServedKubernetes(recorded, servers));
+    } catch (StorageException e) {
+      return Optional.empty();
+    }
   }
 
   private static Finding unknown(String server) {

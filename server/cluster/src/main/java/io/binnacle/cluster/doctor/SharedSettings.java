@@ -17,6 +17,10 @@ public record SharedSettings(
   public static final String VERSION = "version";
   public static final String PLUGINS = "plugins";
   public static final String ENCRYPTION_KEYS = "encryption keys";
+  public static final String KUBERNETES_VERSION = "the Kubernetes version";
+  public static final String FEATURE_GATES = "--feature-gates";
+  public static final String ENABLED_APIS = "enabled APIs";
+  public static final String DISABLED_APIS = "disabled APIs";
 
   /// The settings of a server that does not know the defaults of its cluster yet.
   public static final SharedSettings UNKNOWN = new SharedSettings(Map.of(), "", Map.of());
@@ -24,6 +28,14 @@ public record SharedSettings(
   public SharedSettings {
     values = Map.copyOf(values);
     digests = Map.copyOf(digests);
+  }
+
+  SharedSettings withoutKubernetes() {
+    Map<String, Set<String>> others = new TreeMap<>(values);
+    others
+        .keySet()
+        .removeAll(Set.of(KUBERNETES_VERSION, FEATURE_GATES, ENABLED_APIS, DISABLED_APIS));
+    return new SharedSettings(others, digestKey, digests);
   }
 
   ObjectValue toJson() {

@@ -2,6 +2,8 @@ package io.binnacle.cluster.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tck.storage.ReferenceStore;
@@ -90,6 +92,35 @@ class DoctorTest {
         .containsExactly("critical clock-skew c", "warning disk c", "warning settings -");
     assertThat(b.doctor.examine().diagnosis()).isEqualTo(found);
     assertThat(Diagnosis.of(found.toJson())).isEqualTo(found);
+  }
+
+  @Test
+  void showsWhichServersHaveYetToAdoptTheRecordedVersion() throws Exception {
+    VersionRecord.propose(store, KubernetesRelease.of("1.37"));
+    a.settings = serving("1.37", "A=true");
+    b.settings = serving("1.37");
+    c.settings = serving("1.36", "B=true");
+
+    Diagnosis found = whileAllRespond(a.doctor::surveyAndDiagnose);
+
+    assertThat(found.findings())
+        .extracting(finding -> finding.server().orElse("-") + ": " + finding.message())
+        .containsExactly(
+            "-: the servers differ in --feature-gates: A=true only on a",
+            "c: the server serves Kubernetes 1.36, but the store records 1.37");
+    ServedKubernetes kubernetes = found.kubernetes().orElseThrow();
+    assertThat(kubernetes.version()).isEqualTo("1.37");
+    assertThat(kubernetes.servers())
+        .extracting(server -> server.name() + " " + server.version() + " " + server.featureGates())
+        .containsExactly("a 1.37 [A=true]", "b 1.37 []", "c 1.36 [B=true]");
+    assertThat(Diagnosis.of(found.toJson())).isEqualTo(found);
+  }
+
+  private static SharedSettings serving(String version, String... gates) {
+    return new SharedSettings(
+        Map.of("the Kubernetes version", Set.of(version), "--feature-gates", Set.of(gates)),
+        "key",
+        Map.of());
   }
 
   @Test

@@ -62,7 +62,7 @@ function App() {
       case 'object':
         return whenLoaded(kinds.data ? {data: kinds.data} : kinds, (all) => objectView(route, all));
       case 'cluster':
-        return html`<${Cluster} />`;
+        return html`<${Cluster} kubernetes=${diagnosis.data?.kubernetes} />`;
       case 'metrics':
         return html`<${Metrics} />`;
       default:

@@ -36,6 +36,7 @@ final class DiagnosisText {
           out.printf("%-9s %s%n", line.severity().name(), line.text(servers));
           out.printf("%-9s fix: %s%n", "", plain(line.remedy()));
         });
+    diagnosis.kubernetes().ifPresent(kubernetes -> KubernetesText.print(kubernetes, out));
     String checked =
         isStopped
             ? "the files in " + data + " (no server is running there)"
@@ -77,7 +78,7 @@ final class DiagnosisText {
   }
 
   /// Messages quote API objects, whose text must not control the terminal.
-  private static String plain(String text) {
+  static String plain(String text) {
     return CONTROL_CHARACTERS.matcher(text).replaceAll(" ");
   }
 }

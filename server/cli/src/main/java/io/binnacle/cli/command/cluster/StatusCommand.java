@@ -19,7 +19,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.io.PrintStream;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,34 +36,39 @@ public final class StatusCommand {
     boolean isJson = FormatFlag.isJson(arguments);
     try (ApiClient client = TargetServer.client(configuration, environment)) {
       ObjectValue status = MemberCommands.withOwnVersion(client.get("/binnacle/status").object());
-      Optional<List<Finding>> problems = problems(client);
+      Optional<Diagnosis> diagnosis = diagnosis(client);
       if (isJson) {
         FormatFlag.printJson(
-            problems.map(found -> status.with("problems", Finding.toJson(found))).orElse(status),
-            environment.out());
+            diagnosis.map(found -> with(status, found)).orElse(status), environment.out());
       } else {
-        print(status, problems.orElse(List.of()), environment.out());
+        print(status, diagnosis, environment.out());
       }
       return isReadable(status) ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     }
   }
 
   /// Returns empty if the user may not read the findings, or the server's release has none.
-  private static Optional<List<Finding>> problems(ApiClient client) throws ClientException {
+  private static Optional<Diagnosis> diagnosis(ApiClient client) throws ClientException {
     ApiResponse response = client.get(Doctor.PATH);
-    return response.succeeded()
-        ? Optional.of(Diagnosis.of(response.object()).problems())
-        : Optional.empty();
+    return response.succeeded() ? Optional.of(Diagnosis.of(response.object())) : Optional.empty();
+  }
+
+  private static ObjectValue with(ObjectValue status, Diagnosis diagnosis) {
+    ObjectValue.Builder json =
+        ObjectValue.builder().putAll(status).put("problems", Finding.toJson(diagnosis.problems()));
+    diagnosis.kubernetes().ifPresent(kubernetes -> json.put("kubernetes", kubernetes.toJson()));
+    return json.build();
   }
 
   private static boolean isReadable(ObjectValue status) {
     return text(status, "health", "readable").equals("true");
   }
 
-  private static void print(ObjectValue status, List<Finding> problems, PrintStream out) {
+  private static void print(ObjectValue status, Optional<Diagnosis> diagnosis, PrintStream out) {
     out.printf(
         "node:     %s (version %s)%n",
         status.text("node").orElse(""), status.text("version").orElse(""));
+    diagnosis.flatMap(Diagnosis::kubernetes).ifPresent(served -> KubernetesText.print(served, out));
     out.printf("store:    %s%n", text(status, "store", "name"));
     if (status.at("store", "revision").isPresent()) {
       out.printf(
@@ -98,7 +102,7 @@ public final class StatusCommand {
         Encryption.describe(status.object("encryptionKeys").orElse(ObjectValue.empty()))) {
       out.printf("encrypts: %s%n", key);
     }
-    DiagnosisText.printProblems(problems, out);
+    diagnosis.ifPresent(found -> DiagnosisText.printProblems(found.problems(), out));
     printServers(status, out);
     MemberCommands.print(status, out);
   }

@@ -33,7 +33,10 @@
  * @typedef {{name: string, version: string, source: string, extensions: string[]}} Plugin
  *
  * `/binnacle/doctor`
- * @typedef {{findings: Finding[]}} Diagnosis
+ * @typedef {{findings: Finding[], kubernetes?: Kubernetes}} Diagnosis
+ * @typedef {{version: string, servers: KubernetesServer[]}} Kubernetes the version is the one that the store records
+ * @typedef {{name: string, version: string, featureGates: string[], enabledApis: string[],
+ *   disabledApis: string[]}} KubernetesServer
  * @typedef {{check: string, severity: string, message: string, remedy: string, server?: string,
  *   object?: TypedName}} Finding
  * @typedef {{apiVersion: string, kind: string, name: string}} TypedName

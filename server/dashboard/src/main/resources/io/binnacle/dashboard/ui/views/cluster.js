@@ -1,4 +1,4 @@
-// The control plane: its members, controllers and plugins.
+// The control plane: its members, Kubernetes version, controllers and plugins.
 
 import {json} from '../core/api.js';
 import {bytes, duration, whole} from '../core/format.js';
@@ -7,7 +7,7 @@ import {usePoll} from '../core/poll.js';
 import {Badge, Definitions, Panel, Table, whenLoaded} from '../parts/common.js';
 
 /** @import {Loaded} from '../core/poll.js' */
-/** @import {Controller, Controllers, Member, Plugin, Plugins, Status} from '../core/types.js' */
+/** @import {Controller, Controllers, Kubernetes, KubernetesServer, Member, Plugin, Plugins, Status} from '../core/types.js' */
 
 /** @param {Status} status */
 function storeState({health, store}) {
@@ -58,6 +58,32 @@ function members(status) {
   return html`<${Panel} title="Members" note=${note}>${table}<//>`;
 }
 
+/** @param {KubernetesServer} server */
+const apisOf = ({enabledApis, disabledApis}) =>
+  [...enabledApis.map((api) => `${api}=true`), ...disabledApis.map((api) => `${api}=false`)];
+
+/** @param {Kubernetes} kubernetes */
+function kubernetesPanel({version, servers}) {
+  // Gates and APIs are relative to the defaults of a version, so only equal versions compare.
+  const adopted = servers.filter((server) => server.version === version);
+  /** @param {KubernetesServer} server @param {(server: KubernetesServer) => string[]} itemsOf */
+  const list = (server, itemsOf) => !itemsOf(server).length ? 'default' : itemsOf(server).map((item, i) => [
+    i ? ', ' : '',
+    server.version === version && adopted.some((other) => !itemsOf(other).includes(item))
+      ? html`<${Badge} level="warning">${item}<//>` : item,
+  ]);
+  const rows = servers.map((server) => [
+    server.name,
+    server.version === version ? version : html`<${Badge} level="warning">${server.version}, restart needed<//>`,
+    list(server, ({featureGates}) => featureGates),
+    list(server, apisOf),
+  ]);
+  return html`
+    <${Panel} title="Kubernetes" note=${`The store records ${version}`}>
+      <${Table} columns=${['Server', 'Serves', '~Feature gates', '~APIs']} rows=${rows} />
+    <//>`;
+}
+
 /** @param {Controller} controller */
 const controllerCells = ({name, depth, failing, retries, adds, longestRunningSeconds}) => [
   name,
@@ -87,7 +113,8 @@ const pluginTable = ({plugins, problems}) => html`
   <${Table} columns=${['Name', 'Version', 'Source', '~Extensions']} empty="No plugins"
     rows=${plugins.toSorted(dropInsFirst).map(({name, version, source, extensions}) => [name, version, source, extensions.join(', ')])} />`;
 
-export function Cluster() {
+/** @param {{kubernetes?: Kubernetes}} props */
+export function Cluster({kubernetes}) {
   // Without a leader, the server may not know the members.
   /** @type {Loaded<Status>} */
   const status = usePoll('status', 1, async (signal, previous) => ({members: previous?.members, ...(await json('status', {signal}))}));
@@ -99,6 +126,7 @@ export function Cluster() {
     <h1 class="unseen">Cluster</h1>
     <${Panel} title="Store" note=${status.data && !status.error ? storeState(status.data) : undefined}>${whenLoaded(status, storeFigures)}<//>
     ${status.data && whenLoaded(status, members)}
+    ${kubernetes && kubernetesPanel(kubernetes)}
     <div class="loaded tall">
       <${Panel} title="Controllers">${whenLoaded(controllers, (data) => controllerTable(data, status.data))}<//>
       <${Panel} title="Plugins">${whenLoaded(plugins, pluginTable)}<//>
