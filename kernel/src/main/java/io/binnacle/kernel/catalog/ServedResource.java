@@ -66,6 +66,12 @@ public interface ServedResource {
     return object;
   }
 
+  /// Returns a stored object as kube-apiserver would read it: with the defaults that it lacks, and
+  /// without unknown fields. Both occur if a server with another schema or other defaults wrote it.
+  default ObjectValue completeStored(ObjectValue stored) {
+    return stored;
+  }
+
   /// Returns the object without the fields of disabled features.
   ///
   /// @param old the stored object; empty on creation

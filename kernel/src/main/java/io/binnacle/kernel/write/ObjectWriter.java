@@ -231,7 +231,8 @@ public final class ObjectWriter {
       if (current.isEmpty() && !update.mayCreate()) {
         throw ApiErrors.notFound(target.definition().address(), target.key().name());
       }
-      ObjectValue old = current.map(ObjectVersion::value).orElse(ObjectValue.empty());
+      Optional<ObjectValue> stored = current.map(ObjectVersion::value);
+      ObjectValue old = stored.map(target.resource()::completeStored).orElse(ObjectValue.empty());
       checkUid(target, update.expectedUid(), old);
       SubmittedObject submitted = update.object().apply(old);
 
@@ -257,11 +258,15 @@ public final class ObjectWriter {
         object = ManagedFields.ignoreTimestampChanges(object, before);
       }
       steps.runValidatingAdmission(write, object);
-      return commit(write, object, current);
+      return commit(write, object, current, stored.orElse(old));
     }
 
+    /// @param stored the value of `current`, which `write.old()` completes
     private UpdateAction commit(
-        WriteRequest write, ObjectValue admitted, Optional<ObjectVersion> current) {
+        WriteRequest write,
+        ObjectValue admitted,
+        Optional<ObjectVersion> current,
+        ObjectValue stored) {
       ObjectValue old = write.old();
       boolean deletes = !write.creates() && completesDeletion(target, admitted, old);
       // An update that removes the object stores nothing, and returns the object as it is.
@@ -271,7 +276,7 @@ public final class ObjectWriter {
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
               : Optional.of(object).filter(_ -> deletes);
-      if (options.dryRun() || (!deletes && object.equals(old) && !isOutdated(current))) {
+      if (options.dryRun() || (!deletes && object.equals(stored) && !isOutdated(current))) {
         return new UpdateAction.None();
       }
       List<RelatedWrite> related =

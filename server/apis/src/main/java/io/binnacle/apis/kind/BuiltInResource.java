@@ -162,6 +162,19 @@ public final class BuiltInResource implements ServedResource {
   }
 
   @Override
+  public ObjectValue completeStored(ObjectValue stored) {
+    try {
+      NormalizedObject decoded = decode(stored);
+      ObjectValue known = decoded.unknownFields().isEmpty() ? stored : decoded.object();
+      ObjectValue complete = withDefaults(known);
+      return complete.equals(known) ? known : normalize(complete);
+    } catch (IllTypedException illTyped) {
+      // An update can still replace the value.
+      return stored;
+    }
+  }
+
+  @Override
   public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
     return kind.withoutDisabledFields(object, old);
   }
