@@ -20,6 +20,7 @@ import io.binnacle.spi.storage.StorageException;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -186,17 +187,12 @@ public final class BinnacleServer implements AutoCloseable {
           .log("starting again with the Kubernetes version of the store");
       try {
         // The warnings so far were about another version.
-        var _ =
-            stopped
-                .options()
-                .selection()
-                .resolve(
-                    recorded,
-                    warning ->
-                        LOG.atWarn()
-                            .addKeyValue("warning", warning)
-                            .log("ignoring an item of --feature-gates or --runtime-config"));
-        parts = wiring.begin(stopped.options().forRelease(recorded));
+        Consumer<String> warnings =
+            warning ->
+                LOG.atWarn()
+                    .addKeyValue("warning", warning)
+                    .log("ignoring an item of --feature-gates or --runtime-config");
+        parts = wiring.begin(stopped.options().forRelease(recorded, warnings));
       } catch (SpiException e) {
         throw StartException.of(e);
       }

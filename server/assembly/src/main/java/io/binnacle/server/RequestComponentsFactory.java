@@ -8,6 +8,7 @@ import io.binnacle.audit.AuditLogFactory;
 import io.binnacle.clients.webhook.CertificateDefectReporter;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.cluster.maintenance.StorageHealthChecks;
+import io.binnacle.cluster.upgrade.ApiUsage;
 import io.binnacle.dashboard.Dashboard;
 import io.binnacle.dashboard.DashboardAuthorizer;
 import io.binnacle.dashboard.server.ComponentsHandler;
@@ -104,7 +105,7 @@ final class RequestComponentsFactory {
   /// returns the components.
   ///
   /// @param address returns the current URL of the server
-  RequestComponents create(Supplier<URI> address) throws SpiException {
+  RequestComponents create(Supplier<URI> address, ApiUsage usage) throws SpiException {
     RequestLimits limits =
         new RequestLimits(
             options.flowControl(),
@@ -176,7 +177,7 @@ final class RequestComponentsFactory {
             new StatusRendering(api.builtIn().schemas()),
             limits.limiter(),
             MemoryBudget.ofProcess(),
-            runtime.environment().requests(),
+            usage.recording(runtime.environment().requests()),
             Tracing.start(
                 options.tracingFile(),
                 runtime.names().serverId(),

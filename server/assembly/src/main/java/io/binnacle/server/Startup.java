@@ -3,6 +3,7 @@ package io.binnacle.server;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.rotation.RotationParticipant;
+import io.binnacle.cluster.upgrade.ApiUsage;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.ManifestLoader;
@@ -62,6 +63,7 @@ final class Startup {
   private final PluginRegistry plugins;
   private final ServerOrigin origin;
   private final ServerRuntime runtime;
+  private final ApiUsage usage;
 
   /// Where the two threads meet.
   private final Gate<Frontend> listening = new Gate<>();
@@ -81,6 +83,7 @@ final class Startup {
     this.plugins = plugins;
     this.origin = origin;
     this.runtime = runtime;
+    this.usage = new ApiUsage(options.kubernetes().features());
   }
 
   /// Returns when the server listens and answers health checks.
@@ -142,7 +145,7 @@ final class Startup {
           || (store.etcd().isPresent() && StoreOnlyData.hasLocalObjects(store.backend().store()))) {
         startEtcdEndpoint(store);
       }
-      services = StoreServices.create(options, plugins, runtime, api, store);
+      services = StoreServices.create(options, plugins, runtime, api, store, usage);
       administration.open(services);
       if (frontend.api().isPresent()) {
         progress.enter("loading the watch cache");
@@ -220,7 +223,7 @@ final class Startup {
     }
     RequestComponents components =
         new RequestComponentsFactory(options, runtime, api, keys, extensions, store, gated)
-            .create(listener::address);
+            .create(listener::address, usage);
     return new Frontend(
         listener,
         new ApiRequestHandler(components.pipeline(), controllers::current),
@@ -266,6 +269,7 @@ final class Startup {
     OpenStore open =
         new StoreLoader(options, runtime, api, store).load(services, requests, extensions);
     openStore.open(open);
+    services.versions().orElseThrow().start(open.objects());
     runtime
         .hooks()
         .markFinished(

@@ -100,10 +100,14 @@ final class MemberServer implements AutoCloseable {
 
   /// Sends a merge patch as an administrator.
   Answer merge(String path, String patch) {
+    return patch(path, "application/merge-patch+json", patch);
+  }
+
+  Answer patch(String path, String mediaType, String patch) {
     return answer(
         request(path)
             .header("Authorization", "Bearer admin")
-            .header("Content-Type", "application/merge-patch+json")
+            .header("Content-Type", mediaType)
             .method("PATCH", BodyPublishers.ofString(patch))
             .build());
   }

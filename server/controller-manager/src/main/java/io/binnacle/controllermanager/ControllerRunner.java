@@ -36,6 +36,8 @@ final class ControllerRunner {
   private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
   private static final Duration SYNC_LOG_INTERVAL = Duration.ofSeconds(30);
 
+  private static final Duration PAUSE_CHECK_INTERVAL = Duration.ofSeconds(2);
+
   /// How long a reconciliation may go on when the controller must end.
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
@@ -347,7 +349,10 @@ final class ControllerRunner {
       throw new SpiException(
           ErrorKind.UNAVAILABLE, "NOT_SYNCED", "the informers lag behind the controller's writes");
     }
-    Result result = ReconcileMemory.reconcile(controller, key, client);
+    Result result =
+        enabled.isPaused().getAsBoolean()
+            ? new Result.Again(PAUSE_CHECK_INTERVAL)
+            : ReconcileMemory.reconcile(controller, key, client);
     queue.finish(key);
     switch (result) {
       case Result.Done() -> {}

@@ -8,6 +8,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
 /// @param fieldManager the program's name in `managedFields`
 /// @param eventComponent the name of the component in its Events
 /// @param isSkippedFor whether it does not run if its first trigger is for this resource
+/// @param isPaused whether its reconciliations must wait for now
 /// @param creator creates an instance
 /// @param onStarted receives each instance that has started, and the resources of its informers
 public record EnabledController(
@@ -28,6 +30,7 @@ public record EnabledController(
     String fieldManager,
     String eventComponent,
     Predicate<GroupVersionResource> isSkippedFor,
+    BooleanSupplier isPaused,
     Creator creator,
     BiConsumer<Controller, List<GroupVersionResource>> onStarted) {
 

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ class ControllerRunnerTest {
   private final WorkQueueMetrics queueMetrics = new WorkQueueMetrics(metrics.registry());
   private final WrittenObjects client = new WrittenObjects();
 
+  private final AtomicBoolean isPaused = new AtomicBoolean();
   private final Term term = new Term(Condition.absent(Bytes.utf8("/term")), () -> true);
 
   @AfterEach
@@ -49,6 +51,7 @@ class ControllerRunnerTest {
             "test",
             "test",
             _ -> false,
+            isPaused::get,
             (_, _) -> controller,
             (_, _) -> {});
     ControllerDependencies dependencies =
@@ -133,6 +136,20 @@ class ControllerRunnerTest {
     controller.released.countDown();
     awaitIdle(runner);
     assertThat(controller.failure).isCompletedWithValue("none");
+    thread.interrupt();
+  }
+
+  @Test
+  void aPausedControllerReconcilesItsKeysAfterThePause() throws Exception {
+    isPaused.set(true);
+    StubbornController controller = new StubbornController();
+    controller.released.countDown();
+    ControllerRunner runner = runnerOf(controller);
+    Thread thread = run(runner);
+    awaitIdle(runner);
+    assertThat(controller.started.getCount()).isOne();
+    isPaused.set(false);
+    assertThat(controller.failure.get()).isEqualTo("none");
     thread.interrupt();
   }
 

@@ -43,6 +43,12 @@ public record ControllerOptions(
           "addon-controller",
           "kubeadm-controller");
 
+  /// The controllers that write the Kubernetes version into objects which nodes follow. They pause
+  /// while servers differ in their version: otherwise, each change of the leader could roll out
+  /// kube-proxy again, and kube-proxy could be newer than a server.
+  public static final Set<String> PAUSED_BETWEEN_VERSIONS =
+      Set.of("addon-controller", "kubeadm-controller");
+
   /// The controller that gives Ingresses a simulated address.
   public static final String HOLLOW_INGRESS = "hollow-ingress-controller";
 
@@ -59,6 +65,14 @@ public record ControllerOptions(
       List<ExtensionChoice> byDefault,
       List<ExtensionChoice> admissionByDefault) {
     this(enabled, byDefault, admissionByDefault, Optional.empty(), Optional.empty());
+  }
+
+  /// Returns the names of the add-ons that these controllers install.
+  public List<String> addons() {
+    return Stream.concat(enabled.stream(), byDefault.stream())
+        .filter(choice -> choice.name().equals("addon-controller"))
+        .flatMap(choice -> choice.section().texts("addons").stream())
+        .toList();
   }
 
   public boolean isEmpty() {

@@ -17,6 +17,7 @@ import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The options of a server, from flags, environment variables, the configuration file and defaults.
@@ -153,12 +154,14 @@ public record ServerOptions(
 
   /// Returns these options for a store of another Kubernetes version than the expected one.
   ///
+  /// @param warnings receives the items of flags that are ignored
   /// @throws SpiException if the gates, APIs, manifests or real nodes do not fit that version
-  public ServerOptions forRelease(KubernetesRelease release) throws SpiException {
+  public ServerOptions forRelease(KubernetesRelease release, Consumer<String> warnings)
+      throws SpiException {
     if (controllers.realNodesSource().isPresent()) {
       RealNodeVersions.require(release, controllers.realNodesSource().get());
     }
-    KubernetesApi other = BuiltInApis.of(selection.resolve(release, _ -> {}));
+    KubernetesApi other = BuiltInApis.of(selection.resolve(release, warnings));
     return with(selection, other, manifests.checkedFor(other));
   }
 

@@ -108,14 +108,30 @@ final class UpgradedServer implements AutoCloseable {
     }
   }
 
-  /// Runs a command of a jar against this server, and returns its output.
+  /// Stops the server by SIGKILL.
+  void kill() throws Exception {
+    Background running = server.orElseThrow();
+    running.process().destroyForcibly();
+    var _ = running.awaitEnd();
+  }
+
+  void awaitOutput(String text) throws Exception {
+    server.orElseThrow().awaitOutput(text);
+  }
+
+  /// Runs a command of a jar against this server, and returns its output. It must succeed.
   String run(Path commandJar, String... words) throws Exception {
+    ProcessResult ended = tryRun(commandJar, words);
+    assertThat(ended.status()).as("%s: %s%s", List.of(words), ended.out(), ended.err()).isZero();
+    return ended.out();
+  }
+
+  /// Runs a command of a jar against this server.
+  ProcessResult tryRun(Path commandJar, String... words) throws Exception {
     List<String> command = java(commandJar);
     command.addAll(List.of(words));
     command.add("--data-dir=data");
-    ProcessResult ended = ProcessResult.of(command, home, ENVIRONMENT, "", WITHIN);
-    assertThat(ended.status()).as("%s: %s", command, ended.err()).isZero();
-    return ended.out();
+    return ProcessResult.of(command, home, ENVIRONMENT, "", WITHIN);
   }
 
   /// Returns what `status` of the built jar reports.

@@ -3,9 +3,8 @@ package io.binnacle.controllers.kubeadm;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.name.ImageRepository;
-import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.math.BigInteger;
 import java.util.List;
@@ -110,11 +109,6 @@ record ClusterConfiguration(
   }
 
   private static String coreDnsTag(KubernetesVersion version) {
-    return JarResource.text(ClusterConfiguration.class, "coredns-versions.txt")
-        .lines()
-        .filter(line -> !line.startsWith("#") && VersionRange.includes(line, version))
-        .map(line -> line.split(" ", -1)[0])
-        .findFirst()
-        .orElseThrow();
+    return KubernetesRelease.of(version.majorMinor()).addonTag("coredns").orElseThrow();
   }
 }

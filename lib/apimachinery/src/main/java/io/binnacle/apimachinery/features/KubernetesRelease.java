@@ -71,6 +71,25 @@ public final class KubernetesRelease {
     return version;
   }
 
+  /// Returns by how many minor versions this release is newer than another; negative if older.
+  public int minorsAfter(KubernetesRelease other) {
+    return version.minor() - other.version.minor();
+  }
+
+  /// Returns the image tag with which kubeadm installs the add-on `kube-proxy` or `coredns`; empty
+  /// if it is not known.
+  public Optional<String> addonTag(String addon) {
+    return switch (addon) {
+      case "kube-proxy" -> Optional.of(version.tag());
+      case "coredns" ->
+          lines("coredns-versions.txt").stream()
+              .filter(line -> VersionRange.includes(line, version))
+              .map(line -> line.split(" ", -1)[0])
+              .findFirst();
+      default -> Optional.empty();
+    };
+  }
+
   /// Returns the feature gates that kube-apiserver accepts, sorted by name.
   public Map<String, GateDefinition> gates() {
     return gates.get();

@@ -1,6 +1,7 @@
 package io.binnacle.server.bootstrap;
 
 import io.binnacle.cluster.release.ClusterDefault;
+import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.controllermanager.EnabledController;
@@ -18,6 +19,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.storage.StorageException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +61,8 @@ final class ControllerManagerFactory {
               "the data was written by a release without controllers, so controllers are disabled;"
                   + " enable them with --controllers, --scheduler and --nodes");
     }
-    List<EnabledController> controllers = enabledControllers(choices, dependencies.clients());
+    List<EnabledController> controllers =
+        enabledControllers(choices, dependencies.clients(), storage.leadership().versions());
     return controllers.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -72,7 +75,8 @@ final class ControllerManagerFactory {
   }
 
   private List<EnabledController> enabledControllers(
-      List<ExtensionChoice> choices, ControllerDependencies.Clients clients) throws SpiException {
+      List<ExtensionChoice> choices, ControllerDependencies.Clients clients, ServerVersions servers)
+      throws SpiException {
     List<EnabledController> controllers = new ArrayList<>();
     for (ExtensionChoice choice : choices) {
       if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
@@ -88,6 +92,9 @@ final class ControllerManagerFactory {
                 resource ->
                     isDisabled(resource)
                         && !ControllerOptions.NEVER_SKIPPED.contains(choice.name()),
+                () ->
+                    ControllerOptions.PAUSED_BETWEEN_VERSIONS.contains(choice.name())
+                        && !areSettled(servers),
                 (informers, fence) ->
                     extensions.createController(
                         choice,
@@ -100,6 +107,14 @@ final class ControllerManagerFactory {
       }
     }
     return controllers;
+  }
+
+  private static boolean areSettled(ServerVersions servers) {
+    try {
+      return servers.areSettled();
+    } catch (StorageException unavailable) {
+      return false;
+    }
   }
 
   /// Whether a resource is built in, and disabled in all of its versions.

@@ -1,8 +1,10 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.maintenance.ServerIdentity;
 import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.cluster.presence.MasterLeases;
+import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.controllermanager.StoreLeadership;
 import io.binnacle.controllermanager.fence.TermKey;
@@ -42,6 +44,12 @@ public final class ServerLeadership implements StoreLeadership {
   /// The master leases of the servers that share the store.
   public MasterLeases masterLeases(MasterLeases.Server self) {
     return new MasterLeases(storage, self);
+  }
+
+  /// The Kubernetes versions of the servers that share the store, which must be started.
+  public ServerVersions versions() {
+    return new ServerVersions(
+        storage, identity().name(), KubernetesRelease.of(options.kubernetes().features()));
   }
 
   public ServerIdentity identity() {

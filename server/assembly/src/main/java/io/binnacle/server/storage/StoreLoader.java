@@ -63,7 +63,7 @@ public record StoreLoader(
         defaults.add(ClusterDefault.NODE_AUTHORIZATION);
       }
     }
-    version.requireRecorded();
+    version.requireRecorded(services.versions().orElseThrow());
     StorageBackend forObjects = services.maintenance().storageForObjects();
     ObjectStore objects =
         new ObjectStore(

@@ -6,6 +6,7 @@ import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.maintenance.MembershipHandler;
 import io.binnacle.cluster.maintenance.ServerIdentity;
 import io.binnacle.cluster.release.ClusterFeatures;
+import io.binnacle.cluster.upgrade.ApiUsage;
 import io.binnacle.doctor.ServerDoctor;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.request.PathHandler;
@@ -21,11 +22,13 @@ import java.util.Optional;
 
 /// What every server runs on a started store, with or without the Kubernetes API. Thread-safe.
 ///
+/// @param versions empty without the Kubernetes API
 /// @param operatorPaths the handlers of the paths for operators, such as backups and membership
 public record StoreServices(
     StoreMaintenance maintenance,
     ServerDoctor doctor,
     JoinHandler join,
+    Optional<VersionServices> versions,
     List<PathHandler> operatorPaths) {
 
   public StoreServices {
@@ -38,7 +41,8 @@ public record StoreServices(
       PluginRegistry plugins,
       ServerRuntime runtime,
       LoopbackApi api,
-      StorageComponents store) {
+      StorageComponents store,
+      ApiUsage usage) {
     StorageBackend storage = store.observed();
     ServerIdentity identity = store.leadership().identity();
     // Without the API, the quota of etcd's clients is that of the whole store.
@@ -71,6 +75,7 @@ public record StoreServices(
     Optional<String> cluster = storage.leadership().map(Leadership::cluster);
     Path pki = options.dataDirectory().resolve("pki");
     JoinHandler join;
+    Optional<VersionServices> versions = Optional.empty();
     if (options.isStoreOnly()) {
       StoredJoinTokens tokens = new StoredJoinTokens(storage.store(), runtime.clock());
       paths.add(tokens.routes());
@@ -79,6 +84,8 @@ public record StoreServices(
               storage.membership(), cluster, tokens, pki, runtime.clock());
     } else {
       paths.add(maintenance.reencryptionHandler());
+      versions = Optional.of(new VersionServices(options, runtime, store, usage));
+      paths.add(versions.get().requestHandler());
       join =
           new JoinHandler(
               storage.membership(),
@@ -88,6 +95,6 @@ public record StoreServices(
               pki,
               runtime.clock());
     }
-    return new StoreServices(maintenance, doctor, join, paths);
+    return new StoreServices(maintenance, doctor, join, versions, paths);
   }
 }

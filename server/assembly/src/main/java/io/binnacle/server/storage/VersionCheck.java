@@ -27,7 +27,7 @@ record VersionCheck(ServerOptions options, Store store) {
     }
     if (!wanted.equals(wired())) {
       // Settings that do not fit the version must fail while another one can still be chosen.
-      var _ = options.forRelease(wanted);
+      var _ = options.forRelease(wanted, _ -> {});
     }
     var _ =
         StoreRetries.whileUnavailable(
@@ -40,7 +40,16 @@ record VersionCheck(ServerOptions options, Store store) {
   /// Must precede the first use of an object.
   ///
   /// @throws VersionMismatchException if the server is wired for another version than the store's
-  void requireRecorded() throws SpiException, InterruptedException {
+  void requireRecorded(VersionServices versions) throws SpiException, InterruptedException {
+    requireWired();
+    if (versions.register()) {
+      // An upgrade that did not see the registration may have ignored this server.
+      requireWired();
+    }
+    log(wired());
+  }
+
+  private void requireWired() throws SpiException, InterruptedException {
     KubernetesRelease recorded =
         VersionRecord.releaseOf(StoreRetries.whileUnavailable(() -> VersionRecord.read(store)));
     if (!options.ephemeral()) {
@@ -49,7 +58,6 @@ record VersionCheck(ServerOptions options, Store store) {
     if (!recorded.equals(wired())) {
       throw new VersionMismatchException(recorded);
     }
-    log(recorded);
   }
 
   private KubernetesRelease wired() {

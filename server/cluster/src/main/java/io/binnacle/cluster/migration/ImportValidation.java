@@ -47,7 +47,8 @@ public final class ImportValidation {
     }
   }
 
-  List<FieldError> ofBuiltIn(ServedResource resource, ObjectValue stored) {
+  /// Validates an object that a server has stored.
+  public List<FieldError> ofBuiltIn(ServedResource resource, ObjectValue stored) {
     // A Pod gets these only after its creation.
     ObjectValue object = stored.withoutAt("spec", "ephemeralContainers");
     List<FieldError> errors =

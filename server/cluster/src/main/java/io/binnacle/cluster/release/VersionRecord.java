@@ -9,11 +9,14 @@ import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The Kubernetes version of a cluster, as its store records it.
@@ -102,6 +105,20 @@ public final class VersionRecord {
     return List.of(
         new Entry(mark, Bytes.utf8(ThisRelease.version()), revision, revision, 1, 0),
         new Entry(KEY, Bytes.utf8(release.version().majorMinor()), revision, revision, 1, 0));
+  }
+
+  /// Returns the changes that replace the record of one version with that of another.
+  static List<Change> replacement(KubernetesRelease from, KubernetesRelease to) {
+    Map<Bytes, Change> changes = new LinkedHashMap<>();
+    entries(from, 1).forEach(old -> changes.put(old.key(), new Change.Delete(old.key())));
+    entries(to, 1)
+        .forEach(now -> changes.put(now.key(), new Change.Put(now.key(), now.value(), 0)));
+    return List.copyOf(changes.values());
+  }
+
+  /// Whether a release of Binnacle can serve a version.
+  public static boolean isSupported(KubernetesRelease version, Release release) {
+    return version.equals(UNRECORDED) || release.features().contains(featureId(version));
   }
 
   /// Returns the ids of the marks that this release knows.

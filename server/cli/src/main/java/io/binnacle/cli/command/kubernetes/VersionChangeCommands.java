@@ -1,0 +1,191 @@
+package io.binnacle.cli.command.kubernetes;
+
+import static io.binnacle.cluster.upgrade.VersionChangeHandler.PATH;
+
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.cluster.FormatFlag;
+import io.binnacle.cluster.upgrade.ObjectFindings;
+import io.binnacle.cluster.upgrade.VersionChangeHandler;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.Console;
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Commands that upgrade or roll back the Kubernetes version of a running cluster.
+public final class VersionChangeCommands {
+  private static final Parameter VERSION =
+      Parameter.positional("VERSION", "The Kubernetes version to reach, such as 1.37.");
+  private static final Parameter DRY_RUN =
+      Parameter.toggle(
+          "--dry-run",
+          "Only print the checks. The exit code is 1 if one of them blocks the change.");
+  private static final Parameter YES = Parameter.toggle("--yes", "Do not ask for confirmation.");
+  private static final Parameter IGNORE_SERVER =
+      Parameter.repeatable(
+          "--ignore-server",
+          "NAME",
+          "Proceed although this server is stopped, or has flags that you will change at its next restart.");
+  private static final Parameter IGNORE_KUBELET_SKEW =
+      Parameter.toggle(
+          "--ignore-kubelet-skew",
+          "Proceed although kubelets would be outside the version skew policy.");
+
+  /// The parameters of [#upgrade] and [#rollback].
+  public static final List<Parameter> PARAMETERS =
+      List.of(VERSION, DRY_RUN, YES, IGNORE_SERVER, IGNORE_KUBELET_SKEW, FormatFlag.PARAMETER);
+
+  private static final Pattern MINOR = Pattern.compile("v?(\\d+\\.\\d+)(\\.\\d+)?");
+  private static final int NOT_FOUND = 404;
+
+  private VersionChangeCommands() {}
+
+  public static int upgrade(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    return change("upgrade", configuration, arguments, environment);
+  }
+
+  public static int rollback(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    return change("rollback", configuration, arguments, environment);
+  }
+
+  public static int status(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    boolean isJson = FormatFlag.isJson(arguments);
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      ObjectValue status = objectOf(client.get(PATH));
+      if (isJson) {
+        FormatFlag.printJson(status, environment.out());
+      } else {
+        VersionChangeText.printStatus(status, environment.out());
+      }
+      return ExitStatus.CLEAN;
+    }
+  }
+
+  private static int change(
+      String action,
+      Configuration configuration,
+      Arguments arguments,
+      CommandEnvironment environment)
+      throws SpiException {
+    String target = target(arguments);
+    boolean isJson = FormatFlag.isJson(arguments);
+    boolean isDryRun = arguments.isTrue(DRY_RUN.name());
+    boolean isConfirmed = arguments.isTrue(YES.name());
+    String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
+    PrintStream out = environment.out();
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      ObjectValue plan =
+          objectOf(
+              client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All", ObjectValue.empty()));
+      boolean isReached = plan.hasTextAt(target, "from");
+      boolean isBlocked = !plan.items("blockers").isEmpty();
+      boolean proceeds = !isReached && !isBlocked && !isDryRun;
+      if (!isReached) {
+        plan = plan.with("objects", scanObjects(client, target));
+        // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
+        if (!isJson || (proceeds && !isConfirmed)) {
+          VersionChangeText.printPlan(plan, isJson ? environment.err() : out);
+        }
+      }
+      if (proceeds) {
+        if (!isConfirmed) {
+          confirm("Change the cluster at " + client.server() + " to Kubernetes " + target + "?");
+        }
+        ObjectValue done = objectOf(client.post(path, ObjectValue.empty()));
+        plan = ObjectValue.builder().putAll(plan).putAll(done).build();
+      }
+      if (isJson) {
+        FormatFlag.printJson(plan, out);
+      } else if (isReached || proceeds) {
+        VersionChangeText.printResult(plan, out);
+      }
+      if (isBlocked) {
+        throw new StartException(
+            ErrorKind.UNAVAILABLE,
+            "the " + action + " to Kubernetes " + target + " is blocked; nothing was changed");
+      }
+      return ExitStatus.CLEAN;
+    }
+  }
+
+  /// Accepts no word such as `latest`, whose meaning could change between two runs.
+  private static String target(Arguments arguments) throws ConfigurationException {
+    String text = arguments.get(VERSION.name());
+    Matcher version = MINOR.matcher(text);
+    if (!version.matches()) {
+      throw new ConfigurationException(
+          VERSION.name(), FieldError.quote(text) + " is not a Kubernetes version such as 1.37");
+    }
+    return version.group(1);
+  }
+
+  private static String query(Arguments arguments) throws ConfigurationException {
+    return VersionChangeHandler.IGNORE_KUBELET_SKEW
+        + "="
+        + arguments.isTrue(IGNORE_KUBELET_SKEW.name())
+        + arguments.list(IGNORE_SERVER.name()).stream()
+            .map(name -> "&" + parameter(VersionChangeHandler.IGNORE_SERVER, name))
+            .collect(Collectors.joining());
+  }
+
+  private static String parameter(String name, String value) {
+    return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+  }
+
+  private static ObjectValue scanObjects(ApiClient client, String target) throws SpiException {
+    ObjectFindings findings = new ObjectFindings();
+    Optional<String> position = Optional.of("");
+    while (position.isPresent()) {
+      String query = parameter(VersionChangeHandler.CONTINUE, position.get());
+      ObjectValue part = objectOf(client.get(PATH + "/objects/" + target + "?" + query));
+      findings.addAll(part);
+      position = part.text(VersionChangeHandler.CONTINUE);
+    }
+    return findings.toJson();
+  }
+
+  @SuppressWarnings("SystemConsoleNull")
+  private static void confirm(String question) throws SpiException {
+    Console console = System.console();
+    if (console == null || !console.isTerminal()) {
+      throw new ConfigurationException(
+          YES.name(), "is required without a terminal; nothing was changed");
+    }
+    String answer = console.readLine("%s [y/N] ", question);
+    if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+      throw new StartException(ErrorKind.UNAVAILABLE, "canceled; nothing was changed");
+    }
+  }
+
+  private static ObjectValue objectOf(ApiResponse response) throws SpiException {
+    if (response.status() == NOT_FOUND) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "the server cannot change its Kubernetes version: it is store-only, or runs release 0.3.0 or earlier");
+    }
+    return response.object();
+  }
+}

@@ -1,0 +1,87 @@
+package io.binnacle.cli.command.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class VersionChangeCommandsTest {
+  private static final String RULES = "/apis/resource.k8s.io/v1/devicetaintrules";
+
+  @TempDir private Path data;
+
+  private CommandRun run(String words) {
+    return CommandRun.of(
+        data,
+        Stream.concat(
+                Stream.of(("kubernetes " + words).split(" ", -1)),
+                Stream.of("--data-dir", data.toString()))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void aRollbackListsWhatItHidesAndTheNextUpgradeShowsItAgain() throws Exception {
+    String rule =
+        "{\"metadata\": {\"name\": \"drain\"}, \"spec\": {\"taint\": {\"key\": \"k\", \"effect\": \"NoSchedule\"}}}";
+    String uid;
+    try (ServerHere server =
+        ServerHere.start(
+            data,
+            "--store=h2",
+            "--kubernetes-version=1.37",
+            "--feature-gates=HPAGeneration=false")) {
+      uid =
+          server
+              .admin()
+              .send("POST", RULES, "application/json", rule)
+              .object()
+              .text("metadata", "uid")
+              .orElseThrow();
+
+      CommandRun blocked = run("rollback 1.36 --yes");
+      assertThat(blocked.status()).isEqualTo(1);
+      assertThat(blocked.out())
+          .contains("devicetaintrules.resource.k8s.io: no longer served", "      drain\n")
+          .contains("could not start on Kubernetes 1.36: --feature-gates", "HPAGeneration")
+          .doesNotContain("will not serve certificates.k8s.io");
+      String name = server.admin().get("/binnacle/status").object().text("node").orElseThrow();
+      String rollback = "rollback v1.36 --ignore-server " + name;
+      assertThat(run(rollback + " --dry-run").status()).isZero();
+      assertThat(run(rollback).err()).contains("--yes: is required without a terminal");
+      assertThat(run("status").out()).contains("The cluster's version is 1.37.");
+
+      assertThat(run(rollback + " --yes").out()).contains("version is now 1.36", "needs a restart");
+      assertThat(data.resolve("kubernetes-version")).doesNotExist();
+      assertThat(run(rollback).out()).contains("version is already 1.36", "needs a restart");
+    }
+    try (ServerHere server = ServerHere.start(data)) {
+      assertThat(server.admin().get(RULES + "/drain").status()).isEqualTo(404);
+      ObjectValue result =
+          JsonReader.readStored(
+              run("upgrade 1.37 --yes -o json").out().getBytes(StandardCharsets.UTF_8));
+      assertThat(result.flag("changed")).isTrue();
+      assertThat(result.items("objects", "findings")).isEmpty();
+    }
+    try (ServerHere server = ServerHere.start(data)) {
+      assertThat(server.admin().get(RULES + "/drain").object().text("metadata", "uid"))
+          .contains(uid);
+    }
+  }
+
+  @Test
+  void theVersionMustBeANumber() {
+    CommandRun run = run("upgrade latest --yes");
+
+    assertThat(run.status()).isEqualTo(2);
+    assertThat(run.err()).contains("\"latest\" is not a Kubernetes version such as 1.37");
+  }
+}

@@ -1,0 +1,115 @@
+package io.binnacle.cluster.upgrade;
+
+import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// What another Kubernetes version would do with stored objects, grouped by cause. Its size is
+/// bounded, whatever the number of objects. Confined to one thread.
+public final class ObjectFindings {
+  private static final int MAX_GROUPS = 200;
+  private static final int MAX_EXAMPLES = 5;
+  private static final Comparator<Cause> ORDER =
+      Comparator.comparing(Cause::effect)
+          .thenComparing(Cause::resource)
+          .thenComparing(Cause::field)
+          .thenComparing(Cause::detail);
+
+  private final TreeMap<Cause, Group> groups = new TreeMap<>(ORDER);
+  private long omitted;
+
+  /// What happens to an object, the most serious first.
+  public enum Effect {
+    UNREADABLE("cannot be decrypted or decoded"),
+    EXPRESSION_REJECTED("CEL expression is rejected"),
+    UPDATE_REJECTED("updates are rejected"),
+    NOT_SERVED("no longer served, but stays in the store"),
+    CREATE_REJECTED("rejected in new objects"),
+    FIELD_UNKNOWN("unknown field, dropped by the next update"),
+    FIELD_DISABLED("disabled field, dropped from new objects");
+
+    private final String description;
+
+    Effect(String description) {
+      this.description = description;
+    }
+
+    String id() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /// @param resource such as `deployments.apps`
+  /// @param field a path in which `[*]` is any item; empty for the whole object
+  /// @param detail the reason, without values of the object; may be empty
+  record Cause(Effect effect, String resource, String field, String detail) {}
+
+  /// @param examples the first objects, as `NAMESPACE/NAME`
+  private record Group(long count, List<String> examples) {
+    Group plus(Group other) {
+      return new Group(
+          count + other.count,
+          Stream.concat(examples.stream(), other.examples.stream()).limit(MAX_EXAMPLES).toList());
+    }
+  }
+
+  void add(Cause cause, ObjectKey object) {
+    add(cause, new Group(1, List.of(object.toString())));
+  }
+
+  private void add(Cause cause, Group group) {
+    groups.merge(cause, group, Group::plus);
+    if (groups.size() > MAX_GROUPS) {
+      omitted += groups.pollLastEntry().getValue().count();
+    }
+  }
+
+  /// Adds the findings in a result of [#toJson].
+  public void addAll(ObjectValue json) {
+    omitted += json.integer("omitted").orElse(0L);
+    for (ObjectValue item : json.objects("findings")) {
+      Group group = new Group(item.integer("count").orElse(0L), item.texts("examples"));
+      Stream.of(Effect.values())
+          .filter(effect -> item.hasTextAt(effect.id(), "effect"))
+          .findFirst()
+          .ifPresentOrElse(
+              effect ->
+                  add(
+                      new Cause(
+                          effect,
+                          item.text("resource").orElse(""),
+                          item.text("field").orElse(""),
+                          item.text("detail").orElse("")),
+                      group),
+              () -> omitted += group.count());
+    }
+  }
+
+  public ObjectValue toJson() {
+    List<Value> items = new ArrayList<>();
+    groups.forEach(
+        (cause, group) ->
+            items.add(
+                ObjectValue.builder()
+                    .put("effect", cause.effect().id())
+                    .put("description", cause.effect().description)
+                    .put("resource", cause.resource())
+                    .put("field", cause.field())
+                    .put("detail", cause.detail())
+                    .put("count", group.count())
+                    .put("examples", TextLists.of(group.examples()))
+                    .build()));
+    return ObjectValue.builder()
+        .put("findings", new ListValue(items))
+        .put("omitted", omitted)
+        .build();
+  }
+}

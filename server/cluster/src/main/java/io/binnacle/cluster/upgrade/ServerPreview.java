@@ -1,0 +1,44 @@
+package io.binnacle.cluster.upgrade;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.KubernetesApi;
+import io.binnacle.spi.SpiException;
+import java.util.List;
+import java.util.Optional;
+
+/// This server as it would be after a restart with the same flags on another Kubernetes version.
+/// Thread-safe.
+///
+/// @param addons the names of the add-ons that it installs
+public record ServerPreview(Restart restart, ApiUsage usage, List<String> addons) {
+  public ServerPreview {
+    addons = List.copyOf(addons);
+  }
+
+  /// Applies this server's settings to a version.
+  @FunctionalInterface
+  public interface Restart {
+    /// @throws SpiException why the server could not start
+    KubernetesApi on(KubernetesRelease release) throws SpiException;
+  }
+
+  /// Returns the API that this server would serve, or the default one if it could not start.
+  KubernetesApi api(KubernetesRelease release) {
+    try {
+      return restart.on(release);
+    } catch (SpiException reportedAsObstacle) {
+      return BuiltInApis.of(release.defaults());
+    }
+  }
+
+  Readiness readiness(KubernetesRelease release) {
+    Optional<String> obstacle = Optional.empty();
+    try {
+      var _ = restart.on(release);
+    } catch (SpiException e) {
+      obstacle = Optional.of(String.valueOf(e.getMessage()));
+    }
+    return new Readiness(obstacle, usage.missingIn(api(release).features()));
+  }
+}

@@ -1,0 +1,22 @@
+package io.binnacle.cluster.upgrade;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import java.util.Set;
+
+/// A requested change of the Kubernetes version by one minor release.
+///
+/// @param ignoredServers the servers that may be down, or have flags that do not fit `to`
+/// @param ignoresKubeletSkew whether kubelets may be outside the version skew policy
+record VersionStep(
+    KubernetesRelease from,
+    KubernetesRelease to,
+    Set<String> ignoredServers,
+    boolean ignoresKubeletSkew) {
+  VersionStep {
+    ignoredServers = Set.copyOf(ignoredServers);
+  }
+
+  boolean isUpgrade() {
+    return to.minorsAfter(from) > 0;
+  }
+}
