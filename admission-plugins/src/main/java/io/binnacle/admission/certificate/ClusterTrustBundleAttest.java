@@ -24,7 +24,10 @@ public record ClusterTrustBundleAttest(SignerAuthorization signers) implements V
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return isCreateOrUpdate(operation) && resource.equals(ClusterTrustBundle.TYPE.resource());
+    return isCreateOrUpdate(operation)
+        && resource
+            .qualifiedResource()
+            .equals(ClusterTrustBundle.TYPE.resource().qualifiedResource());
   }
 
   @Override

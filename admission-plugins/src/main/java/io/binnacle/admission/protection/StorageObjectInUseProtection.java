@@ -18,26 +18,27 @@ import java.util.Map;
 /// volume attributes classes. A controller removes it when the object is no longer in use.
 /// Thread-safe.
 public final class StorageObjectInUseProtection implements MutatingAdmission {
-  private static final Map<GroupVersionResource, String> FINALIZERS =
+  private static final Map<String, String> FINALIZERS =
       Map.of(
-          PersistentVolumeClaim.TYPE.resource(),
+          PersistentVolumeClaim.TYPE.resource().qualifiedResource(),
           "kubernetes.io/pvc-protection",
-          PersistentVolume.TYPE.resource(),
+          PersistentVolume.TYPE.resource().qualifiedResource(),
           "kubernetes.io/pv-protection",
-          VolumeAttributesClass.TYPE.resource(),
+          VolumeAttributesClass.TYPE.resource().qualifiedResource(),
           "kubernetes.io/vac-protection");
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.CREATE
         && subresource.isEmpty()
-        && FINALIZERS.containsKey(resource);
+        && FINALIZERS.containsKey(resource.qualifiedResource());
   }
 
   @Override
   public Mutation mutate(AdmissionRequest request) {
     AnyObject object = object(request);
     return changedIfDifferent(
-        object, object.withFinalizer(FINALIZERS.getOrDefault(request.resource(), "")));
+        object,
+        object.withFinalizer(FINALIZERS.getOrDefault(request.resource().qualifiedResource(), "")));
   }
 }

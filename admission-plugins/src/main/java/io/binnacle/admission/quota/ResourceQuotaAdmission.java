@@ -5,13 +5,17 @@ import io.binnacle.kinds.quota.EvaluatorRegistry;
 import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
+import io.binnacle.views.ResourceType;
 import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.resource.v1.ResourceClaim;
 import java.util.Optional;
 
 /// The admission plugin ResourceQuota: adds the usage of a new or changed object to the quotas of
@@ -48,6 +52,16 @@ public final class ResourceQuotaAdmission implements ValidatingAdmission {
   @Override
   public boolean sideEffects() {
     return false;
+  }
+
+  /// The usage of a ResourceClaim is computed from the fields of its stable version.
+  @Override
+  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+    ResourceType<ResourceClaim> claims = ResourceClaim.TYPE;
+    return validate(
+        request.resource().qualifiedResource().equals(claims.resource().qualifiedResource())
+            ? context.convert(request, new EquivalentResource(claims.resource(), claims.kind()))
+            : request);
   }
 
   @Override

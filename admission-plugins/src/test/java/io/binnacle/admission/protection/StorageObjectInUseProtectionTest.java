@@ -36,10 +36,11 @@ class StorageObjectInUseProtectionTest {
     assertThat(plugin.mutate(Requests.create(address, held))).isEqualTo(new Mutation.Unchanged());
   }
 
-  @Test
-  void attributesClassesHaveOneToo() {
+  @ParameterizedTest
+  @CsvSource({"v1", "v1beta1"})
+  void attributesClassesHaveOneToo(String version) {
     GroupVersionResource classes =
-        new GroupVersionResource("storage.k8s.io", "v1", "volumeattributesclasses");
+        new GroupVersionResource("storage.k8s.io", version, "volumeattributesclasses");
 
     assertThat(plugin.mutate(Requests.create(classes, named("x"))))
         .isEqualTo(

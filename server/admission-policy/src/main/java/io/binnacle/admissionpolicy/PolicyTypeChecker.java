@@ -171,6 +171,7 @@ record PolicyTypeChecker(ResourceCatalog resources) {
 
   private Optional<DeclaredType> type(GroupVersionKind kind) {
     return resources
+        .enabled()
         .ofKind(kind)
         .flatMap(definition -> resources.findServed(definition.address()))
         .flatMap(this::type)

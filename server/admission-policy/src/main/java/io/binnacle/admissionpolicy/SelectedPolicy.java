@@ -74,7 +74,7 @@ sealed interface SelectedPolicy<E> {
       return Optional.empty();
     }
     GroupVersionKind kind = policy.parameterKind().get();
-    Optional<ResourceDefinition> resource = request.context().resources().ofKind(kind);
+    Optional<ResourceDefinition> resource = request.context().resources().enabled().ofKind(kind);
     if (resource.isEmpty()) {
       throw new PolicyFailure(
           "failed to find resource referenced by paramKind: '"

@@ -111,15 +111,13 @@ public final class BuiltInApis {
   private static KubernetesApi build(KubernetesFeatures features) {
     List<KindDefinition> built = new ArrayList<>();
     kinds(features).forEach(kind -> built.add(kind.build(features)));
-    for (BetaVersion beta : BetaVersions.ALL) {
-      if (features.serves(beta.address())) {
-        KindBuilder stable =
-            kinds(features).stream()
-                .filter(kind -> kind.address().equals(beta.stable()))
-                .findFirst()
-                .orElseThrow();
-        built.add(stable.inVersion(beta, features.version()).build(features));
-      }
+    for (BetaVersion beta : BetaVersions.enabledIn(features)) {
+      KindBuilder stable =
+          kinds(features).stream()
+              .filter(kind -> kind.address().equals(beta.stable()))
+              .findFirst()
+              .orElseThrow();
+      built.add(stable.inVersion(beta, features.version()).build(features));
     }
     return KubernetesApi.of(features, built);
   }

@@ -1,6 +1,8 @@
 package io.binnacle.apis;
 
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apis.allocation.StoredAllocations;
 import io.binnacle.apis.core.event.EventKind;
 import io.binnacle.apis.defaults.Defaulter;
@@ -44,6 +46,11 @@ public record KubernetesApi(
             features,
             BuiltInResource.all(kinds, defaulter),
             BuiltInSchemas.of(features.version())));
+  }
+
+  /// Returns the API of a release in which all resources are enabled that flags can enable.
+  public static KubernetesApi withOptionalApis(KubernetesRelease release) {
+    return BuiltInApis.of(OptionalApis.allOf(release));
   }
 
   /// The types of a beta version also have the defaults of the stable types with the same names.

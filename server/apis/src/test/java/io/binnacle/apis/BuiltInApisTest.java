@@ -2,6 +2,8 @@ package io.binnacle.apis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.schema.JsonPresence;
 import io.binnacle.apimachinery.schema.ListSchema;
 import io.binnacle.apimachinery.schema.StructSchema;
@@ -10,6 +12,7 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -62,5 +65,31 @@ class BuiltInApisTest {
   void everyKindHasItsColumns() {
     assertThat(catalog.allServed())
         .allSatisfy(resource -> assertThat(resource.tablePrinter().columns()).isNotEmpty());
+  }
+
+  @Test
+  void everyResourceThatFlagsCanEnableIsServed() {
+    for (KubernetesRelease release : KubernetesRelease.ALL) {
+      KubernetesFeatures all = OptionalApis.allOf(release);
+
+      assertThat(BuiltInApis.of(all).catalog().all())
+          .map(ResourceDefinition::address)
+          .containsExactlyInAnyOrderElementsOf(all.resources());
+    }
+  }
+
+  @Test
+  void allVersionsStoreTheSameResources() {
+    for (KubernetesRelease release : KubernetesRelease.ALL) {
+      List<ResourceDefinition> stored = BuiltInApis.of(release.defaults()).completeCatalog().all();
+
+      assertThat(stored)
+          .allMatch(resource -> resource.schema().field("metadata").isPresent())
+          .map(ResourceDefinition::address)
+          .isEqualTo(
+              BuiltInApis.defaults().kinds().stream()
+                  .map(kind -> kind.resource().address())
+                  .toList());
+    }
   }
 }

@@ -1,6 +1,8 @@
 package io.binnacle.manifests;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apis.KubernetesApi;
@@ -11,6 +13,8 @@ import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -79,6 +83,10 @@ final class ManifestCheck {
 
   static ManifestException unknownKind(ManifestObject object, ResourceCatalog catalog) {
     GroupVersionKind type = object.type();
+    Optional<String> hint = howToEnable(type, catalog);
+    if (hint.isPresent()) {
+      return object.error("apiVersion", hint.get());
+    }
     List<GroupVersionKind> served = catalog.all().stream().map(ResourceDefinition::kind).toList();
     String problem = "there is no such kind in " + type.apiVersion();
     Optional<GroupVersionKind> moved =
@@ -98,6 +106,31 @@ final class ManifestCheck {
             + (kinds.isEmpty()
                 ? "; is its CRD among the manifests?"
                 : Suggestion.of(type.kind(), kinds)));
+  }
+
+  /// Returns a message if flags can enable the kind: in its version, or else in another one if none
+  /// is enabled.
+  private static Optional<String> howToEnable(GroupVersionKind type, ResourceCatalog catalog) {
+    KubernetesFeatures features = catalog.features();
+    ResourceCatalog all = KubernetesApi.withOptionalApis(KubernetesRelease.of(features)).catalog();
+    Optional<GroupVersionResource> exact = all.ofKind(type).map(ResourceDefinition::address);
+    if (exact.isPresent()) {
+      return Optional.of(
+          type.apiVersion()
+              + " is disabled; start the server with "
+              + OptionalApis.flagsToEnable(features, exact.get()));
+    }
+    return all.all().stream()
+        .filter(other -> other.kind().group().equals(type.group()))
+        .filter(other -> other.kind().kind().equals(type.kind()))
+        .map(ResourceDefinition::address)
+        .filter(other -> !features.servesAnyVersionOf(other))
+        .findFirst()
+        .map(
+            other ->
+                "%s has this kind in %s; change apiVersion and start the server with %s"
+                    .formatted(
+                        features, other.apiVersion(), OptionalApis.flagsToEnable(features, other)));
   }
 
   private void checkBuiltIn(ManifestObject object, ServedResource resource)

@@ -52,6 +52,15 @@ class StartupManifestsTest {
         new Mistake("apiVersion: boats/v1\nkind: Boat\n", 6, "is its CRD among the manifests?"),
         new Mistake(FIRST.replace("ConfigMap", "Deployment"), 5, "did you mean apps/v1?"),
         new Mistake(
+            "apiVersion: certificates.k8s.io/v1beta1\nkind: ClusterTrustBundle\n",
+            5,
+            "start the server with --runtime-config=certificates.k8s.io/v1beta1=true"
+                + " --feature-gates=ClusterTrustBundle=true"),
+        new Mistake(
+            "apiVersion: resource.k8s.io/v1\nkind: DeviceTaintRule\n",
+            5,
+            "Kubernetes 1.36 has this kind in resource.k8s.io/v1beta2"),
+        new Mistake(
             POD + "          imagee: c\n", 15, "unknown field \"spec.containers[0].imagee\""),
         new Mistake(POD + "          imagePullPolicy: X\n", 15, "Unsupported value: \"X\""),
         new Mistake(FIRST + "data:\n  a: b\n  port: 80\n", 10, "data.port must be a string"),

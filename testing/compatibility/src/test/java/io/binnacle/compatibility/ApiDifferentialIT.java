@@ -12,6 +12,7 @@ import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,13 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 class ApiDifferentialIT {
   private static final int SEQUENCES_PER_KIND = 5;
 
+  /// More flags for both servers, such as `--runtime-config` and `--feature-gates`.
+  private static final List<String> FLAGS =
+      Stream.of(System.getProperty("flags", "").split(" ", -1)).filter(f -> !f.isEmpty()).toList();
+
   @TempDir Path ours;
   @TempDir Path theirs;
 
   @Test
   void randomRequestsHaveTheEffectsThatTheyHaveOnKubernetes() throws Exception {
     TestRun run = TestRun.current();
-    try (Served binnacle = ObservedServer.startBinnacle(ours);
+    try (Served binnacle = ObservedServer.startBinnacle(ours, FLAGS.toArray(String[]::new));
         RealEtcd etcd = RealEtcd.ready(theirs, etcdCertificates(), "--unsafe-no-fsync");
         Served kubernetes = kubeApiServer(etcd);
         ObservedServer subject = observed(ours, binnacle);
@@ -53,6 +58,7 @@ class ApiDifferentialIT {
   private Served kubeApiServer(RealEtcd etcd) throws Exception {
     List<String> flags = new ArrayList<>(ObservedServer.flags(theirs));
     flags.add("--allow-privileged");
+    flags.addAll(FLAGS);
     return KubeApiServer.ready(
         theirs.resolve("server"), List.of(etcd.endpoint()), flags.toArray(String[]::new));
   }

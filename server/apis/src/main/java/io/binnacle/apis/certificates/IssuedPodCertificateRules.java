@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.schema.StringFormats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PodCertificateRules;
 import io.binnacle.spi.value.Value;
-import io.binnacle.x509.Csr;
 import io.binnacle.x509.ParsedCertificate;
 import io.binnacle.x509.PemBlock;
 import io.binnacle.x509.SubjectAltName;
@@ -13,7 +12,6 @@ import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -114,9 +112,10 @@ record IssuedPodCertificateRules(ValidatedField request, Instant now) {
   }
 
   private boolean isForRequestedKey(ParsedCertificate leaf) {
-    byte[] csr = Base64.getMimeDecoder().decode(request.field("spec", "stubPKCS10Request").text());
     try {
-      return leaf.publicKey().isPresent() && leaf.publicKey().equals(Csr.parseDer(csr).decodeKey());
+      return leaf.publicKey().isPresent()
+          && leaf.publicKey()
+              .equals(PodCertificateRequestRules.requestedKey(request.field("spec")));
     } catch (CertificateParsingException malformed) {
       return false;
     }

@@ -10,6 +10,8 @@ import io.binnacle.apis.validation.PodCertificateRules;
 import io.binnacle.apis.validation.SignerNameRules;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.x509.Csr;
+import io.binnacle.x509.ProofOfPossession;
+import java.nio.charset.StandardCharsets;
 import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.security.interfaces.ECPublicKey;
@@ -23,7 +25,9 @@ import java.util.Set;
 /// checks that it describes a pod of the requesting node.
 final class PodCertificateRequestRules implements KindRules {
   private static final int MAX_UID_BYTES = 128;
-  private static final int MAX_CSR_BYTES = 10 * 1024;
+  private static final int MAX_KEY_BYTES = 10 * 1024;
+  private static final String UNKNOWN_KEY =
+      "unknown public key type; supported types are Ed25519, ECDSA, and RSA";
   private static final Set<Integer> CURVE_BITS = Set.of(256, 384, 521);
   private static final Set<Integer> RSA_BITS = Set.of(3072, 4096);
 
@@ -44,19 +48,30 @@ final class PodCertificateRequestRules implements KindRules {
     }
     checkLifetime(spec.field("maxExpirationSeconds"), spec.field("signerName").text());
     ValidatedField csr = spec.field("stubPKCS10Request");
-    if (csr.isEmpty()) {
+    ValidatedField key = spec.field("pkixPublicKey");
+    ValidatedField proof = spec.field("proofOfPossession");
+    if (!csr.isEmpty() && key.isEmpty() && proof.isEmpty()) {
+      checkCsr(csr);
+    } else if ((csr.isEmpty() && !key.isEmpty() && !proof.isEmpty())
+        // 1.35 has no CSR.
+        || !object.features().version().isAtLeast(1, 36)) {
+      checkBareKey(key, proof, spec.field("podUID").text());
+    } else {
       reportWithoutValue(
           spec,
           "exactly one of (stubPKCS10Request) or (pkixPublicKey, proofOfPossession) must be set");
-    } else {
-      checkCsr(csr);
     }
   }
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
-    if (!spec.object().equals(object.other(old).field("spec").object())) {
+    // `v1` lacks the fields of a bare key, so an update by its clients would remove them.
+    boolean losesKey =
+        object.features().version().isAtLeast(1, 37)
+            && spec.field("stubPKCS10Request").isEmpty()
+            && spec.field("pkixPublicKey").isEmpty();
+    if (losesKey || !spec.object().equals(object.other(old).field("spec").object())) {
       spec.reportInvalid(
           "field is immutable", JsonWriter.text(GoStruct.of(spec.shownObject(), GO_SPEC)));
     }
@@ -81,18 +96,18 @@ final class PodCertificateRequestRules implements KindRules {
 
   /// Only the key counts, and the signature that proves its possession. Signers judge the rest.
   private static void checkCsr(ValidatedField field) {
-    byte[] der = Base64.getMimeDecoder().decode(field.text());
-    if (der.length > MAX_CSR_BYTES) {
-      field.reportTooLong(MAX_CSR_BYTES);
+    byte[] der = bytes(field);
+    if (der.length > MAX_KEY_BYTES) {
+      field.reportTooLong(MAX_KEY_BYTES);
       return;
     }
     try {
       Csr csr = Csr.parseDer(der);
       Optional<PublicKey> key = csr.decodeKey();
       if (key.isEmpty()) {
-        reportWithoutValue(
-            field, "unknown public key type; supported types are Ed25519, ECDSA, and RSA");
-      } else if (checkSize(field, key.get()) && !csr.isSignedWith(key.get())) {
+        reportWithoutValue(field, UNKNOWN_KEY);
+      } else if (checkSize(field, key.get(), "P256, P384, or P521")
+          && !csr.isSignedWith(key.get())) {
         reportWithoutValue(field, "invalid signature");
       }
     } catch (CertificateParsingException malformed) {
@@ -100,13 +115,47 @@ final class PodCertificateRequestRules implements KindRules {
     }
   }
 
+  /// Checks the form that only `v1beta1` has: a key, and its signature of the pod's UID.
+  private static void checkBareKey(ValidatedField field, ValidatedField proof, String podUid) {
+    for (ValidatedField part : List.of(field, proof)) {
+      if (bytes(part).length > MAX_KEY_BYTES) {
+        part.reportTooLong(MAX_KEY_BYTES);
+        return;
+      }
+    }
+    try {
+      Optional<PublicKey> key = ProofOfPossession.decodeKey(bytes(field));
+      byte[] message = podUid.getBytes(StandardCharsets.UTF_8);
+      if (key.isEmpty()) {
+        field.reportInvalid(UNKNOWN_KEY);
+      } else if (checkSize(field, key.get(), "P256 or P384")
+          && !ProofOfPossession.isValid(key.get(), message, bytes(proof))) {
+        reportWithoutValue(proof, "could not verify proof-of-possession signature");
+      }
+    } catch (CertificateParsingException malformed) {
+      field.reportInvalid("must be a valid PKIX-serialized public key");
+    }
+  }
+
+  /// Returns the key that a valid request has, in either form.
+  static Optional<PublicKey> requestedKey(ValidatedField spec) throws CertificateParsingException {
+    ValidatedField csr = spec.field("stubPKCS10Request");
+    return csr.isEmpty()
+        ? ProofOfPossession.decodeKey(bytes(spec.field("pkixPublicKey")))
+        : Csr.parseDer(bytes(csr)).decodeKey();
+  }
+
+  private static byte[] bytes(ValidatedField field) {
+    return Base64.getMimeDecoder().decode(field.text());
+  }
+
   /// @return whether the key has a supported size
-  private static boolean checkSize(ValidatedField field, PublicKey key) {
+  private static boolean checkSize(ValidatedField field, PublicKey key, String shownCurves) {
     if (key instanceof ECPublicKey elliptic) {
       int bits = elliptic.getParams().getCurve().getField().getFieldSize();
       if (!CURVE_BITS.contains(bits)) {
         field.reportInvalid(
-            "elliptic public keys must use curve P256, P384, or P521",
+            "elliptic public keys must use curve " + shownCurves,
             FieldError.quote("curve P-" + bits));
         return false;
       }

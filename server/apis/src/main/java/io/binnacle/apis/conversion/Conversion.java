@@ -20,4 +20,9 @@ public interface Conversion {
 
   /// Converts a stored object to the served version.
   ObjectValue fromStorage(ObjectValue stored);
+
+  /// Adds to a stored object the fields of a served one that the storage version's schema lacks.
+  default ObjectValue withAdditionalFields(ObjectValue stored, ObjectValue served) {
+    return stored;
+  }
 }

@@ -4,14 +4,19 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// A beta version of a stable kind. It has the definition of that kind, and its objects are stored
 /// in the stable version.
 ///
 /// @param deprecatedIn the minor version of Kubernetes that deprecates it
 /// @param namesReplacement whether its deprecation warning names the stable version
+/// @param differences changes the definition of the stable kind
 public record BetaVersion(
-    GroupVersionResource address, int deprecatedIn, boolean namesReplacement) {
+    GroupVersionResource address,
+    int deprecatedIn,
+    boolean namesReplacement,
+    UnaryOperator<KindBuilder> differences) {
   /// Kubernetes serves a deprecated beta API for this many releases.
   private static final int RELEASES_UNTIL_REMOVAL = 3;
 
@@ -20,11 +25,17 @@ public record BetaVersion(
     return new BetaVersion(
         new GroupVersionResource(api.group(), api.version(), resource),
         deprecatedIn,
-        /* namesReplacement= */ false);
+        /* namesReplacement= */ false,
+        UnaryOperator.identity());
   }
 
   public BetaVersion namingReplacement() {
-    return new BetaVersion(address, deprecatedIn, /* namesReplacement= */ true);
+    return new BetaVersion(address, deprecatedIn, /* namesReplacement= */ true, differences);
+  }
+
+  /// For a version that differs from the stable one in more than its name.
+  public BetaVersion with(UnaryOperator<KindBuilder> changes) {
+    return new BetaVersion(address, deprecatedIn, namesReplacement, changes);
   }
 
   /// Returns the resource in the stable version.

@@ -13,6 +13,7 @@ import io.binnacle.apimachinery.schema.StorageRoundTrip;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.apis.conversion.FieldMapping;
 import io.binnacle.apis.defaults.Defaulter;
 import io.binnacle.apis.scale.WorkloadScale;
 import io.binnacle.kernel.catalog.FieldManagers;
@@ -45,6 +46,7 @@ public final class BuiltInResource implements ServedResource {
   private final Lazy<StorageRoundTrip> storageRoundTrip;
   private final Lazy<SemanticEquality> equality;
   private final Optional<Conversion> conversion;
+  private final Optional<FieldMapping> mapping;
   private final Lazy<FieldManagers> fieldManagers;
   private final StorageConversion storageConversion;
 
@@ -60,6 +62,7 @@ public final class BuiltInResource implements ServedResource {
         new Lazy<>(() -> new StorageRoundTrip(definition.address().group(), schema));
     this.equality = new Lazy<>(() -> new SemanticEquality(schema));
     this.conversion = kind.conversion();
+    this.mapping = FieldMapping.of(conversion);
     this.storageConversion =
         conversion
             .<StorageConversion>map(
@@ -176,7 +179,8 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
-    return kind.withoutDisabledFields(object, old);
+    ObjectValue kept = kind.withoutDisabledFields(mapped(object), old.map(this::mapped));
+    return mapping.map(known -> known.fromStorage(kept)).orElse(kept);
   }
 
   @Override
@@ -201,7 +205,7 @@ public final class BuiltInResource implements ServedResource {
     errors.addAll(kind.metadata().checkFinalizers(object));
     errors.addAll(strategyErrors);
     errors.addAll(kind.validateCreate(inValidatedVersion(object), inValidatedVersion(shown)));
-    return kind.withDeclaredErrors(errors, object, Optional.empty());
+    return kind.withDeclaredErrors(errors, mapped(object), Optional.empty());
   }
 
   @Override
@@ -221,7 +225,13 @@ public final class BuiltInResource implements ServedResource {
     List<FieldError> errors =
         kind.metadata()
             .validateUpdate(update.subresource(), update.object(), update.old(), kindErrors);
-    return kind.withDeclaredErrors(errors, update.object(), Optional.of(update.comparable()));
+    return kind.withDeclaredErrors(
+        errors, mapped(update.object()), Optional.of(mapped(update.comparable())));
+  }
+
+  /// Returns an object with its fields where the kind's definition expects them.
+  private ObjectValue mapped(ObjectValue object) {
+    return mapping.map(known -> known.toStorage(object)).orElse(object);
   }
 
   private ObjectValue inValidatedVersion(ObjectValue object) {
@@ -241,12 +251,13 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public List<String> createWarnings(ObjectValue object) {
-    return kind.createWarnings(object);
+    return kind.createWarnings(mapped(object));
   }
 
   @Override
   public List<String> updateWarnings(ObjectUpdate update) {
-    return kind.updateWarnings(update.subresource(), update.object(), update.comparable());
+    return kind.updateWarnings(
+        update.subresource(), mapped(update.object()), mapped(update.comparable()));
   }
 
   @Override
@@ -310,7 +321,8 @@ public final class BuiltInResource implements ServedResource {
       implements StorageConversion {
     @Override
     public ObjectValue toStorage(ObjectValue object) {
-      return normalize(conversion.toStorage(object), storage);
+      return conversion.withAdditionalFields(
+          normalize(conversion.toStorage(object), storage), object);
     }
 
     @Override

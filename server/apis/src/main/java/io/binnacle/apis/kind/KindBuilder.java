@@ -17,6 +17,8 @@ import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.CellPrinter;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.apis.conversion.FieldMapping;
+import io.binnacle.apis.conversion.MappedStrategy;
 import io.binnacle.apis.conversion.SameFieldsConversion;
 import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.kind.MetadataRules.Check;
@@ -211,8 +213,8 @@ public final class KindBuilder {
     return this;
   }
 
-  /// Corrects objects that an earlier release stored wrongly whenever they are read. Not for kinds
-  /// with a [#conversion].
+  /// Corrects objects whenever they are read, such as those that an earlier release stored wrongly.
+  /// Not for kinds with a [#conversion].
   public KindBuilder repair(StorageConversion onReading) {
     repair = onReading;
     return this;
@@ -336,7 +338,7 @@ public final class KindBuilder {
     deprecation = beta.deprecation(served, kind.kind());
     // The stable kind has registered them.
     defaults.clear();
-    return this;
+    return beta.differences().apply(this);
   }
 
   public GroupVersionResource address() {
@@ -347,6 +349,12 @@ public final class KindBuilder {
   /// kind.
   public KindDefinition build(KubernetesFeatures features) {
     StructSchema schema = KubernetesRelease.of(features).schemaOf(kind);
+    Optional<FieldMapping> mapping = FieldMapping.of(conversion);
+    StructSchema schemaOfRules =
+        mapping
+            .map(known -> GroupVersionKind.of(known.storage().apiVersion(), kind.kind()))
+            .map(KubernetesRelease.of(features)::schemaOf)
+            .orElse(schema);
     return new KindDefinition(
         features,
         new ResourceDefinition(
@@ -365,9 +373,9 @@ public final class KindBuilder {
         conversion,
         repair,
         deprecation,
-        bind(strategy, traits),
+        bind(strategy, traits, mapping),
         defaults,
-        disabledFields(List.copyOf(gatedFields), features, schema),
+        disabledFields(List.copyOf(gatedFields), features, schemaOfRules),
         new MetadataRules(
             features.version(), namespaced, nameRule, qualifiedFinalizers, metadataChecks),
         rules,
@@ -392,8 +400,13 @@ public final class KindBuilder {
   }
 
   private static Function<ClusterLookups, Strategy> bind(
-      BiFunction<KindTraits, ClusterLookups, Strategy> factory, KindTraits traits) {
-    return lookups -> factory.apply(traits, lookups);
+      BiFunction<KindTraits, ClusterLookups, Strategy> factory,
+      KindTraits traits,
+      Optional<FieldMapping> mapping) {
+    return lookups -> {
+      Strategy own = factory.apply(traits, lookups);
+      return mapping.isPresent() ? new MappedStrategy(own, mapping.get()) : own;
+    };
   }
 
   private static Function<String, ResetFields> withDefaults(

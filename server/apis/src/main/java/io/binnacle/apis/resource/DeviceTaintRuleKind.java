@@ -19,14 +19,21 @@ public final class DeviceTaintRuleKind {
   public static KindBuilder definition() {
     return KindDefinition.clusterScoped("resource.k8s.io/v1", "DeviceTaintRule", "devicetaintrules")
         .statusSubresource()
-        .traits(
-            KindTraits.plain()
-                .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
-                .withGeneration("spec")
-                .withResourceVersionRequired())
+        .traits(traits().withResourceVersionRequired())
         .strategy(DeviceTaintRuleStrategy::new)
         .rules(new DeviceTaintRuleRules())
         .table(DeviceTaintRuleKind.class, DeviceTaintRuleKind::cells);
+  }
+
+  /// Unlike `v1`, the beta version accepts updates without a resourceVersion.
+  public static KindBuilder inV1beta2(KindBuilder kind) {
+    return kind.traits(traits());
+  }
+
+  private static KindTraits traits() {
+    return KindTraits.plain()
+        .withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)
+        .withGeneration("spec");
   }
 
   private static List<Value> cells(PrintedObject o) {

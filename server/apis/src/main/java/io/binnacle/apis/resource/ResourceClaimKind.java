@@ -66,7 +66,7 @@ public final class ResourceClaimKind {
     return row(o.name(), String.join(",", states), o.age());
   }
 
-  private static ObjectValue withDeviceCount(ObjectValue request) {
+  static ObjectValue withDeviceCount(ObjectValue request) {
     boolean exact = request.text("allocationMode").orElse("").equals("ExactCount");
     return exact && isZero(request, "count") ? request.with("count", Value.of(1)) : request;
   }

@@ -72,19 +72,22 @@ public final class ResourceSliceKind {
         .rules(new ResourceSliceRules())
         .warnings(KindWarnings.onCreateAndUpdate(ResourceSliceKind::checkResourceSlice))
         .storage(StorageTraits.indexedBy("spec.nodeName"))
-        .fieldLabels(
-            fieldLabels(features)
-                .withError(
-                    label ->
-                        "field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: "
-                            + label))
+        .fieldLabels(fieldLabels(features, "resource.k8s.io/v1"))
         .table(ResourceSliceKind.class, ResourceSliceKind::cells);
   }
 
-  private static FieldLabels fieldLabels(KubernetesFeatures features) {
-    return features.version().isAtLeast(1, 37)
-        ? FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver", "spec.pool.name")
-        : FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver");
+  /// Sets the field selectors of a beta version, whose errors name that version.
+  public static KindBuilder withSelectors(KindBuilder beta, KubernetesFeatures features) {
+    return beta.fieldLabels(fieldLabels(features, beta.address().apiVersion()));
+  }
+
+  private static FieldLabels fieldLabels(KubernetesFeatures features, String apiVersion) {
+    FieldLabels labels =
+        features.version().isAtLeast(1, 37)
+            ? FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver", "spec.pool.name")
+            : FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver");
+    return labels.withError(
+        label -> "field label not supported for " + apiVersion + ", Kind=ResourceSlice: " + label);
   }
 
   private static List<Value> cells(PrintedObject o) {
@@ -108,7 +111,7 @@ public final class ResourceSliceKind {
     }
   }
 
-  private static ObjectValue withAllocationMultipliers(ObjectValue device) {
+  static ObjectValue withAllocationMultipliers(ObjectValue device) {
     Optional<ObjectValue> mappings = device.object("nodeAllocatableResourceMappings");
     if (mappings.isEmpty()) {
       return device;

@@ -1,5 +1,6 @@
 package io.binnacle.server.encryption;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
@@ -7,6 +8,7 @@ import io.binnacle.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.encryption.EncryptionFactory;
 import io.binnacle.encryption.EncryptionMetrics;
 import io.binnacle.encryption.EncryptionProvider;
+import io.binnacle.encryption.StorageResources;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.options.ObjectFile;
@@ -39,9 +41,7 @@ public final class OfflineEncryption implements AutoCloseable {
 
   /// Returns the encryption that has no keys.
   public static OfflineEncryption none() {
-    return new OfflineEncryption(
-        new Metrics(),
-        Encryption.none(ConfiguredEncryption.builtInResources(BuiltInApis.defaults())));
+    return new OfflineEncryption(new Metrics(), Encryption.none(resources()));
   }
 
   /// Returns an encryption with only the keys in an `EncryptionConfiguration`, for decrypting. It
@@ -79,7 +79,7 @@ public final class OfflineEncryption implements AutoCloseable {
       EncryptionMetrics encryptionMetrics = new EncryptionMetrics(metrics.registry());
       EncryptionFactory factory =
           new EncryptionFactory(
-              ConfiguredEncryption.builtInResources(BuiltInApis.defaults()),
+              resources(),
               encryptionMetrics,
               encryptionMetrics.registerEnvelopes("", clock),
               new SecureRandom(),
@@ -89,6 +89,12 @@ public final class OfflineEncryption implements AutoCloseable {
       metrics.close();
       throw e;
     }
+  }
+
+  /// All Kubernetes versions store the same resources.
+  private static StorageResources resources() {
+    return ConfiguredEncryption.builtInResources(
+        BuiltInApis.of(KubernetesRelease.LATEST.defaults()));
   }
 
   public ValueEncryption values() {

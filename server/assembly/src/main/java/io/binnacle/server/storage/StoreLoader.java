@@ -154,10 +154,13 @@ public record StoreLoader(
         ResourceEngine.of(
             api.catalog(),
             objects,
-            DispatcherAdapters.admissionControl(
-                requests.admission(),
-                new EscalationCheck(authorization, api.objects()),
-                List.of(new JoinTokenWriteCheck(authorization)::check, policyParameters::check)),
+            new ServedVersionAdmission(
+                DispatcherAdapters.admissionControl(
+                    requests.admission(),
+                    new EscalationCheck(authorization, api.objects()),
+                    List.of(
+                        new JoinTokenWriteCheck(authorization)::check, policyParameters::check)),
+                api.catalog()),
             request -> DispatcherAdapters.requireCreatePermission(authorization, request),
             (request, verb) -> DispatcherAdapters.refusal(authorization, request, verb),
             EngineOptions.of(options.kubernetes().features()),

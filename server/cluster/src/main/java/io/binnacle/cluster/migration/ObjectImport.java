@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.apis.allocation.Allocation;
 import io.binnacle.apis.allocation.AllocationObjects;
@@ -18,6 +18,7 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -115,7 +116,7 @@ public final class ObjectImport {
       Clock clock,
       RandomGenerator random)
       throws SpiException {
-    return new ObjectImport(BuiltInApis.of(release.defaults()), encryption, clock, random)
+    return new ObjectImport(KubernetesApi.withOptionalApis(release), encryption, clock, random)
         .convert(entries, revision);
   }
 
@@ -195,7 +196,12 @@ public final class ObjectImport {
       note(Outcome.INVALID, entry, "unknown fields were dropped: " + decoded.unknownFields());
     }
     put(entry, resource.storageConversion().toStorage(object));
-    objects++;
+    KubernetesFeatures defaults = KubernetesRelease.of(catalog.features()).defaults();
+    if (defaults.servesAnyVersionOf(resource.definition().address())) {
+      objects++;
+    } else {
+      note(Outcome.NOT_SERVED, entry, howToServe(resource, defaults));
+    }
     ObjectKey name =
         new ObjectKey(
             object.text("metadata", "namespace").orElse(""),
@@ -214,6 +220,14 @@ public final class ObjectImport {
     } else if (key.equals(ClusterSettings.KUBEADM_KEY)) {
       kubeadmConfig = object;
     }
+  }
+
+  private String howToServe(ServedResource resource, KubernetesFeatures defaults) {
+    return catalog.enabled().equivalents(resource.definition()).stream()
+        .findFirst()
+        .map(beta -> OptionalApis.flagsToEnable(defaults, beta.definition().address()))
+        .map(flags -> "it is served with " + flags)
+        .orElse("it is served after an upgrade from " + defaults);
   }
 
   /// An object that is JSON stays at its key, where a definition that comes later finds it.

@@ -16,7 +16,9 @@ import io.binnacle.spi.value.Value;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Decodes the values that kube-apiserver stores: protobuf, JSON or CBOR, in the version in which
 /// each object was last written. Pure.
@@ -44,7 +46,7 @@ final class UpstreamDecoder {
           "networking.k8s.io/v1beta1 ServiceCIDR",
           "node.k8s.io/v1beta1",
           "rbac.authorization.k8s.io/v1beta1",
-          "resource.k8s.io/v1beta1 DeviceClass",
+          "resource.k8s.io/v1alpha3 DeviceTaintRule",
           "resource.k8s.io/v1beta2",
           "scheduling.k8s.io/v1beta1",
           "storage.k8s.io/v1alpha1",
@@ -87,7 +89,11 @@ final class UpstreamDecoder {
     ServedResource version;
     ObjectValue document;
     if (value.startsWith(PROTOBUF)) {
-      version = version(protobufType(value), resource, catalog);
+      Type stored = protobufType(value);
+      version = version(stored, resource, catalog);
+      if (stored.kind().equals("DeviceTaintRule")) {
+        rejectRemovedSelectors(value);
+      }
       try {
         document = ProtobufReader.read(value.unsafeArray(), version.definition().schema());
       } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {
@@ -125,29 +131,47 @@ final class UpstreamDecoder {
     }
   }
 
+  private static ProtobufMessage envelope(Bytes value) throws MalformedException {
+    return ProtobufMessage.read(
+        Arrays.copyOfRange(value.unsafeArray(), PROTOBUF.length(), value.length()));
+  }
+
   private static Type protobufType(Bytes value) throws MalformedException {
-    byte[] envelope = Arrays.copyOfRange(value.unsafeArray(), PROTOBUF.length(), value.length());
-    ProtobufMessage type =
-        ProtobufMessage.read(ProtobufMessage.read(envelope).bytes(1).unsafeArray());
+    ProtobufMessage type = ProtobufMessage.read(envelope(value).bytes(1).unsafeArray());
     return new Type(type.text(1), type.text(2));
   }
 
   /// Returns the served version by which a stored one is read.
   private static ServedResource version(
       Type stored, ServedResource resource, ResourceCatalog catalog) throws MalformedException {
+    List<ServedResource> versions =
+        catalog.equivalents(resource.definition()).stream()
+            .filter(served -> served.definition().kind().kind().equals(stored.kind()))
+            .toList();
     boolean isEarlier =
         SAME_FIELDS.contains(stored.apiVersion()) || SAME_FIELDS.contains(stored.toString());
-    for (ServedResource served : catalog.equivalents(resource.definition())) {
-      GroupVersionKind kind = served.definition().kind();
-      boolean fits =
-          isEarlier
-              ? stored.apiVersion().startsWith(kind.group() + "/")
-              : stored.apiVersion().equals(kind.apiVersion());
-      if (fits && stored.kind().equals(kind.kind())) {
-        return served;
-      }
+    String group = GroupVersionKind.of(stored.apiVersion(), "").group();
+    return first(versions, kind -> kind.apiVersion().equals(stored.apiVersion()))
+        .or(() -> first(versions, kind -> isEarlier && kind.group().equals(group)))
+        .orElseThrow(() -> new MalformedException(notServed(stored)));
+  }
+
+  private static Optional<ServedResource> first(
+      List<ServedResource> versions, Predicate<GroupVersionKind> fits) {
+    return versions.stream().filter(served -> fits.test(served.definition().kind())).findFirst();
+  }
+
+  /// In 1.34, a DeviceTaintRule could select devices by class and by CEL. Without these fields, it
+  /// would taint other devices too.
+  private static void rejectRemovedSelectors(Bytes value) throws MalformedException {
+    ProtobufMessage message = envelope(value);
+    // The object, its `spec`, and `deviceSelector`.
+    for (int field : new int[] {2, 2, 1}) {
+      message = ProtobufMessage.read(message.bytes(field).unsafeArray());
     }
-    throw new MalformedException(notServed(stored));
+    if (message.bytes(1).length() > 0 || message.bytes(5).length() > 0) {
+      throw new MalformedException("it has selectors that only the alpha API had");
+    }
   }
 
   private static String notServed(Type type) {

@@ -3,7 +3,9 @@ package io.binnacle.cluster.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.cluster.migration.ObjectImport.Finding;
 import io.binnacle.cluster.migration.ObjectImport.Outcome;
 import io.binnacle.cluster.release.VersionRecord;
@@ -15,12 +17,16 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What only older or unusual clusters have. `EtcdSnapshotCommandsTest` has a real one.
@@ -179,5 +185,62 @@ class ObjectImportTest {
     assertThat(VersionRecord.findIn(convert(KubernetesRelease.of("1.37")).entries()))
         .contains("1.37");
     assertThat(VersionRecord.findIn(convert(KubernetesRelease.of("1.36")).entries())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.34 | resourceclaims/shop/a | "exactly":{"deviceClassName":"gpu" |
+          1.34 | mutatingadmissionpolicies/a | "patchType":"JSONPatch" | admissionregistration.k8s.io/v1beta1=true
+          1.35 | podcertificaterequests/shop/a | "pkixPublicKey":"MCow | --feature-gates=PodCertificateRequest=true
+          1.36 | devicetaintrules/a | "deviceSelector":{"pool":"a"} | resource.k8s.io/v1beta2=true
+          1.37 | storageversionmigrations/a | "resource":"deployments" |
+          """)
+  void whatKubernetesStoresInAnAlphaOrBetaVersionBecomesStable(
+      String version, String key, String field, @Nullable String flag) throws Exception {
+    String start = version + " " + key + " ";
+    byte[] value =
+        JarResource.text(ObjectImportTest.class, "prerelease-objects.txt")
+            .lines()
+            .filter(line -> line.startsWith(start))
+            .map(line -> Base64.getDecoder().decode(line.substring(start.length())))
+            .findFirst()
+            .orElseThrow();
+
+    ObjectImport.Result result =
+        convert(
+            KubernetesRelease.of(version),
+            new Entry(Bytes.utf8("/registry/" + key), Bytes.wrap(value), 2, 2, 1, 0));
+
+    assertThat(object(result, key).text("apiVersion").orElseThrow()).endsWith("/v1");
+    assertThat(JsonWriter.text(object(result, key))).contains(field);
+    assertThat(result.findings())
+        .hasSize(flag == null ? 0 : 1)
+        .allSatisfy(finding -> assertThat(finding.reason()).endsWith(flag));
+  }
+
+  @Test
+  void anExportHasTheApiVersionThatTheReleaseReads() {
+    Entry stored =
+        entry(
+            "mutatingadmissionpolicies/a",
+            """
+            {'apiVersion': 'admissionregistration.k8s.io/v1', 'kind': 'MutatingAdmissionPolicy',
+             'metadata': {'name': 'a'}}\
+            """);
+    Entry encrypted = entry("mutatingadmissionpolicies/b", "k8s:enc:aescbc:v1:key:data");
+    List<String> unreadable = new ArrayList<>();
+
+    List<Entry> exported =
+        ObjectExport.forRelease(
+            List.of(stored, encrypted), KubernetesRelease.of("1.35"), unreadable::add);
+
+    assertThat(exported.getFirst().value().utf8()).contains("admissionregistration.k8s.io/v1beta1");
+    assertThat(exported.getLast()).isEqualTo(encrypted);
+    assertThat(unreadable).containsExactly("/registry/mutatingadmissionpolicies/b");
+    assertThat(ObjectExport.forRelease(List.of(stored), KubernetesRelease.DEFAULT, unreadable::add))
+        .containsExactly(stored);
   }
 }

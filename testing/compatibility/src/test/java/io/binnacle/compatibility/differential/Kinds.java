@@ -81,7 +81,8 @@ final class Kinds {
         apiVersion, name, namespaced, stored, schema(kind, definitions), samples, subresources);
   }
 
-  /// Returns copies of the samples of a kind, each with `metadata`.
+  /// Returns copies of the samples of a kind, each with `metadata`. A beta version without samples
+  /// gets those of the stable one.
   static List<JsonElement> samples(String apiVersion, String kind) {
     List<JsonElement> samples =
         SAMPLES.stream()
@@ -89,6 +90,10 @@ final class Kinds {
             .filter(sample -> Json.text(sample, "kind").equals(kind))
             .map(JsonElement::deepCopy)
             .toList();
+    if (samples.isEmpty() && apiVersion.contains("beta")) {
+      samples = samples(apiVersion.replaceFirst("beta.*", ""), kind);
+      samples.forEach(sample -> sample.getAsJsonObject().addProperty("apiVersion", apiVersion));
+    }
     assertThat(samples).as("%s %s in samples.yaml", apiVersion, kind).isNotEmpty();
     samples.forEach(
         sample -> sample.getAsJsonObject().asMap().putIfAbsent("metadata", new JsonObject()));

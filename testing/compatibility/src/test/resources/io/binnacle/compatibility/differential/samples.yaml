@@ -169,6 +169,18 @@ objects:
     nodeUID: a
     stubPKCS10Request: "MH8wMwIBADAAMCowBQYDK2VwAyEAgyClGXfYw4yopJJ8Zw31gh5El2GUXhXp77JqFQnSMOqgADAFBgMrZXADQQCL\
       jL4ys+C1AiJaYuz3mpwnGC/b+8F7IU3n4es6IRncSmvvWeq1gMPIWpgXOHrI4TVBc/mCwmyWQ1XL94n+Eq8H"
+- apiVersion: certificates.k8s.io/v1beta1
+  kind: PodCertificateRequest
+  spec:
+    signerName: example.com/a
+    podName: a
+    podUID: a
+    serviceAccountName: a
+    serviceAccountUID: a
+    nodeName: a
+    nodeUID: a
+    pkixPublicKey: MCowBQYDK2VwAyEApOcxAWekdJyh/nRJ4m3ZGd3g7pAcPtvv09fo+VLrYEw=
+    proofOfPossession: Uc+xttdeyFV7TFxl+Db/SE/FvV5atzDA7QCxH5gcD/O6T/K/KyUIxaK1bag1MvZAWKbSdwI8jshfX3XXb6fqDQ==
 - {apiVersion: coordination.k8s.io/v1, kind: Lease, spec: {holderIdentity: a, leaseDurationSeconds: 10}}
 - {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4, endpoints: [{addresses: [10.1.2.3]}], ports: [*port]}
 - apiVersion: events.k8s.io/v1
@@ -218,6 +230,8 @@ objects:
 - {apiVersion: resource.k8s.io/v1, kind: DeviceTaintRule, spec: {deviceSelector: {pool: a}, taint: {key: a, effect: None, timeAdded: "2001-02-03T04:05:06Z"}}}
 - {apiVersion: resource.k8s.io/v1, kind: ResourceClaim, spec: *devices}
 - {apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate, spec: {spec: *devices}}
+- {apiVersion: resource.k8s.io/v1beta1, kind: ResourceClaim, spec: &flat {devices: {requests: [{name: a, deviceClassName: a}]}}}
+- {apiVersion: resource.k8s.io/v1beta1, kind: ResourceClaimTemplate, spec: {spec: *flat}}
 - apiVersion: resource.k8s.io/v1
   kind: ResourceSlice
   spec: {driver: example.com, nodeName: a, pool: {name: a, generation: 1, resourceSliceCount: 1}, devices: [{name: a}]}

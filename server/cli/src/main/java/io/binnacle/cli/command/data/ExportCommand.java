@@ -25,6 +25,7 @@ import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Writes a snapshot for etcd, by converting a backup: a file, or one that a server makes now.
@@ -53,7 +54,14 @@ public final class ExportCommand {
     Path file = arguments.path(BackupCommand.FILE);
     OutputFile output = BackupCommand.outputFile(arguments);
     Backup backup = convertsFile ? readFile(arguments, file) : download(configuration, environment);
-    List<Entry> objects = ObjectExport.objects(backup.entries());
+    List<String> unreadable = new ArrayList<>();
+    List<Entry> objects =
+        ObjectExport.forRelease(
+            ObjectExport.objects(backup.entries()),
+            VersionRecord.findIn(backup.entries())
+                .flatMap(KubernetesRelease::find)
+                .orElse(VersionRecord.UNRECORDED),
+            unreadable::add);
     EtcdSnapshot state =
         SnapshotExport.fromStore(
             new StoreState(backup.revision(), backup.entries(), backup.leases()), objects);
@@ -73,6 +81,14 @@ public final class ExportCommand {
                 + " objects, "
                 + (state.entries().size() - objects.size())
                 + " other keys");
+    for (String key : unreadable) {
+      output
+          .messages(environment)
+          .println(
+              "warning: kube-apiserver cannot read "
+                  + key
+                  + ", which is encrypted and in a newer API version; delete it and create it again");
+    }
     VersionRecord.findIn(backup.entries())
         .flatMap(KubernetesRelease::find)
         .ifPresent(

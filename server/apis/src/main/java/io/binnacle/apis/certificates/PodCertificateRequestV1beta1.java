@@ -1,0 +1,58 @@
+package io.binnacle.apis.certificates;
+
+import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
+
+/// Converts PodCertificateRequests of `v1beta1`, which can have a public key and a proof of
+/// possession in place of a CSR. `v1` lacks these two fields, so they are stored in addition to its
+/// own, where no client of `v1` can read or set them.
+public record PodCertificateRequestV1beta1() implements Conversion {
+  private static final String GROUP = "certificates.k8s.io";
+  private static final List<String> BETA_FIELDS = List.of("pkixPublicKey", "proofOfPossession");
+
+  @Override
+  public GroupVersionResource storage() {
+    return new GroupVersionResource(GROUP, "v1", "podcertificaterequests");
+  }
+
+  @Override
+  public ObjectValue toStorage(ObjectValue served) {
+    return served.with("apiVersion", Value.of(GROUP + "/v1"));
+  }
+
+  @Override
+  public ObjectValue withAdditionalFields(ObjectValue stored, ObjectValue served) {
+    ObjectValue result = stored;
+    for (String field : BETA_FIELDS) {
+      String value = served.text("spec", field).orElse("");
+      result = value.isEmpty() ? result : result.withAt(Value.of(value), "spec", field);
+    }
+    return result;
+  }
+
+  @Override
+  public ObjectValue fromStorage(ObjectValue stored) {
+    return stored.with("apiVersion", Value.of(GROUP + "/v1beta1"));
+  }
+
+  /// Hides the two fields from the clients of `v1`.
+  record WithoutBetaFields() implements StorageConversion {
+    @Override
+    public ObjectValue toStorage(ObjectValue served) {
+      return served;
+    }
+
+    @Override
+    public ObjectValue toServed(ObjectValue stored) {
+      ObjectValue result = stored;
+      for (String field : BETA_FIELDS) {
+        result = result.withoutAt("spec", field);
+      }
+      return result;
+    }
+  }
+}

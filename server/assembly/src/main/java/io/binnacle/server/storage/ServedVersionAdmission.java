@@ -1,0 +1,79 @@
+package io.binnacle.server.storage;
+
+import io.binnacle.apimachinery.features.OptionalApis;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.write.AdmissionControl;
+import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Keeps hidden API versions from webhooks and policies. Controllers write the stable version of a
+/// kind even where clients have only a beta one, so such a write is admitted in the beta version.
+/// The cleanup of objects whose kind is not part of the cluster's API skips admission. Thread-safe.
+record ServedVersionAdmission(AdmissionControl next, Supplier<ResourceCatalog> catalog)
+    implements AdmissionControl {
+
+  @Override
+  public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
+    Optional<Hidden> hidden = hidden(request);
+    if (hidden.isEmpty()) {
+      return next.mutate(request, origin);
+    }
+    return hidden.get().beta().isEmpty()
+        ? request.object()
+        : next.mutate(hidden.get().inBeta(request), origin).map(hidden.get()::fromBeta);
+  }
+
+  @Override
+  public void validate(AdmissionRequest request, OperationRequest origin) {
+    Optional<Hidden> hidden = hidden(request);
+    if (hidden.isEmpty()) {
+      next.validate(request, origin);
+    } else if (hidden.get().beta().isPresent()) {
+      next.validate(hidden.get().inBeta(request), origin);
+    }
+  }
+
+  /// Returns empty if the request is admitted as it is, like that for a disabled stable API.
+  private Optional<Hidden> hidden(AdmissionRequest request) {
+    ResourceCatalog complete = catalog.get();
+    Optional<ServedResource> resource = complete.findServed(request.resource());
+    if (resource.isEmpty() || complete.enabled().findServed(request.resource()).isPresent()) {
+      return Optional.empty();
+    }
+    Optional<ServedResource> beta =
+        complete.enabled().equivalents(resource.get().definition()).stream()
+            .filter(served -> served.definition().address().version().contains("beta"))
+            .findFirst();
+    return beta.isPresent() || OptionalApis.isDormant(complete.features(), request.resource())
+        ? Optional.of(new Hidden(resource.get(), beta))
+        : Optional.empty();
+  }
+
+  /// @param beta the version that clients prefer; empty if the resource is dormant
+  private record Hidden(ServedResource stable, Optional<ServedResource> beta) {
+    AdmissionRequest inBeta(AdmissionRequest request) {
+      ServedResource served = beta.orElseThrow();
+      return new AdmissionRequest(
+          request.operation(),
+          served.definition().kind(),
+          served.definition().address(),
+          request.subresource(),
+          request.key(),
+          request.user(),
+          request.object().map(served.storageConversion()::toServed),
+          request.oldObject().map(served.storageConversion()::toServed),
+          request.options(),
+          request.dryRun());
+    }
+
+    ObjectValue fromBeta(ObjectValue object) {
+      return stable
+          .storageConversion()
+          .toServed(beta.orElseThrow().storageConversion().toStorage(object));
+    }
+  }
+}
