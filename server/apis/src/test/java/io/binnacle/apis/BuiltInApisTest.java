@@ -2,17 +2,21 @@ package io.binnacle.apis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.schema.JsonPresence;
 import io.binnacle.apimachinery.schema.ListSchema;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -91,5 +95,24 @@ class BuiltInApisTest {
                   .map(kind -> kind.resource().address())
                   .toList());
     }
+  }
+
+  @Test
+  void theErrorsOfDeclaredRulesHaveThePathsOfTheBetaVersion() throws Exception {
+    ServedResource claims =
+        KubernetesApi.withOptionalApis(KubernetesRelease.of("1.37"))
+            .catalog()
+            .findServed(new GroupVersionResource("resource.k8s.io", "v1beta1", "resourceclaims"))
+            .orElseThrow();
+    String yaml =
+        "{metadata: {name: a, namespace: a},"
+            + " spec: {devices: {requests: [{name: a, deviceClassName: a, selectors: ["
+            + "{cel: {expression: 'true'}}, ".repeat(33)
+            + "]}]}}}";
+    ObjectValue claim = claims.withDefaults((ObjectValue) YamlReader.parse(yaml).value());
+
+    assertThat(claims.validateCreate(claim, claim, List.of()))
+        .map(FieldError::path)
+        .containsExactly("spec.devices.requests[0].selectors");
   }
 }

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.apis.conversion.FieldMapping;
 import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
@@ -137,7 +138,9 @@ public record KindDefinition(
         Set.of("apiextensions.k8s.io", "apiregistration.k8s.io")
             .contains(resource.address().group());
     return DeclarativeValidation.merge(
-        keepsRepeats ? errors : errors.stream().distinct().toList(), declared);
+        keepsRepeats ? errors : errors.stream().distinct().toList(),
+        declared,
+        path -> FieldMapping.of(conversion).map(known -> known.servedPath(path)).orElse(path));
   }
 
   /// Returns the warnings for a client that creates an object.

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// The rules that upstream declares by tags on its API types, for [KindRules#validateDeclared].
@@ -116,7 +117,10 @@ public final class DeclarativeValidation {
   /// Returns all errors of an object. Those of declared rules come last, and replace the other
   /// errors that report the same problem. One whose words no other error has is a reworded rule,
   /// and replaces all other errors of its type on its field.
-  public static List<FieldError> merge(List<FieldError> others, List<FieldError> declared) {
+  ///
+  /// @param servedPath gives declared errors the paths of the version that the client has used
+  public static List<FieldError> merge(
+      List<FieldError> others, List<FieldError> declared, UnaryOperator<String> servedPath) {
     if (declared.isEmpty()) {
       return others;
     }
@@ -131,7 +135,9 @@ public final class DeclarativeValidation {
         error ->
             replaced.contains(Problem.of(error))
                 || replaced.contains(Problem.of(error).ofAnyRule()));
-    errors.addAll(declared);
+    for (FieldError error : declared) {
+      errors.add(new FieldError(error.type(), servedPath.apply(error.path()), error.body()));
+    }
     return errors;
   }
 

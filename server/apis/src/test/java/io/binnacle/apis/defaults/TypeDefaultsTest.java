@@ -20,7 +20,9 @@ class TypeDefaultsTest {
   @MethodSource("defaults")
   void namesATypeAndAFieldOfTheSchemas(TypeDefault entry) {
     Optional<StructSchema> type =
-        KubernetesRelease.DEFAULT.schemas().find(Defaulter.schemaName(entry.type()));
+        Stream.concat(Stream.of(KubernetesRelease.DEFAULT), KubernetesRelease.ALL.stream())
+            .flatMap(release -> release.schemas().find(Defaulter.schemaName(entry.type())).stream())
+            .findFirst();
     assertThat(type).isPresent();
     if (entry instanceof TypeDefault.Constant constant) {
       assertThat(type.orElseThrow().field(constant.field())).isPresent();
