@@ -1,5 +1,5 @@
-// Command api-facts writes the tables of schemas, resources and feature gates for the Kubernetes releases that Binnacle
-// serves, and reports what changed in the last one. It parses their Go modules without compiling them.
+// Command api-facts writes the tables of schemas, enums, resources and feature gates for the Kubernetes releases that
+// Binnacle serves, and reports what changed in the last one. It parses their Go modules without compiling them.
 // lib/apimachinery/README.md describes the tables.
 //
 // Usage, from the root of the repository: go -C testing/build-tools/api-facts run . [RELEASE]
@@ -32,7 +32,8 @@ func main() {
 	// Every release is parsed before the first file changes.
 	var versions []string
 	for _, each := range releases {
-		each.schemas, each.resources, each.gates = schemaTable(each), resourceTable(each), gateTable(each)
+		each.schemas, each.enums = schemaTables(each)
+		each.resources, each.gates = resourceTable(each), gateTable(each)
 		versions = append(versions, each.version)
 	}
 	writeFile(versionsFile, comment+strings.Join(versions, "\n")+"\n")
@@ -40,6 +41,7 @@ func main() {
 		". Do not edit.\n"
 	for file, blocksOf := range map[string]func(*release) blocks{
 		"builtin/api-facts.txt":      func(r *release) blocks { return r.schemas },
+		"builtin/enums.txt":          func(r *release) blocks { return r.enums },
 		"features/resources.txt":     func(r *release) blocks { return r.resources },
 		"features/feature-gates.txt": func(r *release) blocks { return r.gates },
 	} {

@@ -31,9 +31,9 @@ var watchedCode = []struct {
 }
 
 var (
-	irrelevantFile = regexp.MustCompile(`_test\.go$|\.pb\.go$|deepcopy|conversion\.go$|/(testing|fuzzer|metrics)/|/v\d+(alpha|beta)\d+/`)
+	irrelevantFile = regexp.MustCompile(`_test\.go$|\.pb\.go$|deepcopy|conversion\.go$|/(testing|fuzzer|metrics)/|/v\d+alpha\d+/`)
 	identifier     = regexp.MustCompile(`\w+`)
-	prereleaseAPI  = regexp.MustCompile(`v\d+(alpha|beta)`)
+	alphaAPI       = regexp.MustCompile(`^\S*v\d+alpha`)
 )
 
 // report prints the differences between two releases. It marks a name as not handled if Binnacle's code lacks it.
@@ -68,16 +68,17 @@ func (r *report) mark(isHandled bool) string {
 	return "  NOT HANDLED"
 }
 
+// resources only lists a new beta resource, because Binnacle serves some of them.
 func (r *report) resources(handled map[string]bool) {
-	fmt.Println("\nStable resources")
+	fmt.Println("\nStable and beta resources")
 	for _, line := range onlyIn(r.after.resources, r.before.resources) {
-		if apiVersion, name, _ := strings.Cut(line, "\t"); !prereleaseAPI.MatchString(apiVersion) {
+		if apiVersion, name, _ := strings.Cut(line, "\t"); !alphaAPI.MatchString(apiVersion) {
 			resource, _, _ := strings.Cut(name, "/")
-			fmt.Printf("  + %s %s%s\n", apiVersion, name, r.mark(handled[resource]))
+			fmt.Printf("  + %s %s%s\n", apiVersion, name, r.mark(handled[resource] || strings.Contains(apiVersion, "beta")))
 		}
 	}
 	for _, line := range onlyIn(r.before.resources, r.after.resources) {
-		if !prereleaseAPI.MatchString(line) {
+		if !alphaAPI.MatchString(line) {
 			fmt.Println("  -", strings.ReplaceAll(line, "\t", " "))
 		}
 	}

@@ -49,19 +49,19 @@ var unpublished = []string{
 
 // table collects the lines of structs, by their names in OpenAPI.
 type table struct {
-	sources *sources
-	api     swagger
-	structs blocks
+	sources        *sources
+	api            swagger
+	structs, enums blocks
 }
 
-// schemaTable lists the structs of the stable and beta APIs with their fields.
-func schemaTable(r *release) blocks {
-	t := table{sources: newSources(r), structs: blocks{}}
+// schemaTables lists the structs of the stable and beta APIs with their fields, and the values of their enums.
+func schemaTables(r *release) (structs, enums blocks) {
+	t := table{sources: newSources(r), structs: blocks{}, enums: blocks{}}
 	readJSON(r.path("k8s.io/kubernetes/api/openapi-spec/swagger.json"), &t.api)
 	for _, name := range append(t.api.stableAndBetaTypes(), unpublished...) {
 		t.add(parseTypeName(name))
 	}
-	return t.structs
+	return t.structs, t.enums
 }
 
 // add adds a struct and all structs that its fields refer to.
@@ -99,6 +99,7 @@ func (t *table) fields(owner typeName, declared declaration, numberPrefix string
 		case name == "-":
 		case name != "":
 			lines = append(lines, t.line(owner, declared, field, options, number, embedded))
+			t.addEnum(owner.String()+"."+name, declared, field.Type)
 		case declared.resolve(field.Type) != typeName{meta, "TypeMeta"}:
 			inner := t.sources.find(declared.resolve(field.Type))
 			lines = append(lines, t.fields(owner, inner, number+".", append(slices.Clone(embedded), inner.name))...)

@@ -60,11 +60,16 @@ type sources struct {
 	parsed    map[string]bool
 	types     map[typeName]declaration
 	constants map[typeName]string
-	maps      map[string][]declaration
+	// The constants of each type, with their values as definitions.
+	constantsOf map[typeName][]declaration
+	maps        map[string][]declaration
 }
 
 func newSources(r *release) *sources {
-	return &sources{r, map[string]bool{}, map[typeName]declaration{}, map[typeName]string{}, map[string][]declaration{}}
+	return &sources{
+		release: r, parsed: map[string]bool{}, types: map[typeName]declaration{}, constants: map[typeName]string{},
+		constantsOf: map[typeName][]declaration{}, maps: map[string][]declaration{},
+	}
 }
 
 // find follows an alias, such as that of a beta type for a stable one.
@@ -143,13 +148,30 @@ func (s *sources) addFile(pkg string, file *ast.File) {
 				s.types[name] = declaration{name, spec.Type, group.Doc, imports, spec.Assign.IsValid()}
 			case *ast.ValueSpec:
 				for i, value := range spec.Values {
+					name := typeName{pkg, spec.Names[i].Name}
 					if literal, isLiteral := unconverted(value).(*ast.BasicLit); isLiteral {
-						s.constants[typeName{pkg, spec.Names[i].Name}] = literal.Value
+						s.constants[name] = literal.Value
+					}
+					if group.Tok == token.CONST {
+						owner := typeName{pkg, constantType(spec, value)}
+						s.constantsOf[owner] = append(s.constantsOf[owner], declaration{name, value, nil, imports, false})
 					}
 				}
 			}
 		}
 	}
+}
+
+// constantType returns T for the constants "A T = x" and "A = T(x)", if T is in the same package.
+func constantType(spec *ast.ValueSpec, value ast.Expr) string {
+	named := spec.Type
+	if call, isCall := value.(*ast.CallExpr); isCall {
+		named = call.Fun
+	}
+	if name, isName := named.(*ast.Ident); isName {
+		return name.Name
+	}
+	return ""
 }
 
 // markers returns the values of the comment lines +name=value.

@@ -1,6 +1,7 @@
 package io.binnacle.discovery;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -184,6 +185,8 @@ public final class DiscoveryHandler implements PathHandler {
     if (served.of(group, version).isEmpty()) {
       throw ApiErrors.resourceNotServed();
     }
-    return () -> UnaggregatedDiscovery.resources(group, version, served.of(group, version));
+    return () ->
+        UnaggregatedDiscovery.resources(
+            group, version, served.of(group, version), KubernetesRelease.of(served.features()));
   }
 }

@@ -51,7 +51,7 @@ final class OpenApiSchemas {
       List<GroupVersionKind> groupVersions) {
     this.catalog = catalog;
     this.descriptions = descriptions;
-    this.extras = SchemaExtras.load();
+    this.extras = SchemaExtras.load(catalog.features().version());
     this.referencePrefix = format.referencePrefix();
     this.isOpenApi3 = format == Format.V3;
     this.groupVersions = List.copyOf(groupVersions);
@@ -158,7 +158,7 @@ final class OpenApiSchemas {
     String name = owner.name() + "." + field.name();
     List<String> values = enumValues(name, field);
     describe(property, name, values);
-    Optional<Value> defaultValue = field.defaultValue().or(() -> zero(name, field));
+    Optional<Value> defaultValue = field.defaultValue().or(() -> zero(field));
     if (isOpenApi3) {
       defaultValue.ifPresent(value -> property.put("default", value));
     }
@@ -171,15 +171,17 @@ final class OpenApiSchemas {
   }
 
   private List<String> enumValues(String name, Field field) {
-    return field.enumValues().isEmpty() ? extras.enumValues(name) : field.enumValues();
+    return field.enumValues().isEmpty() ? enumValues(name, field.schema()) : field.enumValues();
   }
 
-  /// Returns the documented default of a field that is always written: its zero value, except for
-  /// fields that can be null.
-  private Optional<Value> zero(String name, Field field) {
-    return field.presence() == JsonPresence.ALWAYS && !extras.isNullable(name)
-        ? zero(field.schema())
-        : Optional.empty();
+  /// @param schema that of the field, or of its items
+  private List<String> enumValues(String field, Schema schema) {
+    return schema instanceof ScalarSchema ? extras.enumValues(field) : List.of();
+  }
+
+  /// Returns the documented default of a field that is always written: its zero value.
+  private Optional<Value> zero(Field field) {
+    return field.presence() == JsonPresence.ALWAYS ? zero(field.schema()) : Optional.empty();
   }
 
   private static Optional<Value> zero(Schema schema) {
@@ -210,7 +212,7 @@ final class OpenApiSchemas {
     if (field.schema() instanceof MapSchema map && map.atomic()) {
       property.put("x-kubernetes-map-type", "atomic");
     }
-    extras.mapType(name).ifPresent(type -> property.put("x-kubernetes-map-type", type));
+    extras.extension(name).ifPresent(extra -> property.put(extra.getKey(), extra.getValue()));
     if (!field.patchMergeKey().isEmpty()) {
       property.put("x-kubernetes-patch-merge-key", field.patchMergeKey());
     }
@@ -253,11 +255,11 @@ final class OpenApiSchemas {
 
   private ObjectValue element(Schema schema, String field) {
     ObjectValue.Builder element = ObjectValue.builder();
-    if (isOpenApi3) {
+    if (isOpenApi3 && !catalog.features().version().isAtLeast(1, 37)) {
       zero(schema).ifPresent(value -> element.put("default", value));
     }
     addType(element, schema, field);
-    List<String> values = extras.itemEnumValues(field);
+    List<String> values = enumValues(field, schema);
     if (!values.isEmpty()) {
       element.put("enum", TextLists.of(values));
     }

@@ -1,40 +1,44 @@
 package io.binnacle.discovery;
 
+import io.binnacle.apimachinery.builtin.BuiltInEnums;
 import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Facts about the built-in types that only OpenAPI shows, such as unions, enums and nullable
-/// fields. Read from `extras.txt`, whose first lines describe its format. Immutable.
+/// Facts about the built-in types that only OpenAPI shows, such as unions. Read from `extras.txt`,
+/// whose first lines describe its format. Immutable.
 final class SchemaExtras {
   private static final Set<String> CORE_KINDS =
       Set.of("Status", "APIGroup", "APIGroupList", "APIResourceList", "APIVersions");
   private static final Set<String> OF_EVERY_GROUP = Set.of("DeleteOptions", "WatchEvent");
 
   private final Map<String, List<ObjectValue>> unions = new HashMap<>();
-  private final Map<String, List<String>> enums = new HashMap<>();
-  private final Map<String, List<String>> itemEnums = new HashMap<>();
   private final Map<String, String> descriptions = new HashMap<>();
-  private final Set<String> nullable = new HashSet<>();
-  private final Set<String> granular = new HashSet<>();
+  private final Map<String, Map.Entry<String, String>> extensions = new HashMap<>();
+  private final Map<String, List<String>> enums;
 
-  private SchemaExtras() {}
+  private SchemaExtras(KubernetesVersion version) {
+    this.enums = new HashMap<>(BuiltInEnums.of(version));
+  }
 
-  static SchemaExtras load() {
-    SchemaExtras extras = new SchemaExtras();
+  static SchemaExtras load(KubernetesVersion version) {
+    SchemaExtras extras = new SchemaExtras(version);
     JarResource.text(SchemaExtras.class, "extras.txt")
         .lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .filter(line -> VersionRange.includes(line, version))
+        .map(VersionRange::without)
         .forEach(extras::read);
     return extras;
   }
@@ -46,11 +50,9 @@ final class SchemaExtras {
     String rest = String.join(" ", values);
     switch (parts[0]) {
       case "union" -> unions.computeIfAbsent(name, type -> new ArrayList<>()).add(union(values));
-      case "enum" -> enums.put(name, List.of(rest.split(",", -1)));
-      case "enums" -> itemEnums.put(name, List.of(rest.split(",", -1)));
+      case "open" -> enums.remove(name);
       case "description" -> descriptions.put(name, rest);
-      case "nullable" -> nullable.add(name);
-      case "granular" -> granular.add(name);
+      case "extension" -> extensions.put(name, Map.entry(values.get(0), values.get(1)));
       default -> throw new IllegalArgumentException("extras.txt has an invalid line: " + line);
     }
   }
@@ -77,14 +79,9 @@ final class SchemaExtras {
     return Optional.ofNullable(unions.get(type)).map(all -> new ListValue(new ArrayList<>(all)));
   }
 
-  /// Returns the values of an enum field; none for other fields.
+  /// Returns the values of an enum field, or of its items; none for other fields.
   List<String> enumValues(String field) {
     return enums.getOrDefault(field, List.of());
-  }
-
-  /// Returns the values of the enum that a list contains; none for other fields.
-  List<String> itemEnumValues(String field) {
-    return itemEnums.getOrDefault(field, List.of());
   }
 
   /// Returns the description of a type or field that [SchemaDescriptions] lacks.
@@ -92,14 +89,9 @@ final class SchemaExtras {
     return Optional.ofNullable(descriptions.get(name));
   }
 
-  /// Returns whether a field that is always written can be null.
-  boolean isNullable(String field) {
-    return nullable.contains(field);
-  }
-
-  /// Returns the `x-kubernetes-map-type` of a field; empty if it has none.
-  Optional<String> mapType(String field) {
-    return granular.contains(field) ? Optional.of("granular") : Optional.empty();
+  /// Returns the name and value of an extension that the field's schema does not imply.
+  Optional<Map.Entry<String, String>> extension(String field) {
+    return Optional.ofNullable(extensions.get(field));
   }
 
   /// Returns whether a type of apimachinery is a kind of the core group.

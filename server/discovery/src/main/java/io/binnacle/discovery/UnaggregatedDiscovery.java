@@ -1,5 +1,6 @@
 package io.binnacle.discovery;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.StorageVersionHash;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.discovery.DiscoveredGroups.DiscoveredVersion;
@@ -73,11 +74,12 @@ final class UnaggregatedDiscovery {
   }
 
   /// Makes the document of a group and version, such as that at `/apis/apps/v1`.
-  static ObjectValue resources(String group, String version, List<ServedResource> resources) {
+  static ObjectValue resources(
+      String group, String version, List<ServedResource> resources, KubernetesRelease release) {
     List<ObjectValue> entries = new ArrayList<>();
     for (ServedResource served : resources) {
       ResourceDefinition resource = served.definition();
-      entries.add(resource(served));
+      entries.add(resource(served, release));
       for (SubresourceDefinition subresource : resource.subresources()) {
         entries.add(subresource(resource, subresource));
       }
@@ -92,7 +94,7 @@ final class UnaggregatedDiscovery {
         .build();
   }
 
-  private static ObjectValue resource(ServedResource served) {
+  private static ObjectValue resource(ServedResource served, KubernetesRelease release) {
     ResourceDefinition resource = served.definition();
     ObjectValue.Builder entry =
         ObjectValue.builder()
@@ -108,9 +110,16 @@ final class UnaggregatedDiscovery {
       entry.put("categories", TextLists.of(resource.categories()));
     }
     if (resource.isStored()) {
-      entry.put("storageVersionHash", StorageVersionHash.of(served.storageKind()));
+      entry.put("storageVersionHash", storageVersionHash(served, release));
     }
     return entry.build();
+  }
+
+  private static String storageVersionHash(ServedResource served, KubernetesRelease release) {
+    return release
+        .storageVersionHash(served.definition().address())
+        .filter(_ -> served.customResourceDefinition().isEmpty())
+        .orElseGet(() -> StorageVersionHash.of(served.storageKind()));
   }
 
   private static ObjectValue subresource(

@@ -2,6 +2,7 @@ package io.binnacle.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -146,6 +147,50 @@ class OpenApiDocumentsTest {
     assertThat(VERSION_2.texts("definitions", spec, "properties", "usages", "items", "enum"))
         .hasSize(23)
         .contains("client auth");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.34, Equal Exists", "1.35, Equal Exists Gt Lt"})
+  void enumValuesAreThoseOfTheVersion(String version, String operators) {
+    assertThat(coreSchema(version, "Toleration").texts("properties", "operator", "enum"))
+        .containsExactly(operators.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.36, true", "1.37, false"})
+  void itemsHaveDefaultsUntilKubernetes136(String version, boolean hasDefault) {
+    ObjectValue item =
+        coreSchema(version, "Container").object("properties", "args", "items").orElseThrow();
+
+    assertThat(item.has("default")).isEqualTo(hasDefault);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.34, true", "1.35, false"})
+  void extrasAreThoseOfTheVersion(String version, boolean isListed) {
+    SchemaExtras extras = SchemaExtras.load(KubernetesRelease.of(version).version());
+
+    assertThat(extras.extension("io.k8s.apimachinery.pkg.apis.meta.v1.Status.details").isPresent())
+        .isEqualTo(isListed);
+    assertThat(
+            extras
+                .enumValues("io.k8s.api.admissionregistration.v1.RuleWithOperations.scope")
+                .isEmpty())
+        .isEqualTo(isListed);
+  }
+
+  private static ObjectValue coreSchema(String version, String type) {
+    return new OpenApiDocuments(BuiltInApis.of(KubernetesRelease.of(version).defaults()).catalog())
+        .openApi3("api/v1")
+        .object("components", "schemas", "io.k8s.api.core.v1." + type)
+        .orElseThrow();
+  }
+
+  @Test
+  void enumValuesMayBeConstantsOfAnotherGroup() {
+    String slice = "io.k8s.api.discovery.v1.EndpointSlice";
+    assertThat(VERSION_2.texts("definitions", slice, "properties", "addressType", "enum"))
+        .containsExactly("FQDN", "IPv4", "IPv6");
   }
 
   @Test

@@ -38,6 +38,8 @@ public final class KubernetesRelease {
   private final Lazy<Map<String, GateDefinition>> gates = new Lazy<>(this::readGates);
   private final Lazy<Map<String, GateSupport>> support = new Lazy<>(this::readSupport);
   private final Lazy<List<GroupVersionResource>> resources = new Lazy<>(this::readResources);
+  private final Lazy<Map<GroupVersionResource, String>> storageVersionHashes =
+      new Lazy<>(this::readStorageVersionHashes);
   private final Lazy<KubernetesFeatures> defaults = new Lazy<>(() -> features(Map.of()));
   private final Map<String, StructSchema> borrowedSchemas = new ConcurrentHashMap<>();
 
@@ -103,6 +105,12 @@ public final class KubernetesRelease {
   /// Returns all resources that kube-apiserver can serve, also those of alpha and beta versions.
   public List<GroupVersionResource> resources() {
     return resources.get();
+  }
+
+  /// Returns the `storageVersionHash` that kube-apiserver reports for a built-in resource. It can
+  /// stand for a beta version, in which Binnacle does not store the resource.
+  public Optional<String> storageVersionHash(GroupVersionResource resource) {
+    return Optional.ofNullable(storageVersionHashes.get().get(resource));
   }
 
   /// Returns the schemas of the stable and beta kinds, and of the types in them.
@@ -229,11 +237,26 @@ public final class KubernetesRelease {
     for (List<String> row : rows("resources.txt")) {
       boolean isSubresource = row.get(1).contains("/");
       if (!isSubresource) {
-        GroupVersionKind api = GroupVersionKind.of(row.getFirst(), "");
-        found.add(new GroupVersionResource(api.group(), api.version(), row.get(1)));
+        found.add(resourceOf(row));
       }
     }
     return List.copyOf(found);
+  }
+
+  private Map<GroupVersionResource, String> readStorageVersionHashes() {
+    Map<GroupVersionResource, String> hashes = new HashMap<>();
+    for (List<String> row : rows("resources.txt")) {
+      String hash = row.size() > 2 ? VersionRange.without(row.get(2)) : "";
+      if (!hash.isEmpty()) {
+        hashes.put(resourceOf(row), hash);
+      }
+    }
+    return Map.copyOf(hashes);
+  }
+
+  private static GroupVersionResource resourceOf(List<String> row) {
+    GroupVersionKind api = GroupVersionKind.of(row.getFirst(), "");
+    return new GroupVersionResource(api.group(), api.version(), row.get(1));
   }
 
   /// Returns the words of each line of a table that applies to this release.
