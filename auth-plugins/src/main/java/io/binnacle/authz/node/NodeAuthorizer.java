@@ -119,7 +119,7 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
               : Decision.noOpinion();
       case "nodes" -> node(node, access);
       case "pods" -> pod(node, access);
-      default -> NodeRules.allows(access) ? ALLOW : Decision.noOpinion();
+      default -> NodeRules.allows(access, features.version()) ? ALLOW : Decision.noOpinion();
     };
   }
 

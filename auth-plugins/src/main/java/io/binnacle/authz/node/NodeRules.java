@@ -1,6 +1,7 @@
 package io.binnacle.authz.node;
 
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Map;
 import java.util.Set;
 
@@ -29,7 +30,10 @@ final class NodeRules {
 
   private NodeRules() {}
 
-  static boolean allows(ResourceAccess access) {
+  static boolean allows(ResourceAccess access, KubernetesVersion version) {
+    if (access.group().equals("events.k8s.io") && !version.isAtLeast(1, 35)) {
+      return false;
+    }
     return access.subresource().isEmpty()
         && VERBS
             .getOrDefault(access.group() + "/" + access.resource(), Set.of())

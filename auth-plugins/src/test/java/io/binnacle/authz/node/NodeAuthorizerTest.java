@@ -65,6 +65,19 @@ class NodeAuthorizerTest {
     assertThat(decision instanceof Decision.Allow).isEqualTo(isAllowed);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1.34, '', true", "1.34, events.k8s.io, false", "1.35, events.k8s.io, true"})
+  void nodesWriteEventsOfTheNewerGroupSinceKubernetes135(
+      String version, String group, boolean isAllowed) throws Exception {
+    UserInfo node = UserInfo.of("system:node:n1", "system:nodes");
+
+    Decision decision =
+        new NodeAuthorizer(new NoObjects(), KubernetesRelease.of(version).defaults())
+            .authorize(new ResourceAccess(node, "create", group, "v1", "events", "", "ns", ""));
+
+    assertThat(decision instanceof Decision.Allow).isEqualTo(isAllowed);
+  }
+
   @Test
   void kubeletsRetryUntilTheRelationsAreLoaded() throws Exception {
     NoObjects objects = new NoObjects();

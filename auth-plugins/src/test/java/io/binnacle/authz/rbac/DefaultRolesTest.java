@@ -56,6 +56,8 @@ class DefaultRolesTest {
     "PodCertificateRequest, podcertificaterequest",
     "DRADeviceTaintRules, devicetaintrule",
     "StorageVersionMigrator, storageversionmigration",
+    "DRADeviceTaints, device-taint-eviction-controller",
+    "DRAResourceClaimGranularStatusAuthorization, resourceclaims/binding",
   })
   void aGateDecidesWhetherRolesMentionItsResource(String gate, String resource) {
     for (String version : List.of("1.36", "1.37")) {

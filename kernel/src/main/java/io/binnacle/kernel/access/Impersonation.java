@@ -37,12 +37,17 @@ public final class Impersonation {
 
   private final AuthorizationChain authorization;
   private final AccessMetrics metrics;
+  private final List<ImpersonationMode> modes;
 
   /// The mode that last allowed each requester to impersonate, by the requester's name.
   private final Map<String, ImpersonationMode> lastModes =
       Collections.synchronizedMap(new LruMap<>(MAX_REMEMBERED_REQUESTERS));
 
-  public Impersonation(AuthorizationChain authorization, AccessMetrics metrics) {
+  /// @param allowsConstrained if false, only the verb `impersonate` permits an impersonation
+  public Impersonation(
+      AuthorizationChain authorization, AccessMetrics metrics, boolean allowsConstrained) {
+    this.modes =
+        allowsConstrained ? List.of(ImpersonationMode.values()) : List.of(ImpersonationMode.LEGACY);
     this.authorization = authorization;
     this.metrics = metrics;
   }
@@ -108,13 +113,13 @@ public final class Impersonation {
   /// Returns all modes, first the one that last allowed the requester to impersonate: as upstream,
   /// users of the original mode do not pay for the others each time.
   private List<ImpersonationMode> modesFor(UserInfo requester) {
-    List<ImpersonationMode> modes = new ArrayList<>(List.of(ImpersonationMode.values()));
+    List<ImpersonationMode> ordered = new ArrayList<>(modes);
     ImpersonationMode last = lastModes.get(requester.name());
     if (last != null) {
-      modes.remove(last);
-      modes.addFirst(last);
+      ordered.remove(last);
+      ordered.addFirst(last);
     }
-    return modes;
+    return ordered;
   }
 
   private static Duration since(long started) {

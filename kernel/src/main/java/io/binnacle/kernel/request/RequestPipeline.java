@@ -101,6 +101,7 @@ public final class RequestPipeline {
   /// @param time counts each request as work until it has been handled
   public RequestPipeline(
       AuthenticationChain authentication,
+      Impersonation impersonation,
       AuthorizationChain authorization,
       OperationDispatcher operations,
       List<SelfAuthenticatingHandler> unauthenticatedPaths,
@@ -117,7 +118,7 @@ public final class RequestPipeline {
       RequestTracer tracer,
       ServerTime time) {
     this.authentication = authentication;
-    this.impersonation = new Impersonation(authorization, metrics.access());
+    this.impersonation = impersonation;
     this.authorization = authorization;
     this.operations = operations;
     this.network =

@@ -3,8 +3,8 @@ package io.binnacle.kernel.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.authorization.AccessRequest;
@@ -31,8 +31,17 @@ class ImpersonationTest {
 
   private static UserInfo impersonate(
       FakeAuthorizer authorizer, UserInfo user, Map<String, List<String>> headers) {
+    return impersonate(authorizer, user, headers, /* allowsConstrained= */ true);
+  }
+
+  private static UserInfo impersonate(
+      FakeAuthorizer authorizer,
+      UserInfo user,
+      Map<String, List<String>> headers,
+      boolean allowsConstrained) {
     try (Metrics metrics = new Metrics()) {
-      return new Impersonation(new AuthorizationChain(List.of(authorizer)), metrics.access())
+      return new Impersonation(
+              new AuthorizationChain(List.of(authorizer)), metrics.access(), allowsConstrained)
           .impersonate(asked(user), new Headers(headers), AuditTrail.NONE);
     }
   }
@@ -123,6 +132,28 @@ class ImpersonationTest {
     assertThat(impersonate(new FakeAuthorizer(act, user), as("bob")).name()).isEqualTo("bob");
     assertThat(refusal(new FakeAuthorizer(act), as("bob")).code()).isEqualTo(403);
     assertThat(refusal(new FakeAuthorizer(user), as("bob")).code()).isEqualTo(403);
+  }
+
+  @Test
+  void withoutConstrainedImpersonationOnlyTheVerbImpersonateCounts() {
+    FakeAuthorizer constrained =
+        new FakeAuthorizer(
+            "impersonate-on:user-info:get - pods ns p",
+            "impersonate:user-info authentication.k8s.io users - bob");
+    FakeAuthorizer original = new FakeAuthorizer("impersonate - users - bob");
+
+    Status status =
+        catchThrowableOfType(
+                ApiException.class,
+                () -> impersonate(constrained, ALICE, as("bob"), /* allowsConstrained= */ false))
+            .status();
+
+    assertThat(status.message())
+        .isEqualTo(
+            "users \"bob\" is forbidden: User \"alice\" cannot impersonate resource \"users\" in API"
+                + " group \"\" at the cluster scope");
+    assertThat(impersonate(original, ALICE, as("bob"), /* allowsConstrained= */ false).name())
+        .isEqualTo("bob");
   }
 
   @Test

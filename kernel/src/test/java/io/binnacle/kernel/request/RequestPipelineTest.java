@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.access.TestVerifiers;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -93,6 +94,10 @@ class RequestPipelineTest {
         };
     return new RequestPipeline(
         new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(authenticator()), List.of("api")),
+        new Impersonation(
+            new AuthorizationChain(List.of(authorizer)),
+            metrics.access(),
+            /* allowsConstrained= */ true),
         new AuthorizationChain(List.of(authorizer)),
         request -> {
           done.add(request);
@@ -446,6 +451,10 @@ class RequestPipelineTest {
                 TestVerifiers.TRUST_NONE,
                 List.of(credentials -> new AuthenticationResult.Authenticated(ALICE)),
                 List.of("api")),
+            new Impersonation(
+                new AuthorizationChain(List.of(request -> new Decision.Allow(""))),
+                metrics.access(),
+                /* allowsConstrained= */ true),
             new AuthorizationChain(List.of(request -> new Decision.Allow(""))),
             request -> operations.dispatch(request),
             List.of(),

@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.aggregation.ApiAggregator;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
@@ -152,16 +153,18 @@ final class RequestComponentsFactory {
             runtime.metrics().admission());
     runtime.hooks().markFinished(PostStartHook.ADMISSION);
 
+    Impersonation impersonation =
+        new Impersonation(
+            authorization,
+            runtime.metrics().access(),
+            isEnabled(FeatureGate.CONSTRAINED_IMPERSONATION));
     Dashboard dashboard =
         new Dashboard(
-            store::dashboard,
-            api::enabledCatalog,
-            authorization,
-            new Impersonation(authorization, runtime.metrics().access()),
-            runtime.clock());
+            store::dashboard, api::enabledCatalog, authorization, impersonation, runtime.clock());
     RequestPipeline pipeline =
         new RequestPipeline(
             authentication,
+            impersonation,
             authorization,
             new MemoryAwareDispatcher(
                 dashboard.withObjectViews(store::dispatch),
@@ -263,6 +266,9 @@ final class RequestComponentsFactory {
     if (!extensions.needRoles()) {
       hooks.remove(PostStartHook.ROLES);
     }
+    if (!isEnabled(FeatureGate.WATCH_CACHE_INITIALIZATION_POST_START_HOOK)) {
+      hooks.remove(PostStartHook.STORAGE_READINESS);
+    }
     ObjectStoreHealthChecks checks =
         new ObjectStoreHealthChecks(
             new StorageHealthChecks(storage.observed(), store::isStarted),
@@ -270,5 +276,9 @@ final class RequestComponentsFactory {
             storage.encryption(),
             options.encryption().automaticReload());
     return ServerHealth.start(runtime, checks.etcdChecks(), hooks, checks.ownChecks());
+  }
+
+  private boolean isEnabled(FeatureGate gate) {
+    return gate.isEnabledIn(options.kubernetes().features());
   }
 }

@@ -8,6 +8,7 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.bootstrap.FlowControlObjects;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.access.TestVerifiers;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.exchange.Header;
@@ -64,6 +65,10 @@ final class FlowClassificationTest {
     pipeline =
         new RequestPipeline(
             new AuthenticationChain(TestVerifiers.TRUST_NONE, List.of(), List.of("api")),
+            new Impersonation(
+                new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
+                metrics.access(),
+                /* allowsConstrained= */ true),
             new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
             _ -> new Response.Content(200, "text/plain", new byte[0]),
             List.of(),

@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.access.TestVerifiers;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.exchange.Header;
@@ -40,6 +41,10 @@ class FlowControlPipelineTest {
               TestVerifiers.TRUST_NONE,
               List.of(_ -> new AuthenticationResult.Authenticated(UserInfo.of("alice"))),
               List.of("api")),
+          new Impersonation(
+              new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
+              metrics.access(),
+              /* allowsConstrained= */ true),
           new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
           _ -> ok(),
           List.of(),

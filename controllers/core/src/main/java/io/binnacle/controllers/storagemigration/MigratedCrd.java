@@ -3,6 +3,7 @@ package io.binnacle.controllers.storagemigration;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -13,12 +14,15 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/// Records a migration in the status of its resource's CRD. Does nothing for other resources.
-record MigratedCrd(ObjectKey key, TypedClient client, Clock clock) {
+/// Records a migration in the status of its resource's CRD. Does nothing for other resources, or
+/// before Kubernetes 1.36, whose controller may not read or write a CRD.
+record MigratedCrd(ObjectKey key, TypedClient client, Clock clock, KubernetesVersion version) {
   private static final String MIGRATING = "StorageMigrating";
 
   private Optional<CustomResourceDefinition> fetch() throws ApiFailure {
-    return client.fetch(CustomResourceDefinition.TYPE, key);
+    return version.isAtLeast(1, 36)
+        ? client.fetch(CustomResourceDefinition.TYPE, key)
+        : Optional.empty();
   }
 
   /// Records the generation of the CRD with which a migration starts.
@@ -38,7 +42,7 @@ record MigratedCrd(ObjectKey key, TypedClient client, Clock clock) {
   }
 
   private static String storageVersion(CustomResourceDefinition crd) {
-    return crd.spec().versions().find(version -> version.storage()).orElseThrow().name();
+    return crd.spec().versions().find(each -> each.storage()).orElseThrow().name();
   }
 
   /// Removes the earlier versions from `status.storedVersions` if all objects were rewritten and

@@ -8,6 +8,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -41,10 +42,12 @@ public final class StorageVersionMigrator implements TypedController {
 
   private final TypedInformer<StorageVersionMigration> migrations;
   private final Clock clock;
+  private final KubernetesVersion version;
 
   public StorageVersionMigrator(PluginContext context) {
     this.migrations = TypedInformer.of(context, StorageVersionMigration.TYPE);
     this.clock = context.clock();
+    this.version = context.kubernetesFeatures().version();
   }
 
   @Override
@@ -74,7 +77,7 @@ public final class StorageVersionMigrator implements TypedController {
 
   private Result advance(StorageVersionMigration migration, TypedClient client)
       throws SpiException, InterruptedException {
-    MigratedCrd crd = new MigratedCrd(resourceOf(migration), client, clock);
+    MigratedCrd crd = new MigratedCrd(resourceOf(migration), client, clock, version);
     if (!isRunning(migration)) {
       crd.start(migration.name());
       client.updateStatus(MigrationConditions.started(migration, clock.instant()));

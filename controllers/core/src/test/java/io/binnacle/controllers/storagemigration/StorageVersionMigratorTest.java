@@ -162,12 +162,32 @@ class StorageVersionMigratorTest {
     assertThat(resourceVersions("widgets")).isEqualTo(rewritten);
   }
 
+  private static MigratedCrd migratedCrd(String plural, String version) {
+    return new MigratedCrd(
+        crd(plural).key(),
+        new TypedClient(cluster.client()),
+        Clock.systemUTC(),
+        KubernetesRelease.of(version).version());
+  }
+
+  @Test
+  void leavesTheCrdAloneInKubernetes135() throws Exception {
+    define("sprockets", 0);
+    storeInV2("sprockets");
+    MigratedCrd crd = migratedCrd("sprockets", "1.35");
+
+    crd.start("older");
+    crd.finish(/* hasSucceeded= */ true);
+
+    assertThat(crd("sprockets").status().storedVersions()).containsExactly("v1", "v2");
+    assertThat(Conditions.find(crd("sprockets"), "StorageMigrating")).isEmpty();
+  }
+
   @Test
   void keepsTheStoredVersionsAfterAFailureOrAChangeOfTheCrd() throws Exception {
     define("gadgets", 0);
     storeInV2("gadgets");
-    MigratedCrd crd =
-        new MigratedCrd(crd("gadgets").key(), new TypedClient(cluster.client()), Clock.systemUTC());
+    MigratedCrd crd = migratedCrd("gadgets", "1.37");
 
     crd.start("fails");
     crd.finish(/* hasSucceeded= */ false);

@@ -11,8 +11,6 @@ public enum FeatureGate {
   CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING("ClearingNominatedNodeNameAfterBinding"),
   CLUSTER_TRUST_BUNDLE("ClusterTrustBundle", "clustertrustbundles.certificates.k8s.io"),
   CLUSTER_TRUST_BUNDLE_PROJECTION("ClusterTrustBundleProjection"),
-  COMPONENT_FLAGZ("ComponentFlagz"),
-  COMPONENT_STATUSZ("ComponentStatusz"),
   CONSTRAINED_IMPERSONATION("ConstrainedImpersonation"),
   CONTAINER_RESTART_RULES("ContainerRestartRules"),
   CSI_SERVICE_ACCOUNT_TOKEN_SECRETS("CSIServiceAccountTokenSecrets"),
@@ -60,6 +58,7 @@ public enum FeatureGate {
       "StorageVersionMigrator", "storageversionmigrations.storagemigration.k8s.io"),
   STRICT_IP_CIDR_VALIDATION("StrictIPCIDRValidation"),
   VOLUME_LIMIT_SCALING("VolumeLimitScaling"),
+  WATCH_CACHE_INITIALIZATION_POST_START_HOOK("WatchCacheInitializationPostStartHook"),
   WATCH_LIST_COMPRESSION("WatchListCompression"),
   WEBHOOK_ROUND_TRIP_LOAD_BALANCING("WebhookRoundTripLoadBalancing");
 

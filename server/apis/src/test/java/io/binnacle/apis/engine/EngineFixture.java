@@ -52,6 +52,9 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
   public final ObjectStore store;
   public volatile OperationDispatcher operations;
 
+  /// Why the user may not `create` a connection to a pod.
+  public volatile Optional<String> connectRefusal = Optional.empty();
+
   final StorageBackend backend;
 
   public EngineFixture() throws Exception {
@@ -114,7 +117,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                 new ProxySettings(
                     new Proxy(new OutboundClient(TestBackendTls.create())),
                     ProxySettings.USUAL_ADDRESS_TYPES,
-                    _ -> Optional.empty(),
+                    _ -> connectRefusal,
                     (_, _) -> false),
                 Optional::empty,
                 clock,

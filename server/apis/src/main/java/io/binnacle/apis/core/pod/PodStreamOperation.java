@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.proxy.ConnectAuthorizer;
 import io.binnacle.apis.proxy.ConnectSteps;
 import io.binnacle.apis.proxy.KubeletLocator;
@@ -47,7 +48,10 @@ final class PodStreamOperation implements Operation {
   public Response execute(RequestTarget target) {
     steps.admit(target);
     OperationRequest request = target.request();
-    if (request.verb() != Verb.CREATE) {
+    boolean requiresCreate =
+        FeatureGate.AUTHORIZE_POD_WEBSOCKET_UPGRADE_CREATE_PERMISSION.isEnabledIn(
+            steps.catalog().get().features());
+    if (requiresCreate && request.verb() != Verb.CREATE) {
       authorizer
           .refusal(request)
           .ifPresent(
