@@ -33,3 +33,15 @@ jobs:
     with:
       suites: '["api-differential", "controller-runtime", "differential", "kubectl-cmd"]'
       kubernetes: '1.37'
+
+  weekly-older:
+    name: Weekly, Kubernetes ${{ matrix.kubernetes }}
+    if: github.event.schedule == '17 2 * * 0'
+    strategy:
+      fail-fast: false
+      matrix:
+        kubernetes: ['1.34', '1.35']
+    uses: ./.github/workflows/suites.yml
+    with:
+      suites: '["api-differential"]'
+      kubernetes: ${{ matrix.kubernetes }}

@@ -11,7 +11,6 @@ import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,12 +18,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /// Replays the requests in `testing/compatibility/golden` and compares the responses with those
 /// recorded from kube-apiserver. Needs Python 3 with PyYAML.
@@ -33,83 +31,80 @@ import org.junit.jupiter.params.ParameterizedTest;
 class GoldenIT {
   private static final Path GOLDEN = Checkout.resolve("testing/compatibility/golden");
 
-  private static final Pattern RESULT = Pattern.compile("(\\d+) passed, (\\d+) failed");
+  private static final Pattern RESULT = Pattern.compile("[1-9]\\d* passed, \\d+ failed");
 
   private static final Pattern FAILURE = Pattern.compile("^FAIL \\S+: (.*)$", Pattern.MULTILINE);
 
   @TempDir Path folder;
 
-  /// A file of cases and the share of them that must pass.
-  ///
-  /// @param open cases that do not pass yet and do not count, with what they wait for
-  /// @param differs cases that shall not pass, with the reason
-  record Goal(String file, double share, Map<String, String> open, Map<String, String> differs) {
-    static Goal all(String file) {
-      return new Goal(file, 1.0, Map.of(), Map.of());
-    }
-  }
-
-  private static final List<Goal> GOALS =
+  /// `discovery` is first, because it lists objects of kinds that the other cases create.
+  private static final List<String> FILES =
       List.of(
-          Goal.all("discovery"),
-          Goal.all("protocol"),
-          Goal.all("apply"),
-          new Goal(
-              "lifecycle",
-              1.0,
-              Map.of(),
-              Map.of(
-                  "controllerrevision: create, read, label, list, delete",
-                  "kube-apiserver compares the bytes of `data`: blanks in the body that created it"
-                      + " make every later patch, also one of a label, a change of an immutable"
-                      + " field")),
-          Goal.all("strict"),
-          Goal.all("tables"),
-          Goal.all("validation"),
-          Goal.all("updates"),
-          Goal.all("subresources"),
-          Goal.all("reviews"));
+          "discovery",
+          "protocol",
+          "apply",
+          "lifecycle",
+          "strict",
+          "tables",
+          "validation",
+          "updates",
+          "subresources",
+          "reviews");
+
+  /// kube-apiserver compares the bytes of `data`: blanks in the body that created the object make
+  /// every later patch, also one of a label, a change of an immutable field.
+  private static final String INTENDED_DIFFERENCE =
+      "controllerrevision: create, read, label, list, delete";
+
+  static final List<KubernetesRelease> OTHER_RELEASES =
+      KubernetesRelease.ALL.stream().filter(each -> each != KubernetesRelease.DEFAULT).toList();
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb", external = true)
   void answersAsKubeApiserverDid(Arrangement arrangement) throws Exception {
-    replay(arrangement, TestRun.current().kubernetes().orElse("1.36"));
+    String version = TestRun.current().kubernetes().orElse(KubernetesRelease.DEFAULT.toString());
+    replay(arrangement, version, List.of(GOLDEN, GOLDEN.resolve(version)));
   }
 
-  @Test
-  void answersAsKubeApiserverOfTheLatestVersionDid() throws Exception {
-    replay(Arrangement.alone("memory"), KubernetesRelease.LATEST.toString());
+  /// To save time, an older version gets only the cases in which it differs, except in the long
+  /// tier.
+  @ParameterizedTest
+  @FieldSource("OTHER_RELEASES")
+  void answersAsKubeApiserverOfAnotherVersionDid(KubernetesRelease release) throws Exception {
+    Path differing = GOLDEN.resolve(release.toString());
+    boolean isComplete = release == KubernetesRelease.LATEST || TestRun.current().isLong();
+
+    assertThat(differing).isNotEmptyDirectory();
+    replay(
+        Arrangement.alone("memory"),
+        release.toString(),
+        isComplete ? List.of(GOLDEN, differing) : List.of(differing));
   }
 
-  private void replay(Arrangement arrangement, String version) throws Exception {
-    List<String> missed = new ArrayList<>();
+  private void replay(Arrangement arrangement, String version, List<Path> sources)
+      throws Exception {
+    Path report = folder.resolve("report.txt");
     try (Served server = arrangement.start(folder, "--kubernetes-version=" + version)) {
-      for (Goal goal : GOALS) {
-        Path cases = cases(goal, version, server);
-        Path report = folder.resolve(goal.file() + ".txt");
-        Process replay = startReplay(server, cases, report);
-        assertThat(replay.waitFor(5, TimeUnit.MINUTES)).as("%s ends", cases).isTrue();
-        String text = Files.readString(report, StandardCharsets.UTF_8);
-        Matcher result = RESULT.matcher(text);
-        assertThat(result.find()).as(text).isTrue();
-        List<String> failed = new ArrayList<>();
-        Matcher failure = FAILURE.matcher(text);
-        while (failure.find()) {
-          failed.add(failure.group(1));
-        }
-        int passed = Integer.parseInt(result.group(1));
-        System.err.printf(
-            "golden %s on %s: %d passed, %d failed%n",
-            goal.file(), arrangement, passed, failed.size());
-        failed.removeAll(goal.open().keySet());
-        failed.removeAll(goal.differs().keySet());
-        failed.removeAll(ofOnePort(arrangement).keySet());
-        if (passed < (passed + failed.size()) * goal.share()) {
-          missed.add("%s on %s: %s".formatted(goal, arrangement, text));
-        }
+      List<String> arguments =
+          new ArrayList<>(
+              List.of("--kubeconfig=" + server.kubeconfig(), "--kubernetes=" + version));
+      for (String name : FILES) {
+        arguments.add(cases(name + ".jsonl", sources, server).toString());
+      }
+      Process replay = startReplay(arguments, report);
+      try {
+        assertThat(replay.waitFor(15, TimeUnit.MINUTES)).as("the replay ends").isTrue();
+      } finally {
+        replay.destroy();
       }
     }
-    assertThat(missed).isEmpty();
+    String text = Files.readString(report);
+    assertThat(text).containsPattern(RESULT);
+    assertThat(FAILURE.matcher(text).results().map(failure -> failure.group(1)))
+        .as("cases of Kubernetes %s that fail on %s:%n%s", version, arrangement, text)
+        .filteredOn(name -> !name.equals(INTENDED_DIFFERENCE))
+        .filteredOn(name -> !ofOnePort(arrangement).containsKey(name))
+        .isEmpty();
   }
 
   /// Cases that tell a server's port, with the reason: here each node has another one.
@@ -126,30 +121,26 @@ class GoldenIT {
     return cases;
   }
 
-  /// A case replaces an earlier one with its name.
-  private Path cases(Goal goal, String version, Served server) throws Exception {
-    String recorded = Files.readString(GOLDEN.resolve(goal.file() + ".jsonl"));
-    Path changed = GOLDEN.resolve(version).resolve(goal.file() + ".jsonl");
-    if (Files.exists(changed)) {
-      recorded += Files.readString(changed);
+  /// Joins the files of a name in the directories. A case replaces an earlier one with its name.
+  private Path cases(String file, List<Path> sources, Served server) throws Exception {
+    StringBuilder recorded = new StringBuilder();
+    for (Path source : sources) {
+      if (Files.exists(source.resolve(file))) {
+        recorded.append(Files.readString(source.resolve(file)));
+      }
     }
-    return Files.writeString(
-        folder.resolve(goal.file() + ".jsonl"), RecordedCases.of(recorded, server));
+    return Files.writeString(folder.resolve(file), RecordedCases.of(recorded.toString(), server));
   }
 
-  private static Process startReplay(Served server, Path cases, Path report) {
-    ProcessBuilder replay =
-        new ProcessBuilder(
-                "python3",
-                "-B",
-                GOLDEN.resolve("replay.py").toString(),
-                "--kubeconfig",
-                server.kubeconfig().toString(),
-                cases.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(report.toFile());
+  private static Process startReplay(List<String> arguments, Path report) {
+    List<String> command =
+        new ArrayList<>(List.of("python3", "-B", GOLDEN.resolve("replay.py").toString()));
+    command.addAll(arguments);
     try {
-      return replay.start();
+      return new ProcessBuilder(command)
+          .redirectErrorStream(true)
+          .redirectOutput(report.toFile())
+          .start();
     } catch (IOException e) {
       throw new AssertionError(
           "cannot run python3. Install Python 3.10 or later, then run testing/build-tools/install-tools.",
