@@ -74,6 +74,16 @@ rows:
   create: {spec: {containers: [{name: c, image: i}], volumes: [{name: v, csi: {}}]}}
   outcomes:
     "1.34": "422 Required:spec.volumes[0].csi.driver Invalid:spec.volumes[0].csi.driver"
+    "1.35": "422 Required:spec.volumes[0].csi.driver"
+    "1.36": "422 Required:spec.volumes[0].csi.driver"
+- name: the digest of an image volume is alpha
+  path: /api/v1/namespaces/default/pods
+  create: {spec: {containers: [{name: c, image: i}]}}
+  then:
+  - {subresource: status, body: {status: {containerStatuses: [{name: c, volumeMounts: [{name: v, mountPath: /v, volumeStatus: {image: {imageRef: r}}}]}]}}}
+  fields: [status.containerStatuses.0.volumeMounts.0.name, status.containerStatuses.0.volumeMounts.0.volumeStatus]
+  outcomes:
+    "1.36": "200 status.containerStatuses.0.volumeMounts.0.name"
 - name: a CSI volume without a driver
   path: /api/v1/persistentvolumes
   create: {spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], csi: {volumeHandle: h}}}
@@ -96,6 +106,7 @@ rows:
   outcomes:
     "1.34": "200 warnings:1"
     "1.35": "200 warnings:1"
+    "1.36": "422 Invalid:status.podIPs[0]"
 - name: resizing an init container
   path: /api/v1/namespaces/default/pods
   create: {spec: {containers: [{name: c, image: i}], initContainers: [{name: i, image: i, resources: {requests: {cpu: "1"}}}]}}

@@ -95,9 +95,11 @@ public final class PodKind {
                 FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING,
                 "status.allocatedResources",
                 "status.resources"),
-            inContainerStatuses(FeatureGate.RESOURCE_HEALTH_STATUS, "allocatedResourcesStatus"),
+            inContainerStatuses("ImageVolumeWithDigest", "volumeMounts.*.volumeStatus"),
             inContainerStatuses(
-                FeatureGate.RESOURCE_HEALTH_STATUS_MESSAGE,
+                FeatureGate.RESOURCE_HEALTH_STATUS.gateName(), "allocatedResourcesStatus"),
+            inContainerStatuses(
+                FeatureGate.RESOURCE_HEALTH_STATUS_MESSAGE.gateName(),
                 "allocatedResourcesStatus.*.resources.*.message"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
         .metadataChecks("ephemeralcontainers", AS_CHANGED, AS_NEW)
@@ -125,7 +127,7 @@ public final class PodKind {
         .table(PodKind.class, pod -> PodCells.cells(pod, features.version()));
   }
 
-  private static GatedFields inContainerStatuses(FeatureGate gate, String path) {
+  private static GatedFields inContainerStatuses(String gate, String path) {
     return GatedFields.of(
         gate,
         "status.containerStatuses.*." + path,

@@ -171,9 +171,9 @@ final class PodStatusRules {
     boolean hasIpv6 = false;
     for (ValidatedField address : addresses.items()) {
       ValidatedField ip = address.field("ip").withPath(address.path());
-      boolean isAccepted = AddressRules.checkLegacyIp(ip, stored);
+      AddressRules.checkLegacyIp(ip, stored);
       boolean isAddress = IpAddress.parse(ip.text()).isPresent();
-      boolean isIpv6 = isAccepted ? AddressRules.isIpv6(ip.text()) : ip.text().contains(":");
+      boolean isIpv6 = AddressRules.isIpv6(ip.text());
       hasIpv4 |= isAddress && !isIpv6;
       hasIpv6 |= isAddress && isIpv6;
     }

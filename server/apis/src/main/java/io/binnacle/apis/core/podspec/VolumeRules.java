@@ -3,6 +3,7 @@ package io.binnacle.apis.core.podspec;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.core.volume.InTreeVolumeRules;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
@@ -10,7 +11,6 @@ import io.binnacle.apis.validation.SharedVolumeSourceRules;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -172,12 +172,7 @@ final class VolumeRules {
   }
 
   private static void checkCsi(ValidatedField source) {
-    ValidatedField driver = source.field("driver");
-    driver.requireNonEmpty();
-    if (driver.text().length() > 63) {
-      driver.reportTooLong(63);
-    }
-    driver.reportErrors(NameRules.dnsSubdomain(driver.text().toLowerCase(Locale.ROOT)));
+    CsiDriverNameRules.check(source.field("driver"));
     ValidatedField secret = source.field("nodePublishSecretRef");
     if (secret.isPresent() && secret.field("name").requireNonEmpty()) {
       // Upstream's path lacks `nodePublishSecretRef`.
