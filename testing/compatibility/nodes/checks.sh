@@ -26,6 +26,13 @@ both_replicas_respond() {
     "$(fields pods .metadata.name --selector app=web)" ]
 }
 
+# Starts the pod "traffic", which logs each response of the Service, or "failed".
+start_traffic() {
+  kubectl run traffic --image registry.test/busybox:1 -- \
+    sh -c 'while true; do wget -q -O - http://web || echo failed; sleep 0.5; done'
+  kubectl wait pod/traffic --for condition=Ready --timeout 5m
+}
+
 # serves_signed_certificate NODE
 serves_signed_certificate() {
   openssl s_client -connect "${ADDRESSES[$1]}:10250" -CAfile a/pki/ca.crt -verify_ip "${ADDRESSES[$1]}" \

@@ -56,6 +56,12 @@ is_ready_or_gone() {
   grep 'binnacle is ready' "$1.log" || ! kill -0 "$(< "$1.pid")"
 }
 
+# stop_server NAME SIGNAL
+stop_server() {
+  kill "-$2" "$(< "$1.pid")"
+  wait "$(< "$1.pid")" || true
+}
+
 start_one_server() {
   create_host a "${ADDRESSES[a]}"
   start_server a server --name a --init

@@ -25,12 +25,6 @@ expect_undisturbed() {
   (($(kubectl logs traffic | wc --lines) > responses)) || fail "the requests stopped after $1"
 }
 
-# stop_server NAME SIGNAL
-stop_server() {
-  kill "-$2" "$(< "$1.pid")"
-  wait "$(< "$1.pid")" || true
-}
-
 # renew_kubelet NODE: gives a kubelet the new CA and new certificates. With a bootstrap token instead of a client
 # certificate, the kubelet would start without credentials, and could report NotReady for some seconds.
 renew_kubelet() {
@@ -51,9 +45,7 @@ new_service_responds() {
 create_cluster three-servers
 deploy_web
 await both_replicas_respond
-kubectl run traffic --image registry.test/busybox:1 -- \
-  sh -c 'while true; do wget -q -O - http://web || echo failed; sleep 0.5; done'
-kubectl wait pod/traffic --for condition=Ready --timeout 5m
+start_traffic
 await serves_signed_certificate node-1
 await serves_signed_certificate node-2
 expect "the servers whose addresses no kubelet may claim" '{"a":"10.0.0.1\na\n10.0.0.100","b":"10.0.0.2\nb\n10.0.0.100","c":"10.0.0.3\nc\n10.0.0.100"}' \

@@ -158,6 +158,7 @@ public final class GoProgram {
   private final String sources;
   private final String library;
   private final List<String> building;
+  private final Optional<String> version;
   private final ReentrantLock lock = new ReentrantLock();
   private boolean built;
 
@@ -171,6 +172,17 @@ public final class GoProgram {
   /// @param building the command that builds it
   private GoProgram(
       String name, String module, String sources, String library, List<String> building) {
+    this(name, module, sources, library, building, TestRun.current().kubernetes());
+  }
+
+  private GoProgram(
+      String name,
+      String module,
+      String sources,
+      String library,
+      List<String> building,
+      Optional<String> version) {
+    this.version = version;
     this.name = name;
     this.building = building;
     this.module = module;
@@ -212,6 +224,11 @@ public final class GoProgram {
 
   private static GoProgram ofEtcd(String name, String sources) {
     return new GoProgram(name, "etcd", sources, NO_LIBRARY);
+  }
+
+  /// Returns this program as a minor version of Kubernetes has it, whatever `-Dkubernetes` says.
+  GoProgram inRelease(String minorVersion) {
+    return new GoProgram(name, module, sources, library, building, Optional.of(minorVersion));
   }
 
   /// Skips a test where Go is missing.
@@ -283,12 +300,12 @@ public final class GoProgram {
 
   /// The minor version of Kubernetes that replaces the one in the module's own `go.mod`.
   private Optional<String> otherRelease() {
-    return TestRun.current().kubernetes().filter(_ -> VERSIONED_MODULES.contains(module));
+    return version.filter(_ -> VERSIONED_MODULES.contains(module));
   }
 
   private Path moduleFile() {
     return otherRelease()
-        .map(version -> ModulePaths.GO_SOURCES.resolve("versions").resolve(version + ".mod"))
+        .map(minor -> ModulePaths.GO_SOURCES.resolve("versions").resolve(minor + ".mod"))
         .orElse(moduleFolder().resolve("go.mod"));
   }
 
@@ -316,8 +333,8 @@ public final class GoProgram {
     String release = release();
     String[] numbers = release.substring(1).split("\\.", -1);
     List<String> flags = new ArrayList<>(List.of("-s -w"));
-    for (String version : List.of("component-base/version", "client-go/pkg/version")) {
-      String set = "-X k8s.io/" + version + ".";
+    for (String path : List.of("component-base/version", "client-go/pkg/version")) {
+      String set = "-X k8s.io/" + path + ".";
       flags.add(set + "gitVersion=" + release);
       flags.add(set + "gitMajor=" + numbers[0]);
       flags.add(set + "gitMinor=" + numbers[1]);

@@ -108,6 +108,17 @@ final class RealNodes {
     }
   }
 
+  /// Like [#run], with two arguments: a directory with the programs of a newer Kubernetes version,
+  /// and one with its images.
+  void runUpgrade(String script, Duration within, String version) throws Exception {
+    Path home = directory.resolve(version);
+    RealNodes newer =
+        new RealNodes(home, FOR_CLUSTERS.stream().map(each -> each.inRelease(version)).toList());
+    String images = CACHE.resolve(version).toString();
+    newer.runHelper("prepare.sh", images, "cluster");
+    run(script, within, home.resolve("programs").toString(), images);
+  }
+
   private void runHelper(String script, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of(SCRIPTS.resolve(script).toString()));
     command.addAll(List.of(arguments));
