@@ -55,7 +55,11 @@ final class CounterRules {
         "counterSet");
     if (hasTotalLimits(device)) {
       checkTotal(device, "counters", total(consumptions), MAX_COUNTERS);
-      consumptions.items().forEach(each -> checkReferences(each, slice.field("sharedCounters")));
+      ValidatedField sets = slice.field("sharedCounters");
+      // More sets are invalid anyway, and each reference searches them all.
+      if (sets.size() <= MAX_COUNTERS) {
+        consumptions.items().forEach(each -> checkReferences(each, sets));
+      }
     }
   }
 

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ResourceClaimStrategyTest {
@@ -57,6 +59,23 @@ class ResourceClaimStrategyTest {
         .containsExactly("spec.devices.requests[1].adminAccess" + WORDS);
     assertThat(strategy.validate(asked, in("marked"))).isEmpty();
     assertThat(strategy.validateUpdate(asked, asked, in("other"))).isEmpty();
+  }
+
+  /// A copy of the name for each subrequest would take 50 GB.
+  @Test
+  void aHugeRequestNameIsNotCopiedForEachSubrequest() {
+    String subrequests =
+        IntStream.range(0, 50_000)
+            .mapToObj(i -> "{'name':'s" + i + "'}")
+            .collect(Collectors.joining(","));
+    ObjectValue claim =
+        object(
+            "{'spec':{'devices':{'requests':[{'name':'%s','firstAvailable':[%s]}]}}}"
+                .formatted("n".repeat(1_000_000), subrequests));
+
+    assertThat(Kinds.of("resourceclaims.resource.k8s.io").validateCreate(claim, claim))
+        .extracting(FieldError::path)
+        .contains("spec.devices.requests[0].firstAvailable");
   }
 
   @Test

@@ -84,9 +84,11 @@ record ResourcePool(
             && devices.stream().map(Device::name).distinct().count() == devices.size()
             && devices.stream().allMatch(device -> hasCountersOf(device, counterSets));
     State ifComplete = isValid ? State.USABLE : State.INVALID;
+    // Only 1.34 allocates from an incomplete pool, so there it must be valid too.
+    boolean isJudged = isComplete || (!isValid && !features.version().isAtLeast(1, 35));
     return new ResourcePool(
         id,
-        isComplete ? ifComplete : State.INCOMPLETE,
+        isJudged ? ifComplete : State.INCOMPLETE,
         devices,
         Map.copyOf(counterSets),
         specs.stream().map(Device.Reach::of).toList());

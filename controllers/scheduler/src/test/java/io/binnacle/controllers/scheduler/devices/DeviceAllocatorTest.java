@@ -508,4 +508,12 @@ class DeviceAllocatorTest {
     addSlice("p", 1, 2, "nodeName: node, devices: [{name: a0}]");
     assertThat(outcome("")).isEqualTo(expected);
   }
+
+  @Test
+  void skipsAnIncompletePoolWithDuplicateDevicesOn134() {
+    useVersion("1.34");
+    addSlice("p", 1, 3, "nodeName: node, devices: [{name: a0}]");
+    addSlice("p", 1, 3, "nodeName: node, devices: [{name: a0}]");
+    assertThat(outcome("")).doesNotContain("r=a0");
+  }
 }
