@@ -90,11 +90,21 @@ final class FeatureGatesFlag {
     if (gate.isLocked()) {
       problems.reject(item.text(), refusal + ", feature is locked to " + !isEnabled);
     } else if (release.support(name) == GateSupport.FIXED) {
-      String lacking = isEnabled ? "this feature" : "the behavior without this feature";
-      problems.reject(item.text(), refusal + ", Binnacle does not implement " + lacking);
+      problems.reject(item.text(), refusal + ", " + whyFixed(name, isEnabled));
     } else {
       changed.put(name, isEnabled);
     }
+  }
+
+  private String whyFixed(String gate, boolean isEnabled) {
+    for (KubernetesRelease other : KubernetesRelease.ALL) {
+      if (other.gates().containsKey(gate) && other.support(gate) == GateSupport.IMPLEMENTED) {
+        return "Binnacle does not serve its alpha APIs in Kubernetes %s; use Kubernetes %s"
+            .formatted(release, other);
+      }
+    }
+    return "Binnacle does not implement "
+        + (isEnabled ? "this feature" : "the behavior without this feature");
   }
 
   private String hint(String unknown) {

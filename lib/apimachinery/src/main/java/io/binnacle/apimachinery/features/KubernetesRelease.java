@@ -227,7 +227,7 @@ public final class KubernetesRelease {
       byName.put(row.getFirst(), GateSupport.valueOf(row.get(1)));
     }
     for (FeatureGate gate : FeatureGate.values()) {
-      byName.put(gate.gateName(), GateSupport.IMPLEMENTED);
+      byName.putIfAbsent(gate.gateName(), GateSupport.IMPLEMENTED);
     }
     return Map.copyOf(byName);
   }

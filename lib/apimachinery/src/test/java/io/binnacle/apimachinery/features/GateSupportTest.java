@@ -64,7 +64,15 @@ class GateSupportTest {
   private static List<String> classified(KubernetesRelease release) {
     List<String> names = new ArrayList<>();
     release.rows(TABLE).forEach(row -> names.add(row.getFirst()));
-    Stream.of(FeatureGate.values()).forEach(gate -> names.add(gate.gateName()));
+    Stream.of(FeatureGate.values())
+        .map(FeatureGate::gateName)
+        .filter(gate -> !isImplementedLater(release, gate))
+        .forEach(names::add);
     return names;
+  }
+
+  private static boolean isImplementedLater(KubernetesRelease release, String gate) {
+    return release.support(gate) == GateSupport.FIXED
+        && KubernetesRelease.LATEST.support(gate) == GateSupport.IMPLEMENTED;
   }
 }

@@ -33,6 +33,7 @@ class KubernetesSelectionTest {
           1.36 | ClusterTrustBundleProjection=true,ClusterTrustBundle=true | ClusterTrustBundle ClusterTrustBundleProjection
           1.36 | MemoryQoS=true | MemoryQoS
           1.36 | AllAlpha=false |
+          1.37 | GenericWorkload=true | GenericWorkload
           1.37 | HPAScaleToZero=true |
           1.37 | HPAScaleToZero=false | HPAScaleToZero
           """)
@@ -61,6 +62,8 @@ class KubernetesSelectionTest {
           1.36 | wardle:A=true | component not registered: wardle
           1.37 | HostnameOverride=false | cannot set feature gate HostnameOverride to false, feature is locked to true
           1.36 | HostnameOverride=false | cannot set feature gate HostnameOverride to false, Binnacle does not implement the behavior without this feature
+          1.35 | GenericWorkload=true | cannot set feature gate GenericWorkload to true, Binnacle does not serve its alpha APIs in Kubernetes 1.35; use Kubernetes 1.37
+          1.36 | GenericWorkload=true | cannot set feature gate GenericWorkload to true, Binnacle does not serve its alpha APIs in Kubernetes 1.36; use Kubernetes 1.37
           1.37 | CBORServingAndStorage=true | cannot set feature gate CBORServingAndStorage to true, Binnacle does not implement this feature
           1.36 | ClusterTrustBundleProjection=true | ClusterTrustBundleProjection is enabled, but depends on features that are disabled: [ClusterTrustBundle]
           1.37 | ClusterTrustBundle=false | ClusterTrustBundleProjection is enabled, but depends on features that are disabled: [ClusterTrustBundle]
