@@ -27,6 +27,7 @@ import io.binnacle.admission.podresize.PodResizeValidator;
 import io.binnacle.admission.podsecurity.PodSecurityAdmission;
 import io.binnacle.admission.podsecurity.PodSecuritySettings;
 import io.binnacle.admission.priority.PriorityAdmission;
+import io.binnacle.admission.protection.PodGroupProtection;
 import io.binnacle.admission.protection.StorageObjectInUseProtection;
 import io.binnacle.admission.quota.ResourceQuotaAdmission;
 import io.binnacle.admission.quota.ResourceQuotaSettings;
@@ -112,7 +113,7 @@ public final class BuiltInAdmissionPlugin implements Plugin {
         of("extended-resource-toleration", 1_050, _ -> new ExtendedResourceToleration()),
         reading("default-storage-class", 1_100, DefaultStorageClass::new),
         of("storage-object-in-use-protection", 1_200, _ -> new StorageObjectInUseProtection()),
-        inactive("pod-group-protection", 1_250),
+        of("pod-group-protection", 1_250, _ -> new PodGroupProtection()),
         of(
             "owner-references-permission-enforcement",
             1_300,

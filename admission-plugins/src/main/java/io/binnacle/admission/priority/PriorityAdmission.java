@@ -7,6 +7,7 @@ import static io.binnacle.admission.AdmissionRequests.object;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -23,7 +24,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /// The admission plugin Priority: sets priority and preemption policy of new pods from their
-/// priority class or the default one, and allows only one default class. Thread-safe.
+/// priority class or the default one, and the priority of new PodGroups. Allows only one default
+/// class. Thread-safe.
 public final class PriorityAdmission implements MutatingAdmission, ValidatingAdmission {
   private static final String DEFAULT_POLICY = "PreemptLowerPriority";
 
@@ -37,7 +39,9 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return isCreateOrUpdate(operation)
         && subresource.isEmpty()
-        && (resource.equals(Pod.TYPE.resource()) || resource.equals(PriorityClass.TYPE.resource()));
+        && (resource.equals(Pod.TYPE.resource())
+            || resource.equals(PriorityClass.TYPE.resource())
+            || (resource.equals(PodGroup.TYPE.resource()) && operation == Operation.CREATE));
   }
 
   @Override
@@ -47,6 +51,9 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
 
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
+    if (request.resource().equals(PodGroup.TYPE.resource())) {
+      return withPriority(request, object(request, PodGroup.TYPE));
+    }
     if (!request.resource().equals(Pod.TYPE.resource())) {
       return new Mutation.Unchanged();
     }
@@ -69,11 +76,9 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
 
   private Mutation withPriority(AdmissionRequest request, Pod pod) throws SpiException {
     String name = pod.spec().priorityClassName();
-    Optional<PriorityClass> priorityClass =
-        name.isEmpty() ? defaultClass() : objects.get(PriorityClass.TYPE, "", name);
+    Optional<PriorityClass> priorityClass = classOrDefault(name);
     if (!name.isEmpty() && priorityClass.isEmpty()) {
-      return AdmissionErrors.denyMutation(
-          request, "no PriorityClass with name " + name + " was found");
+      return denyMissingClass(request, name);
     }
     int priority = priorityClass.map(PriorityClass::value).orElse(0);
     String policy =
@@ -108,6 +113,35 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
                 spec.withPriority(priority)
                     .withPreemptionPolicy(policy)
                     .withPriorityClassName(className)));
+  }
+
+  private Mutation withPriority(AdmissionRequest request, PodGroup group) throws SpiException {
+    String name = group.priorityClassName();
+    Optional<PriorityClass> priorityClass = classOrDefault(name);
+    if (!name.isEmpty() && priorityClass.isEmpty()) {
+      return denyMissingClass(request, name);
+    }
+    int priority = priorityClass.map(PriorityClass::value).orElse(0);
+    int requested = group.priority().orElse(priority);
+    if (requested != priority) {
+      return AdmissionErrors.denyMutation(
+          request,
+          "priority set in the pod group ("
+              + requested
+              + ") must match the priority computed ("
+              + priority
+              + ") based on the priority class set in the spec");
+    }
+    return changed(group.withPriority(priorityClass.map(PriorityClass::name).orElse(""), priority));
+  }
+
+  private Optional<PriorityClass> classOrDefault(String name) throws SpiException {
+    return name.isEmpty() ? defaultClass() : objects.get(PriorityClass.TYPE, "", name);
+  }
+
+  private static Mutation denyMissingClass(AdmissionRequest request, String name) {
+    return AdmissionErrors.denyMutation(
+        request, "no PriorityClass with name " + name + " was found");
   }
 
   /// The default class; if concurrent requests created several, the one with the lowest value.

@@ -1,4 +1,4 @@
-/// The admission plugin StorageObjectInUseProtection.
+/// The admission plugins StorageObjectInUseProtection and PodGroupProtection.
 @NullMarked
 package io.binnacle.admission.protection;
 

@@ -4,6 +4,7 @@ import static io.binnacle.admission.Requests.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.Requests;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.Mutation;
@@ -116,6 +117,29 @@ class PriorityAdmissionTest {
 
     assertThat(denied.status().code()).isEqualTo(403);
     assertThat(denied.status().message()).isEqualTo("pods \"p\" is forbidden: " + why);
+  }
+
+  @Test
+  void aPodGroupGetsThePriorityButNoPolicy() throws SpiException {
+    ranking("usual", 10, true, "Never");
+
+    Mutation mutation = plugin.mutate(Requests.create(PodGroup.TYPE.resource(), named("g")));
+
+    assertThat(((Mutation.Changed) mutation).object().object("spec"))
+        .contains(
+            ObjectValue.builder().put("priority", 10).put("priorityClassName", "usual").build());
+  }
+
+  @Test
+  void aPodGroupCannotChooseItsPriority() throws SpiException {
+    ObjectValue group = named("g").withAt(Value.of(7), "spec", "priority");
+
+    Mutation mutation = plugin.mutate(Requests.create(PodGroup.TYPE.resource(), group));
+
+    assertThat(((Mutation.Denied) mutation).status().message())
+        .isEqualTo(
+            "podgroups.scheduling.k8s.io \"g\" is forbidden: priority set in the pod group (7) must"
+                + " match the priority computed (0) based on the priority class set in the spec");
   }
 
   @Test

@@ -40,6 +40,7 @@ import io.binnacle.controllers.nodelifecycle.NodeLifecycleSettings;
 import io.binnacle.controllers.nodettl.NodeTtlController;
 import io.binnacle.controllers.podgc.PodGarbageCollector;
 import io.binnacle.controllers.podgc.PodGarbageCollectorSettings;
+import io.binnacle.controllers.podgroup.PodGroupProtectionController;
 import io.binnacle.controllers.quota.ResourceQuotaController;
 import io.binnacle.controllers.replicaset.ReplicaSetController;
 import io.binnacle.controllers.resourceclaim.ResourceClaimController;
@@ -58,6 +59,7 @@ import io.binnacle.controllers.volumeexpander.VolumeExpander;
 import io.binnacle.controllers.volumeprotection.PvcProtectionController;
 import io.binnacle.controllers.volumeprotection.VolumeAttributesClassProtectionController;
 import io.binnacle.controllers.volumeprotection.VolumeProtectionController;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.views.certificates.v1.ClusterTrustBundle;
@@ -99,6 +101,8 @@ public final class ControllersPlugin implements Plugin {
         BuiltInController.of("disruption-controller", DisruptionController::new)
             .withAlias("disruption")
             .withEventComponent("controllermanager"),
+        BuiltInController.of("podgroup-protection-controller", PodGroupProtectionController::new)
+            .onlyIfServed(PodGroup.TYPE),
         // Garbage, quota and devices
         BuiltInController.of("garbage-collector-controller", GarbageCollector::new)
             .withAlias("garbagecollector")

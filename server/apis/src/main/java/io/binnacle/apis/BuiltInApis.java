@@ -67,7 +67,9 @@ import io.binnacle.apis.resource.DeviceTaintRuleKind;
 import io.binnacle.apis.resource.ResourceClaimKind;
 import io.binnacle.apis.resource.ResourceClaimTemplateKind;
 import io.binnacle.apis.resource.ResourceSliceKind;
+import io.binnacle.apis.scheduling.PodGroupKind;
 import io.binnacle.apis.scheduling.PriorityClassKind;
+import io.binnacle.apis.scheduling.WorkloadKind;
 import io.binnacle.apis.storage.CsiDriverKind;
 import io.binnacle.apis.storage.CsiNodeKind;
 import io.binnacle.apis.storage.CsiStorageCapacityKind;
@@ -206,6 +208,9 @@ public final class BuiltInApis {
         CustomResourceDefinitionKind.definition(features),
         // scheduling.k8s.io/v1
         PriorityClassKind.definition(),
+        // scheduling.k8s.io/v1beta1
+        PodGroupKind.definition(features),
+        WorkloadKind.definition(),
         // coordination.k8s.io/v1
         LeaseKind.definition(),
         // node.k8s.io/v1

@@ -160,20 +160,27 @@ public final class SchemaFile {
       };
     }
 
-    /// A default as the API's comments write it: a quoted string, a number, a boolean or `{}`.
     Optional<Value> value(String prefix) {
-      return find(prefix)
-          .map(
-              text ->
-                  switch (text) {
-                    case "true" -> BoolValue.TRUE;
-                    case "false" -> BoolValue.FALSE;
-                    case "{}" -> ObjectValue.empty();
-                    default ->
-                        text.startsWith("\"")
-                            ? new TextValue(text.substring(1, text.length() - 1))
-                            : NumberValue.of(Long.parseLong(text));
-                  });
+      return find(prefix).map(Facts::parseDefault);
+    }
+
+    /// Parses a default as the API's comments write it: a quoted string, a number, a boolean, or an
+    /// object with at most one member.
+    private static Value parseDefault(String text) {
+      return switch (text) {
+        case "true" -> BoolValue.TRUE;
+        case "false" -> BoolValue.FALSE;
+        case "{}" -> ObjectValue.empty();
+        case String _ when text.startsWith("{\"") -> {
+          int colon = text.indexOf(':');
+          yield ObjectValue.of(
+              text.substring(2, colon - 1),
+              parseDefault(text.substring(colon + 1, text.length() - 1).strip()));
+        }
+        case String _ when text.startsWith("\"") ->
+            new TextValue(text.substring(1, text.length() - 1));
+        default -> NumberValue.of(Long.parseLong(text));
+      };
     }
   }
 }

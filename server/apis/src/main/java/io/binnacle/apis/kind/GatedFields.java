@@ -88,7 +88,8 @@ public record GatedFields(String gate, List<List<String>> paths) implements Gate
 
   private static boolean has(Value value, List<String> path) {
     if (path.isEmpty()) {
-      return true;
+      // Go writes null for a pointer that is not set and has no `omitempty`.
+      return !(value instanceof NullValue);
     }
     List<String> rest = path.subList(1, path.size());
     if (path.getFirst().equals("*")) {

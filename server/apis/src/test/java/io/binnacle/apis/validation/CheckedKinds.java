@@ -30,7 +30,7 @@ final class CheckedKinds {
 
   CheckedKinds(KubernetesFeatures features) {
     this.features = features;
-    this.catalog = BuiltInApis.of(features).catalog();
+    this.catalog = BuiltInApis.of(features).completeCatalog();
     this.defaults = BuiltInApis.of(features).defaulter();
   }
 

@@ -19,6 +19,10 @@ base:
     - {name: v, configMap: {name: x}}
     - {name: e, emptyDir: {}}
 create:
+- change: {/spec/schedulingGroup: {}}
+  kubernetes: "1.37"
+  gates: {GenericWorkload: true}
+  errors: ["spec.schedulingGroup.podGroupName: Invalid value: null: must specify one of: `podGroupName`"]
 - change: {}
 - change: {/spec/containers: null}
   errors:

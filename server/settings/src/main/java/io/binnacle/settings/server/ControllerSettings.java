@@ -51,7 +51,6 @@ final class ControllerSettings {
   /// excludes them.
   private static final Set<String> NOT_IMPLEMENTED =
       Set.of(
-          "podgroup-protection-controller",
           "resourcepoolstatusrequest-controller",
           "selinux-warning-controller",
           "storageversion-garbage-collector-controller");

@@ -237,6 +237,8 @@ objects:
   spec: {driver: example.com, nodeName: a, pool: {name: a, generation: 1, resourceSliceCount: 1}, devices: [{name: a}]}
 
 - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, value: 10}
+- {apiVersion: scheduling.k8s.io/v1beta1, kind: PodGroup, spec: {schedulingPolicy: {gang: {minCount: 2}}}}
+- {apiVersion: scheduling.k8s.io/v1beta1, kind: Workload, spec: {podGroupTemplates: [{name: a, schedulingPolicy: {basic: {}}}]}}
 - {apiVersion: storage.k8s.io/v1, kind: CSIDriver, spec: {}}
 - {apiVersion: storage.k8s.io/v1, kind: CSINode, spec: {drivers: [{name: example.com, nodeID: a}]}}
 - {apiVersion: storage.k8s.io/v1, kind: CSIStorageCapacity, storageClassName: a, capacity: 1Gi}

@@ -66,6 +66,7 @@ public final class PodSpecRules {
       ResourceRequirementRules.checkOverhead(spec.field("overhead"), options);
     }
     WindowsRules.checkOperatingSystem(spec);
+    checkSchedulingGroup(spec.field("schedulingGroup"));
     EnvironmentRules.checkFileVolumes(spec);
   }
 
@@ -158,6 +159,14 @@ public final class PodSpecRules {
     if (spec.field("preemptionPolicy").isPresent()) {
       requireOneOf(spec.field("preemptionPolicy"), "PreemptLowerPriority", "Never");
     }
+  }
+
+  private static void checkSchedulingGroup(ValidatedField group) {
+    ValidatedField name = group.field("podGroupName");
+    if (group.isPresent() && !name.isPresent()) {
+      name.reportInvalid("must specify one of: `podGroupName`");
+    }
+    name.checkIfPresent(NameRules::dnsSubdomain);
   }
 
   private static void checkSubdomain(ValidatedField name) {
