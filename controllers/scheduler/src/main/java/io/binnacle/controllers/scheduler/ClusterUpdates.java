@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
@@ -12,8 +13,10 @@ import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.controller.ReconcileQueue;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodResourceClaimStatus;
@@ -43,7 +46,7 @@ record ClusterUpdates(
     Map<String, QueuedPod> binding,
     ReconcileQueue wakeUps,
     Clock clock,
-    KubernetesVersion version) {
+    KubernetesFeatures features) {
 
   static boolean isPodOrNode(ObjectChange change) {
     return change.resource().equals(Pod.TYPE.resource())
@@ -55,6 +58,8 @@ record ClusterUpdates(
       applyPod(change);
     } else if (change.resource().equals(Node.TYPE.resource())) {
       applyNode(change);
+    } else if (change.resource().equals(PodGroup.TYPE.resource())) {
+      applyGroup(change);
     } else {
       retry(new ClusterChange.OfObject(change.resource(), change.before(), change.after()));
     }
@@ -69,12 +74,40 @@ record ClusterUpdates(
     retry(new ClusterChange.OfNode(before, after));
   }
 
+  private void applyGroup(ObjectChange change) {
+    Optional<PodGroup> before = change.before().map(PodGroup.TYPE::view);
+    Optional<PodGroup> after = change.after().map(PodGroup.TYPE::view);
+    ObjectKey key = after.or(() -> before).orElseThrow().key();
+    after.ifPresentOrElse(cluster.groups()::put, () -> cluster.groups().remove(key));
+    // The scheduler's own report of a failure must not cause a retry.
+    if (!before.map(PodGroup::minCount).equals(after.map(PodGroup::minCount))) {
+      retryGroup(key);
+    }
+  }
+
+  /// Retries the pods of a group.
+  void retryGroup(ObjectKey key) {
+    retryIf(queued -> isMember(queued, key));
+  }
+
+  /// Retries the pods that wait for more pods of their group.
+  private void retryIncompleteGroup(ObjectKey key) {
+    retryIf(queued -> queued.rejectedBy().contains(GroupScheduler.NAME) && isMember(queued, key));
+  }
+
+  private boolean isMember(QueuedPod queued, ObjectKey group) {
+    return cluster.groups().keyOf(queued.pod().uid()).filter(group::equals).isPresent();
+  }
+
   private void applyPod(ObjectChange change) {
     Optional<Pod> before = change.before().map(Pod::of);
     Optional<Pod> after = change.after().map(Pod::of);
     String uid = after.or(() -> before).map(Pod::uid).orElse("");
     before.map(Pod::uid).filter(replaced -> !replaced.equals(uid)).ifPresent(this::removePod);
     Pod current = after.filter(pod -> !needsNoNode(pod)).orElse(null);
+    if (current != null && FeatureGate.GENERIC_WORKLOAD.isEnabledIn(features)) {
+      cluster.groups().addMember(current);
+    }
     if (current == null) {
       removePod(uid);
     } else if (current.spec().nodeName().isEmpty()) {
@@ -86,7 +119,7 @@ record ClusterUpdates(
                   : current.withMetadata(meta -> meta.withManagedFields(List.of()))));
     } else {
       boolean wasAssigned = before.filter(pod -> !pod.spec().nodeName().isEmpty()).isPresent();
-      PodInfo pod = PodInfo.ofAssigned(current, version);
+      PodInfo pod = PodInfo.ofAssigned(current, features.version());
       applyAssigned(exposesPods ? pod : pod.summary(), wasAssigned);
     }
   }
@@ -101,6 +134,19 @@ record ClusterUpdates(
     binding.remove(uid);
     endNomination(uid);
     unassign(uid);
+    cluster.groups().removeMember(uid).ifPresent(this::retryGroup);
+  }
+
+  /// Gives a node to a pod whose binding is about to be written.
+  void assign(QueuedPod queued, String node) {
+    PodInfo pod = queued.pod();
+    if (pod.nominatedNode().equals(node)) {
+      var _ = cluster.nominations().remove(pod.uid());
+    } else {
+      endNomination(pod.uid());
+    }
+    cluster.put(pod.assignedTo(node));
+    binding.put(pod.uid(), queued);
   }
 
   /// Clears the nominated node of a pod, if it has one, and retries the pods that may fit there
@@ -127,6 +173,9 @@ record ClusterUpdates(
     binding.remove(pod.uid());
     var _ = cluster.nominations().remove(pod.uid());
     cluster.put(pod);
+    if (!wasAssigned) {
+      cluster.groups().keyOf(pod.uid()).ifPresent(this::retryIncompleteGroup);
+    }
     if (before.isEmpty() || affectsOthers(before.get(), pod)) {
       retry(new ClusterChange.OfPod(before, Optional.of(pod)));
     } else if (readsWholePods) {
@@ -225,8 +274,7 @@ record ClusterUpdates(
     if (rejectedBy.contains(Extenders.NAME) && !change.isHeartbeat()) {
       return true;
     }
-    Profile profile = Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
-    for (SchedulingPlugin plugin : profile.filters()) {
+    for (SchedulingPlugin plugin : profileOf(queued.pod()).filters()) {
       if (rejectedBy.contains(plugin.name())
           && isConcerned.test(plugin)
           && plugin.mayBeSchedulableAfter(queued.pod(), change)) {
@@ -234,5 +282,9 @@ record ClusterUpdates(
       }
     }
     return false;
+  }
+
+  Profile profileOf(PodInfo waiting) {
+    return Objects.requireNonNull(profiles.get(waiting.schedulerName()));
   }
 }

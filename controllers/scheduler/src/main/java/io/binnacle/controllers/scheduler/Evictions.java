@@ -4,6 +4,7 @@ import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.views.ResourceObject;
 import io.binnacle.views.client.TypedClient;
 import java.util.List;
 
@@ -12,23 +13,44 @@ record Evictions(PodStatusWriter statuses, TypedClient client) {
   /// Another pod has the name by now.
   private static final int CONFLICT = 409;
 
-  /// Deletes the victims gracefully, and clears the nominated node of other pods with a lower
-  /// priority.
+  /// For whom pods are evicted.
+  ///
+  /// @param type `pod` or `podgroup`
+  /// @param node the nominated node; `cluster` for a group, as in kube-scheduler's Events
+  record Preemptor(ResourceObject<?> object, String type, String node, String schedulerName) {}
+
   void run(Step.Preempt step) throws SpiException, InterruptedException {
-    for (PodInfo displaced : step.displaced()) {
-      statuses.nominate(displaced, "", client);
-    }
-    List<PodInfo> victims =
-        step.victims().stream().filter(victim -> !victim.isBeingDeleted()).toList();
-    ConcurrentCalls.forEach(victims, victim -> evict(victim, step)).check();
+    PodInfo pod = step.queued().pod();
+    run(
+        new Preemptor(pod.object(), "pod", step.node(), pod.schedulerName()),
+        step.victims(),
+        step.displaced());
   }
 
-  private void evict(PodInfo victim, Step.Preempt step) throws SpiException {
-    PodInfo preemptor = step.queued().pod();
+  void run(Step.ReportGroup step) throws SpiException, InterruptedException {
+    String schedulerName = step.pods().getFirst().queued().pod().schedulerName();
+    run(
+        new Preemptor(step.group(), "podgroup", "cluster", schedulerName),
+        step.victims(),
+        step.displaced());
+  }
+
+  /// Deletes the victims gracefully, and clears the nominated node of other pods with a lower
+  /// priority.
+  private void run(Preemptor preemptor, List<PodInfo> victims, List<PodInfo> displaced)
+      throws SpiException, InterruptedException {
+    for (PodInfo pod : displaced) {
+      statuses.nominate(pod, "", client);
+    }
+    List<PodInfo> running = victims.stream().filter(victim -> !victim.isBeingDeleted()).toList();
+    ConcurrentCalls.forEach(running, victim -> evict(victim, preemptor)).check();
+  }
+
+  private void evict(PodInfo victim, Preemptor preemptor) throws SpiException {
     try {
-      statuses.markPreempted(victim, preemptor.schedulerName(), client);
+      statuses.markPreempted(victim, preemptor, client);
       if (client.delete(victim.object())) {
-        client.untyped().recordEvent(SchedulerEvents.preempted(victim, preemptor, step.node()));
+        client.untyped().recordEvent(SchedulerEvents.preempted(victim, preemptor));
       }
     } catch (ApiFailure e) {
       if (e.status().code() != CONFLICT) {

@@ -74,7 +74,8 @@ record PodStatusWriter(Clock clock) {
   }
 
   /// Writes that a pod is evicted for one with a higher priority.
-  void markPreempted(PodInfo victim, String schedulerName, TypedClient client) throws ApiFailure {
+  void markPreempted(PodInfo victim, Evictions.Preemptor preemptor, TypedClient client)
+      throws ApiFailure {
     patch(
         victim,
         change(
@@ -83,7 +84,9 @@ record PodStatusWriter(Clock clock) {
                 "DisruptionTarget",
                 true,
                 "PreemptionByScheduler",
-                schedulerName + ": preempting to accommodate a higher priority pod")),
+                preemptor.schedulerName()
+                    + ": preempting to accommodate a higher priority "
+                    + preemptor.type())),
         client);
   }
 

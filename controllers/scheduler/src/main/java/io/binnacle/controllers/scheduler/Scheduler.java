@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
-import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Decision;
@@ -16,16 +15,17 @@ import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,7 +42,6 @@ final class Scheduler {
   /// any change of the pod, such as the report of its failure, cancels the delay of that key.
   private static final ObjectKey TIMER = new ObjectKey("", "timer");
 
-  private final Map<String, Profile> profiles;
   private final Clock clock;
   private final ReconcileQueue wakeUps;
 
@@ -62,17 +61,22 @@ final class Scheduler {
 
   private final SuspendedSteps suspended = new SuspendedSteps();
   private final ClusterUpdates updates;
+  private final GroupScheduler groups;
+
+  /// The steps for the pods of a group that no worker has taken yet.
+  private final Deque<Step> decided = new ArrayDeque<>();
+
+  private boolean hasResumedGroups;
 
   /// @param profiles by their `schedulerName`
   /// @param wakeUps receives the keys of pods, each of which wakes a worker
   Scheduler(
       Map<String, Profile> profiles,
       PodBackoff backoff,
-      KubernetesVersion version,
+      KubernetesFeatures features,
       Clock clock,
       RandomGenerator random,
       ReconcileQueue wakeUps) {
-    this.profiles = Map.copyOf(profiles);
     this.clock = clock;
     this.wakeUps = wakeUps;
     this.queue = new SchedulingQueue(backoff);
@@ -81,7 +85,7 @@ final class Scheduler {
     boolean exposesPods = profiles.values().stream().anyMatch(Profile::exposesPods);
     this.updates =
         new ClusterUpdates(
-            this.profiles,
+            Map.copyOf(profiles),
             readsWholePods,
             exposesPods,
             cluster,
@@ -89,7 +93,8 @@ final class Scheduler {
             binding,
             wakeUps,
             clock,
-            version);
+            features);
+    this.groups = new GroupScheduler(cluster, queue, search, updates, this::withdraw, clock);
   }
 
   /// Queues a change. Never waits for a worker.
@@ -120,6 +125,13 @@ final class Scheduler {
     try {
       while (true) {
         changes.drainTo(updates::apply);
+        if (!hasResumedGroups) {
+          hasResumedGroups = true;
+          distribute(groups.resumeInterrupted());
+        }
+        if (!decided.isEmpty()) {
+          return Optional.of(decided.remove());
+        }
         Optional<Step> resumed =
             suspended.resume(
                 changes.dependencyChanges(), clock.instant(), binding.keySet(), updates::release);
@@ -127,14 +139,31 @@ final class Scheduler {
           return resumed;
         }
         Optional<QueuedPod> next = queue.poll(clock.instant());
-        if (next.isEmpty() || !keepIfGated(next.get())) {
-          return next.map(this::schedule);
+        if (next.isEmpty()) {
+          return Optional.empty();
+        }
+        if (!keepIfGated(next.get())) {
+          Optional<ObjectKey> group = cluster.groups().keyOf(next.get().pod().uid());
+          if (group.isEmpty()) {
+            return next.map(this::schedule);
+          }
+          distribute(groups.schedule(next.get(), group.get()));
         }
       }
     } finally {
       updateWaitsForChanges();
       setTimer();
       lock.unlock();
+    }
+  }
+
+  /// Wakes workers for steps, so that they are carried out in parallel.
+  private void distribute(List<Step> steps) {
+    decided.addAll(steps);
+    for (Step step : steps) {
+      if (step instanceof Step.Bind bind) {
+        wakeUps.add(bind.queued().pod().key());
+      }
     }
   }
 
@@ -151,7 +180,7 @@ final class Scheduler {
   }
 
   Profile profileOf(QueuedPod queued) {
-    return Objects.requireNonNull(profiles.get(queued.pod().schedulerName()));
+    return updates.profileOf(queued.pod());
   }
 
   private void updateWaitsForChanges() {
@@ -180,25 +209,9 @@ final class Scheduler {
   }
 
   private Step assign(QueuedPod queued, String node, Profile profile) {
-    PodInfo pod = queued.pod();
-    NodeInfo info = cluster.node(node).orElseThrow();
-    List<PreBind> work = new ArrayList<>();
-    try {
-      for (SchedulingPlugin plugin : profile.filters()) {
-        plugin.reserve(pod, info, cluster).ifPresent(work::add);
-      }
-    } catch (SchedulingException e) {
-      work.forEach(PreBind::release);
-      throw e;
-    }
-    if (pod.nominatedNode().equals(node)) {
-      var _ = cluster.nominations().remove(pod.uid());
-    } else {
-      updates.endNomination(pod.uid());
-    }
-    cluster.put(pod.assignedTo(node));
-    binding.put(pod.uid(), queued);
-    return new Step.Bind(queued, node, List.copyOf(work), /* isResumed= */ false);
+    List<PreBind> work = profile.reserve(queued.pod(), node, cluster);
+    updates.assign(queued, node);
+    return new Step.Bind(queued, node, work, /* isResumed= */ false);
   }
 
   private Step runPostFilters(QueuedPod queued, Decision.Unschedulable failure, Profile profile) {
@@ -234,7 +247,10 @@ final class Scheduler {
         failure.diagnosis().plugins(),
         clock.instant());
     return new Step.ReportUnschedulable(
-        queued, message(failure, reasons), endsNomination, List.copyOf(writes));
+        queued,
+        message(failure, reasons),
+        endsNomination ? "" : pod.nominatedNode(),
+        List.copyOf(writes));
   }
 
   /// Returns the message of a pod's condition, with the results of the post filters.
@@ -279,9 +295,7 @@ final class Scheduler {
     queue.hold(pod.uid());
     List<PodInfo> evicted = new ArrayList<>();
     for (PodInfo victim : victims.pods()) {
-      Optional<Step.Bind> step = suspended.remove(victim.uid());
-      if (step.isPresent()) { // Its binding is not written yet: it can get another node.
-        var _ = releaseAndRetry(step.get());
+      if (withdraw(victim)) {
         displaced.add(victim.withNominatedNode(victims.node()));
       } else {
         evicted.add(victim);
@@ -289,6 +303,17 @@ final class Scheduler {
     }
     return new Step.Preempt(
         queued, message(failure, List.of(result)), victims.node(), evicted, List.copyOf(displaced));
+  }
+
+  /// Queues a victim again if its binding is not written yet: it can get another node.
+  ///
+  /// @return false if it must be evicted
+  private boolean withdraw(PodInfo victim) {
+    Optional<Step.Bind> step = suspended.remove(victim.uid());
+    if (step.isPresent()) {
+      var _ = releaseAndRetry(step.get());
+    }
+    return step.isPresent();
   }
 
   private void retryLater(QueuedPod queued) {
@@ -312,6 +337,7 @@ final class Scheduler {
     lock.lockInterruptibly();
     try {
       return queue.hasNext()
+          || !decided.isEmpty()
           || suspended.hasNext(changes.dependencyChanges())
           || (waitsForChanges && !changes.isEmpty());
     } finally {
@@ -361,7 +387,13 @@ final class Scheduler {
   boolean requeueAfterFailedBinding(Step.Bind step) {
     lock.lock();
     try {
-      return releaseAndRetry(step);
+      boolean isQueued = releaseAndRetry(step);
+      PodInfo pod = step.queued().pod();
+      if (isQueued && cluster.groups().keyOf(pod.uid()).isPresent()) {
+        // The other pods of its group are being bound, so its room is kept for the next attempt.
+        cluster.nominations().put(pod.withNominatedNode(step.node()), step.node());
+      }
+      return isQueued;
     } finally {
       lock.unlock();
     }
@@ -379,18 +411,21 @@ final class Scheduler {
     return true;
   }
 
-  /// Must be called when the victims of a pod are being deleted.
+  /// Must be called for the pods that the queue holds, when their failure has been reported and
+  /// their victims are being deleted.
   ///
-  /// @param isComplete false if some could not be evicted
-  void finishPreemption(QueuedPod queued, boolean isComplete) {
+  /// @param awaitsChange false to try them again after a backoff. Whatever has refused a request,
+  ///   for example a webhook, may refuse it again
+  void release(List<QueuedPod> pods, boolean awaitsChange) {
     lock.lock();
     try {
-      String uid = queued.pod().uid();
-      if (!isComplete) {
-        // Whatever has refused the evictions, for example a webhook, may refuse them again.
-        queue.takeUnschedulable(uid).ifPresent(this::retryLater);
-      } else if (queue.release(uid, clock.instant())) {
-        wakeUps.add(queued.pod().key());
+      for (QueuedPod queued : pods) {
+        String uid = queued.pod().uid();
+        if (!awaitsChange) {
+          queue.takeUnschedulable(uid).ifPresent(this::retryLater);
+        } else if (queue.release(uid, clock.instant())) {
+          wakeUps.add(queued.pod().key());
+        }
       }
       setTimer();
     } finally {

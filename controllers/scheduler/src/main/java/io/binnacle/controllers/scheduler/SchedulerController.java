@@ -9,6 +9,7 @@ import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.controllers.scheduler.volumes.VolumeObjects;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -16,7 +17,7 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -58,10 +59,11 @@ final class SchedulerController implements TypedController, Lifecycle {
   private final Map<String, Profile> profiles;
   private final List<SchedulingPlugin> plugins;
   private final PodBackoff backoff;
-  private final KubernetesVersion version;
+  private final KubernetesFeatures features;
   private final Clock clock;
   private final RandomGenerator random;
   private final StepExecution execution;
+  private final Optional<ScheduledGroups> scheduledGroups;
   private final Deque<Lifecycle> started = new ArrayDeque<>();
   private Optional<Scheduler> scheduler = Optional.empty();
 
@@ -71,14 +73,19 @@ final class SchedulerController implements TypedController, Lifecycle {
     this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
     this.pods = TypedInformer.of(context, Pod.TYPE);
     this.backoff = backoff;
-    this.version = context.kubernetesFeatures().version();
+    this.features = context.kubernetesFeatures();
     this.clock = context.clock();
     this.random = context.random();
+    PodGroupStatusWriter groupStatuses = new PodGroupStatusWriter(clock);
     this.execution =
         new StepExecution(
             new PodStatusWriter(clock),
-            FeatureGate.NOMINATED_NODE_NAME_FOR_EXPECTATION.isEnabledIn(
-                context.kubernetesFeatures()));
+            groupStatuses,
+            FeatureGate.NOMINATED_NODE_NAME_FOR_EXPECTATION.isEnabledIn(features));
+    this.scheduledGroups =
+        features.serves(PodGroup.TYPE.resource())
+            ? Optional.of(new ScheduledGroups(context, profiles.keySet(), groupStatuses))
+            : Optional.empty();
   }
 
   @Override
@@ -88,7 +95,7 @@ final class SchedulerController implements TypedController, Lifecycle {
 
   @Override
   public void setQueue(ReconcileQueue queue) {
-    scheduler = Optional.of(new Scheduler(profiles, backoff, version, clock, random, queue));
+    scheduler = Optional.of(new Scheduler(profiles, backoff, features, clock, random, queue));
   }
 
   @Override
@@ -121,6 +128,10 @@ final class SchedulerController implements TypedController, Lifecycle {
     others.add(Node.TYPE.resource());
     others.add(Namespace.TYPE.resource());
     plugins.forEach(plugin -> others.addAll(plugin.watchedResources()));
+    if (scheduledGroups.isPresent()) {
+      others.add(PodGroup.TYPE.resource());
+      triggers.addAll(scheduledGroups.get().changeTriggers());
+    }
     others.remove(Pod.TYPE.resource());
     for (GroupVersionResource resource : others) {
       triggers.add(
@@ -171,6 +182,9 @@ final class SchedulerController implements TypedController, Lifecycle {
     Optional<Step> step = RequestMemory.UNLIMITED.during(scheduler()::next);
     if (step.isPresent()) {
       execution.run(step.get(), scheduler(), client);
+    }
+    if (scheduledGroups.isPresent()) {
+      scheduledGroups.get().reconcile(key, client);
     }
     return scheduler().hasNext() ? new Result.Again(Duration.ZERO) : new Result.Done();
   }

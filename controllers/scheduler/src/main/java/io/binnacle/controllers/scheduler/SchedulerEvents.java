@@ -31,14 +31,15 @@ final class SchedulerEvents {
         pod.schedulerName());
   }
 
-  static ActionEvent preempted(PodInfo victim, PodInfo preemptor, String node) {
+  static ActionEvent preempted(PodInfo victim, Evictions.Preemptor preemptor) {
     return new ActionEvent(
         victim.object().withTypeMeta().json(),
         Optional.of(preemptor.object().withTypeMeta().json()),
         EventType.NORMAL,
         "Preempted",
         "Preempting",
-        "Preempted by pod " + preemptor.uid() + " on node " + node,
+        "Preempted by %s %s on node %s"
+            .formatted(preemptor.type(), preemptor.object().uid(), preemptor.node()),
         preemptor.schedulerName());
   }
 }

@@ -4,12 +4,13 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
+import io.binnacle.kinds.pod.PodGroup;
 import java.util.List;
+import java.util.Optional;
 
-/// What must be written after a pod was scheduled or found unschedulable.
+/// What must be written after a pod was scheduled or found unschedulable. `queued` is the pod as it
+/// was when the scheduler looked for a node.
 sealed interface Step {
-  /// The pod as it was when the scheduler looked for a node.
-  QueuedPod queued();
 
   /// Bind the pod to a node.
   ///
@@ -24,10 +25,10 @@ sealed interface Step {
 
   /// Report why no node was found.
   ///
-  /// @param endsNomination whether to clear the pod's nominated node
+  /// @param nominatedNode the pod's nominated node from now on; empty for none
   /// @param writes the requests of `PostFilter` plugins
   record ReportUnschedulable(
-      QueuedPod queued, String message, boolean endsNomination, List<ApiWrite> writes)
+      QueuedPod queued, String message, String nominatedNode, List<ApiWrite> writes)
       implements Step {}
 
   /// Report that a plugin or extender could not judge the pod, and clear its nominated node.
@@ -40,4 +41,25 @@ sealed interface Step {
   record Preempt(
       QueuedPod queued, String message, String node, List<PodInfo> victims, List<PodInfo> displaced)
       implements Step {}
+
+  /// Clear the nominated node of a pod whose group cannot be tried.
+  record EndNomination(QueuedPod queued) implements Step {}
+
+  /// Report why a group gets no nodes, and evict pods for it. The queue holds its pods meanwhile.
+  ///
+  /// @param message for the group's condition; empty if enough of its pods have nodes already
+  /// @param victims the pods to evict
+  /// @param displaced victims that have lost their node before they were bound to it
+  /// @param isRetried whether to try the group again after a backoff, even if nothing changes
+  record ReportGroup(
+      PodGroup group,
+      Optional<String> message,
+      List<ReportUnschedulable> pods,
+      List<PodInfo> victims,
+      List<PodInfo> displaced,
+      boolean isRetried)
+      implements Step {}
+
+  /// Report in a group's condition that its pods could not be judged.
+  record ReportGroupError(PodGroup group, String message) implements Step {}
 }

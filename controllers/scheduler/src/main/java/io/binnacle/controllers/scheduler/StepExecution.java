@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Extenders;
@@ -7,17 +8,20 @@ import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreBind.Progress;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.Binding;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Carries out the steps that the [Scheduler] returns: writes bindings, statuses and Events.
 ///
 /// @param announcesNode whether `nominatedNodeName` shows the node while `PreBind` plugins work
-record StepExecution(PodStatusWriter statuses, boolean announcesNode) {
+record StepExecution(
+    PodStatusWriter statuses, PodGroupStatusWriter groupStatuses, boolean announcesNode) {
   private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
   void run(Step step, Scheduler scheduler, TypedClient client)
@@ -28,14 +32,17 @@ record StepExecution(PodStatusWriter statuses, boolean announcesNode) {
       case Step.ReportError(QueuedPod queued, String message) ->
           reportFailure(queued.pod(), "SchedulerError", message, "", client);
       case Step.Preempt preempt -> preempt(preempt, scheduler, client);
+      case Step.EndNomination(QueuedPod queued) -> statuses.nominate(queued.pod(), "", client);
+      case Step.ReportGroup report -> reportGroup(report, scheduler, client);
+      case Step.ReportGroupError(PodGroup group, String message) ->
+          groupStatuses.markUnscheduled(group, "SchedulerError", message, client);
     }
   }
 
   private void reportUnschedulable(Step.ReportUnschedulable step, TypedClient client)
       throws SpiException {
     PodInfo pod = step.queued().pod();
-    String nominatedNode = step.endsNomination() ? "" : pod.nominatedNode();
-    reportFailure(pod, "Unschedulable", step.message(), nominatedNode, client);
+    reportFailure(pod, "Unschedulable", step.message(), step.nominatedNode(), client);
     for (ApiWrite write : step.writes()) {
       write.run(client);
     }
@@ -150,7 +157,24 @@ record StepExecution(PodStatusWriter statuses, boolean announcesNode) {
       new Evictions(statuses, client).run(step);
       isComplete = true;
     } finally {
-      scheduler.finishPreemption(step.queued(), isComplete);
+      scheduler.release(List.of(step.queued()), isComplete);
+    }
+  }
+
+  private void reportGroup(Step.ReportGroup step, Scheduler scheduler, TypedClient client)
+      throws SpiException, InterruptedException {
+    boolean isComplete = false;
+    try {
+      ConcurrentCalls.forEach(step.pods(), pod -> reportUnschedulable(pod, client)).check();
+      new Evictions(statuses, client).run(step);
+      if (step.message().isPresent()) {
+        groupStatuses.markUnscheduled(step.group(), "Unschedulable", step.message().get(), client);
+      }
+      isComplete = true;
+    } finally {
+      scheduler.release(
+          step.pods().stream().map(Step.ReportUnschedulable::queued).toList(),
+          isComplete && !step.isRetried());
     }
   }
 }

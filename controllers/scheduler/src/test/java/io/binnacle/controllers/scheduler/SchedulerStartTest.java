@@ -20,7 +20,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SchedulerStartTest {
-  private static final class NoWorkers implements ReconcileQueue {
+  static final class NoWorkers implements ReconcileQueue {
     @Override
     public void add(ObjectKey key) {}
 
@@ -37,7 +37,7 @@ class SchedulerStartTest {
         new Scheduler(
             Map.of(profile.schedulerName(), profile),
             PodBackoff.DEFAULT,
-            KubernetesRelease.DEFAULT.defaults().version(),
+            KubernetesRelease.DEFAULT.defaults(),
             Clock.systemUTC(),
             new Random(1),
             new NoWorkers());

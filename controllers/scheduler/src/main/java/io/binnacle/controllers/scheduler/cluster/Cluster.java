@@ -30,6 +30,7 @@ public final class Cluster {
   private final PodCounts counts = new PodCounts();
   private final ExistingAffinityTerms affinityTerms = new ExistingAffinityTerms();
   private final Nominations nominations = new Nominations();
+  private final PodGroups groups = new PodGroups();
 
   public Optional<NodeInfo> node(String name) {
     return nodes.get(name);
@@ -140,6 +141,10 @@ public final class Cluster {
 
   public Nominations nominations() {
     return nominations;
+  }
+
+  public PodGroups groups() {
+    return groups;
   }
 
   /// Returns a pod that is assigned to a node.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The waiting pods with a nominated node, on which other pods are evicted for them. Not
 /// thread-safe.
@@ -33,6 +34,16 @@ public final class Nominations {
       podsByNode.remove(node);
     }
     return Optional.ofNullable(removed);
+  }
+
+  /// Computes something as if some pods had no nominated nodes.
+  public <T> T ignoring(List<PodInfo> pods, Supplier<T> computation) {
+    List<PodInfo> removed = pods.stream().flatMap(pod -> remove(pod.uid()).stream()).toList();
+    try {
+      return computation.get();
+    } finally {
+      removed.forEach(pod -> put(pod, pod.nominatedNode()));
+    }
   }
 
   /// Returns the pods that have a certain nominated node.

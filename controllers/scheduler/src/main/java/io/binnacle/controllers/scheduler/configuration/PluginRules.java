@@ -23,6 +23,10 @@ record PluginRules(
   private static final Set<String> REMOVED =
       Set.of("AzureDiskLimits", "CinderLimits", "EBSLimits", "GCEPDLimits");
 
+  private static final String GANG_SCHEDULING = "GangScheduling";
+  private static final String GATE_DECIDES =
+      "only the feature gate GenericWorkload enables and disables gang scheduling";
+
   static PluginSet setOf(ValidatedField plugins, String point) {
     return PluginSet.of(plugins.object(), point);
   }
@@ -51,6 +55,8 @@ record PluginRules(
       plugin.report("plugin " + FieldError.quote(name) + " does not exist");
     } else if (!upstream.implementsPoint(name, point)) {
       plugin.report("plugin " + FieldError.quote(name) + " does not extend " + point);
+    } else if (name.equals(GANG_SCHEDULING)) {
+      ignored.add(plugin, GATE_DECIDES);
     } else if (!PluginCatalog.defaults().containsKey(name)) {
       ignored.add(plugin, "the plugin " + name + " is not implemented");
     } else if (plugin.field("weight").integer().orElse(0) < 0) {
@@ -62,6 +68,8 @@ record PluginRules(
     String name = plugin.field("name").text();
     if (PluginCatalog.ALWAYS_ENABLED.contains(name)) {
       ignored.add(plugin, "the plugin " + name + " cannot be disabled");
+    } else if (name.equals(GANG_SCHEDULING)) {
+      ignored.add(plugin, GATE_DECIDES);
     } else if (!name.equals(PluginSet.ALL)
         && !upstream.exists(name)
         && !outOfTree.isInstalled(name)) {

@@ -1,5 +1,9 @@
 package io.binnacle.controllers.scheduler.framework;
 
+import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,6 +48,23 @@ public record Profile(
   /// Returns the plugins that filter or score nodes, some of them twice.
   public Stream<SchedulingPlugin> plugins() {
     return Stream.concat(filters.stream(), scores.stream().map(WeightedPlugin::plugin));
+  }
+
+  /// Lets all plugins reserve what a pod needs on a node. If one fails, nothing stays reserved.
+  ///
+  /// @return what must be done before the pod is bound
+  public List<PreBind> reserve(PodInfo pod, String node, Cluster cluster) {
+    NodeInfo info = cluster.node(node).orElseThrow();
+    List<PreBind> work = new ArrayList<>();
+    try {
+      for (SchedulingPlugin plugin : filters) {
+        plugin.reserve(pod, info, cluster).ifPresent(work::add);
+      }
+    } catch (SchedulingException e) {
+      work.forEach(PreBind::release);
+      throw e;
+    }
+    return List.copyOf(work);
   }
 
   /// Returns the number of feasible nodes after which the search ends.

@@ -23,6 +23,28 @@ public record Trial(PodInfo pod, NodeInfo node, Filters filters) {
     return new Trial(pod, node.without(other), filters.withoutPod(other, node));
   }
 
+  /// Adds an assigned pod to its own node again, which need not be the node of this trial.
+  public Trial withAssigned(PodInfo other, Cluster cluster) {
+    if (other.node().equals(node.name())) {
+      return with(other);
+    }
+    return cluster
+        .node(other.node())
+        .map(host -> new Trial(pod, node, filters.withPod(other, host.without(other))))
+        .orElse(this);
+  }
+
+  /// Removes an assigned pod from its own node, which need not be the node of this trial.
+  public Trial withoutAssigned(PodInfo other, Cluster cluster) {
+    if (other.node().equals(node.name())) {
+      return without(other);
+    }
+    return cluster
+        .node(other.node())
+        .map(host -> new Trial(pod, node, filters.withoutPod(other, host)))
+        .orElse(this);
+  }
+
   public Optional<Rejection> check(Cluster cluster) {
     return check(cluster, new HashSet<>());
   }

@@ -26,6 +26,8 @@ import java.util.random.RandomGenerator;
 public record Preemption(
     TypedInformer<PodDisruptionBudget> budgets, RandomGenerator random, KubernetesVersion version)
     implements PostFilter {
+  static final String POLICY_NEVER = "not eligible due to preemptionPolicy=Never.";
+
   private static final String PREFIX = "preemption: ";
 
   /// The number of candidates after which the search ends, in percent of the nodes, but at least
@@ -52,8 +54,7 @@ public record Preemption(
         nodes.add(node);
       }
     }
-    VictimSelection selection =
-        new VictimSelection(cluster, new DisruptionBudgets(budgets.list(), version));
+    VictimSelection selection = selection(cluster);
     int maxCandidates = Math.max(nodes.size() * CANDIDATES_PERCENTAGE / 100, MIN_CANDIDATES);
     int start = nodes.isEmpty() ? 0 : random.nextInt(nodes.size());
     List<Victims> candidates = new ArrayList<>();
@@ -68,6 +69,10 @@ public record Preemption(
     return candidates.isEmpty()
         ? new Result.Fails(PREFIX + message(rejections, cluster), /* endsNomination= */ true)
         : new Result.Preempts(candidates, this::describe);
+  }
+
+  VictimSelection selection(Cluster cluster) {
+    return new VictimSelection(cluster, new DisruptionBudgets(budgets.list(), version));
   }
 
   private String describe(Victims victims) {
@@ -86,26 +91,30 @@ public record Preemption(
 
   /// Returns why no pods may be evicted for this one.
   private static Optional<String> ineligibility(PodInfo pod, Diagnosis diagnosis, Cluster cluster) {
-    if (pod.object().spec().preemptionPolicy().orElse("").equals("Never")) {
-      return Optional.of("not eligible due to preemptionPolicy=Never.");
+    if (neverPreempts(pod)) {
+      return Optional.of(POLICY_NEVER);
     }
     boolean isUnresolvable =
         diagnosis.rejectionOf(pod.nominatedNode()).filter(Rejection::isUnresolvable).isPresent();
-    boolean awaitsVictims =
-        !isUnresolvable
-            && cluster
-                .node(pod.nominatedNode())
-                .filter(
-                    node -> node.pods().stream().anyMatch(other -> isBeingPreempted(other, pod)))
-                .isPresent();
-    return awaitsVictims
+    return !isUnresolvable && awaitsVictims(pod, cluster)
         ? Optional.of("not eligible due to a terminating pod on the nominated node.")
         : Optional.empty();
   }
 
-  private static boolean isBeingPreempted(PodInfo other, PodInfo pod) {
-    return other.priority() < pod.priority()
-        && other.isBeingDeleted()
+  static boolean neverPreempts(PodInfo pod) {
+    return pod.object().spec().preemptionPolicy().orElse("").equals("Never");
+  }
+
+  /// Whether the victims of a preemption are still terminating on a pod's nominated node.
+  static boolean awaitsVictims(PodInfo pod, Cluster cluster) {
+    return cluster.node(pod.nominatedNode()).stream()
+        .flatMap(node -> node.pods().stream())
+        .filter(Preemption::isBeingPreempted)
+        .anyMatch(other -> DisruptionUnit.priorityOf(other, cluster) < pod.priority());
+  }
+
+  private static boolean isBeingPreempted(PodInfo other) {
+    return other.isBeingDeleted()
         && Conditions.isTrue(other.object(), "DisruptionTarget")
         && Conditions.find(other.object(), "DisruptionTarget")
             .filter(condition -> condition.reason().equals("PreemptionByScheduler"))

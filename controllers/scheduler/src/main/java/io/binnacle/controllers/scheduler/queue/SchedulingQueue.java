@@ -116,6 +116,13 @@ public final class SchedulingQueue {
     return Optional.of(next.tried(now));
   }
 
+  /// Removes a pod before its turn, to try it together with another.
+  public Optional<QueuedPod> take(String uid, Instant now) {
+    Optional<QueuedPod> taken = find(uid).map(queued -> queued.tried(now));
+    remove(uid);
+    return taken;
+  }
+
   private Optional<QueuedPod> oldestUnschedulable() {
     return unschedulable.values().stream()
         .filter(queued -> !held.containsKey(queued.pod().uid()))
@@ -166,15 +173,21 @@ public final class SchedulingQueue {
     held.put(uid, false);
   }
 
+  public boolean isHeld(String uid) {
+    return held.containsKey(uid);
+  }
+
   /// Lets a pod be tried again.
   ///
   /// @return whether it is tried now, because there was a change meanwhile after which it may be
   ///   schedulable
   public boolean release(String uid, Instant now) {
     Boolean hasChanged = held.remove(uid);
-    return hasChanged != null
-        && hasChanged
-        && !retry(queued -> queued.pod().uid().equals(uid), now).isEmpty();
+    QueuedPod queued = hasChanged != null && hasChanged ? unschedulable.get(uid) : null;
+    if (queued != null) {
+      activate(queued, now);
+    }
+    return queued != null;
   }
 
   /// Removes an unschedulable pod.
@@ -204,10 +217,12 @@ public final class SchedulingQueue {
         retried.add(queued);
       }
     }
-    for (QueuedPod queued : retried) {
-      unschedulable.remove(queued.pod().uid());
-      (queued.backoffEnd().isAfter(now) ? backoff : active).add(queued);
-    }
+    retried.forEach(queued -> activate(queued, now));
     return retried;
+  }
+
+  private void activate(QueuedPod queued, Instant now) {
+    unschedulable.remove(queued.pod().uid());
+    (queued.backoffEnd().isAfter(now) ? backoff : active).add(queued);
   }
 }

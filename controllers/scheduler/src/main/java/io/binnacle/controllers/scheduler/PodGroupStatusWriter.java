@@ -1,0 +1,62 @@
+package io.binnacle.controllers.scheduler;
+
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.PodGroup;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.meta.v1.Condition;
+import java.time.Clock;
+import java.util.Optional;
+
+/// Writes the condition `PodGroupInitiallyScheduled`. Once it is `True`, it stays so.
+record PodGroupStatusWriter(Clock clock) {
+  private static final int NOT_FOUND = 404;
+
+  /// The group has changed.
+  private static final int CONFLICT = 409;
+
+  private static final int MAX_ATTEMPTS = 5;
+  private static final String SCHEDULED = "PodGroupInitiallyScheduled";
+
+  static boolean isScheduled(PodGroup group) {
+    return Conditions.isTrue(group, SCHEDULED);
+  }
+
+  void markScheduled(PodGroup group, TypedClient client) throws ApiFailure {
+    write(group, Conditions.of(SCHEDULED, true, "Scheduled", ""), client);
+  }
+
+  /// @param reason `Unschedulable` or `SchedulerError`
+  void markUnscheduled(PodGroup group, String reason, String message, TypedClient client)
+      throws ApiFailure {
+    write(group, Conditions.of(SCHEDULED, false, reason, message), client);
+  }
+
+  private void write(PodGroup group, Condition condition, TypedClient client) throws ApiFailure {
+    Optional<PodGroup> current = Optional.of(group);
+    for (int attempt = 0; attempt < MAX_ATTEMPTS && current.isPresent(); attempt++) {
+      if (writeIfUnchanged(current.get(), condition, client)) {
+        return;
+      }
+      current =
+          client.fetch(PodGroup.TYPE, group.key()).filter(now -> now.uid().equals(group.uid()));
+    }
+  }
+
+  private boolean writeIfUnchanged(PodGroup group, Condition condition, TypedClient client)
+      throws ApiFailure {
+    if (isScheduled(group) || Conditions.has(group, condition)) {
+      return true;
+    }
+    Condition current = condition.withObservedGeneration(group.metadata().generation());
+    try {
+      client.updateStatus(Conditions.with(group, current, clock.instant()));
+      return true;
+    } catch (ApiFailure e) {
+      if (e.status().code() == NOT_FOUND || e.status().code() == CONFLICT) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}
