@@ -31,9 +31,7 @@ final class CsiNodeRules implements KindRules {
         ObjectValue immutable = immutablePart(driver);
         if (driver.field("name").is(before.field("name").text())
             && !immutable.equals(immutablePart(before))) {
-          drivers.reportInvalid(
-              "field is immutable",
-              JsonWriter.text(GoStruct.of(immutable, "name,nodeID,topologyKeys?,allocatable?")));
+          drivers.reportInvalid("field is immutable", JsonWriter.text(goStruct(immutable)));
         }
       }
     }
@@ -43,6 +41,14 @@ final class CsiNodeRules implements KindRules {
     return driver.isEnabled(FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)
         ? driver.object().without("allocatable")
         : driver.object();
+  }
+
+  private static ObjectValue goStruct(ObjectValue driver) {
+    ObjectValue shown = GoStruct.of(driver, "name,nodeID,topologyKeys?,allocatable?");
+    return driver
+        .object("allocatable")
+        .map(limits -> shown.with("Allocatable", GoStruct.of(limits, "count?")))
+        .orElse(shown);
   }
 
   private static void checkDriver(ValidatedField driver, Set<String> names) {
