@@ -76,8 +76,8 @@ public final class AdmissionObjectConverter {
   }
 
   Optional<ScopedResource> findResource(GroupVersionKind kind) {
-    return catalog
-        .get()
+    return resources()
+        .enabled()
         .ofKind(kind)
         .map(found -> new ScopedResource(found.address(), found.namespaced()))
         .or(() -> aggregated.apply(kind));
@@ -216,7 +216,7 @@ public final class AdmissionObjectConverter {
   private ObjectValue decodePatched(AdmissionRequest request, ObjectValue patched)
       throws SpiException {
     ObjectValue document =
-        new PatchedTypeCheck(catalog.get(), request.kind()).checkAndRestore(patched);
+        new PatchedTypeCheck(catalog.get().enabled(), request.kind()).checkAndRestore(patched);
     try {
       return decode(request, document).object();
     } catch (IllTypedException e) {

@@ -9,8 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The metrics of the watch cache and of requests to the store, with kube-apiserver's names, labels
@@ -39,6 +41,7 @@ public final class StorageMetrics {
 
   private final Map<GroupVersionResource, ResourceMeter> meters = new ConcurrentHashMap<>();
   private volatile Supplier<Collection<CacheState>> caches = List::of;
+  private volatile Predicate<GroupVersionResource> isHidden = _ -> false;
 
   /// The state of a resource in the watch cache.
   public record CacheState(GroupVersionResource resource, int objects, long revision) {}
@@ -145,11 +148,7 @@ public final class StorageMetrics {
         "[DEPRECATED, consider using apiserver_resource_objects instead] Number of stored"
             + " objects at the time of last check split by kind. In case of a fetching error,"
             + " the value will be -1.",
-        series ->
-            caches
-                .get()
-                .forEach(
-                    cache -> series.call(cache.objects(), cache.resource().qualifiedResource())),
+        series -> shownCaches().forEach((name, cache) -> series.call(cache.objects(), name)),
         "resource");
     registerState(
         registry,
@@ -175,7 +174,7 @@ public final class StorageMetrics {
         name,
         help,
         series -> {
-          for (CacheState cache : caches.get()) {
+          for (CacheState cache : shownCaches().values()) {
             series.call(
                 value.applyAsDouble(cache), cache.resource().group(), cache.resource().resource());
           }
@@ -184,11 +183,20 @@ public final class StorageMetrics {
         "resource");
   }
 
+  private Map<String, CacheState> shownCaches() {
+    return caches.get().stream()
+        .filter(cache -> !isHidden.test(cache.resource()))
+        .collect(Collectors.toMap(c -> c.resource().qualifiedResource(), c -> c, (a, _) -> a));
+  }
+
   /// Sets what tells the state of the watch cache.
-  ///
-  /// @param states returns one state for each resource
   public void showCaches(Supplier<Collection<CacheState>> states) {
     caches = states;
+  }
+
+  /// Leaves some resources out of the metrics about that state.
+  public void hideCaches(Predicate<GroupVersionResource> resources) {
+    isHidden = resources;
   }
 
   /// Returns what records the metrics of a resource.

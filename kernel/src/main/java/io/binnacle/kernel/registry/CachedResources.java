@@ -7,7 +7,6 @@ import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -90,27 +89,18 @@ final class CachedResources {
 
   private static Optional<ResourceCache> withConversion(
       List<ResourceCache> caches, StoredResource resource) {
-    for (ResourceCache cache : caches) {
-      if (cache.conversion().equals(resource.conversion())) {
-        return Optional.of(cache);
-      }
-    }
-    return Optional.empty();
+    return caches.stream().filter(c -> c.conversion().equals(resource.conversion())).findFirst();
   }
 
   Optional<ResourceCache> cacheOf(GroupVersionResource address) {
     return Optional.ofNullable(byResource.get(address));
   }
 
-  /// The state of each resource, whatever the number of its versions.
+  /// The state of each version of each resource.
   Collection<CacheState> states() {
-    Map<String, CacheState> states = new LinkedHashMap<>();
-    byResource.forEach(
-        (address, cache) ->
-            states.computeIfAbsent(
-                address.qualifiedResource(),
-                _ -> new CacheState(address, cache.size(), cache.appliedRevision())));
-    return states.values();
+    return byResource.entrySet().stream()
+        .map(e -> new CacheState(e.getKey(), e.getValue().size(), e.getValue().appliedRevision()))
+        .toList();
   }
 
   Collection<ResourceCache> caches() {

@@ -389,7 +389,7 @@ public final class ObjectDecoder {
   }
 
   private ApiException otherType(GroupVersionKind sent, GroupVersionKind expected) {
-    boolean isServed = catalog.get().ofKind(sent).isPresent();
+    boolean isServed = catalog.get().enabled().ofKind(sent).isPresent();
     if (isServed && sent.group().equals(expected.group()) && sent.kind().equals(expected.kind())) {
       return otherVersion(sent.apiVersion(), expected);
     }
@@ -407,7 +407,7 @@ public final class ObjectDecoder {
 
   /// The error for an object of another type than expected.
   private String typeMismatch(GroupVersionKind sent, GroupVersionKind expected) {
-    return catalog.get().ofKind(sent).isEmpty()
+    return catalog.get().enabled().ofKind(sent).isEmpty()
         ? "no kind "
             + FieldError.quote(sent.kind())
             + " is registered for version "

@@ -6,6 +6,7 @@ import io.binnacle.controllermanager.ServerController;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.customresources.CrdConditions.Condition;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
@@ -235,18 +236,13 @@ public final class InstanceDeletionController implements ServerController {
 
     /// Finds a served version of a resource: the given one if it is served, or else any other.
     private Optional<ResourceDefinition> servedVersion(ResourceDefinition resource) {
-      return catalog
-          .get()
+      ResourceCatalog enabled = catalog.get().enabled();
+      return enabled
           .find(resource.address())
           .or(
               () ->
-                  catalog.get().all().stream()
-                      .filter(
-                          other ->
-                              other
-                                  .address()
-                                  .qualifiedResource()
-                                  .equals(resource.address().qualifiedResource()))
+                  enabled.equivalents(resource).stream()
+                      .map(ServedResource::definition)
                       .findFirst());
     }
 

@@ -39,7 +39,7 @@ class BetaApisTest {
             data,
             "--ephemeral",
             "--kubernetes-version=1.35",
-            "--controllers=resourcequota-controller,"
+            "--controllers=resourcequota-controller,garbage-collector-controller,"
                 + "kube-apiserver-serving-clustertrustbundle-publisher-controller",
             "--runtime-config=api/beta=true",
             "--feature-gates=MutatingAdmissionPolicy=true,ClusterTrustBundle=true,"
@@ -252,10 +252,12 @@ class BetaApisTest {
   @Test
   void aPodCertificateRequestKeepsABareKeyWhoseProofIsValid() throws Exception {
     String path = "/apis/certificates.k8s.io/v1beta1/namespaces/default/podcertificaterequests";
+    String configMaps = "/api/v1/namespaces/default/configmaps";
+    String owner = create(configMaps, "metadata: {name: a}").text("metadata", "uid").orElseThrow();
     String key = "MCowBQYDK2VwAyEApOcxAWekdJyh/nRJ4m3ZGd3g7pAcPtvv09fo+VLrYEw=";
     String request =
         """
-        metadata: {name: a}
+        metadata: {name: a, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: a, uid: %s}]}
         spec:
           signerName: example.com/a
           podName: a
@@ -268,9 +270,13 @@ class BetaApisTest {
           proofOfPossession: Uc+xttdeyFV7TFxl+Db/SE/FvV5atzDA7QCxH5gcD/O6T/K/KyUIxaK1bag1MvZAWKbSdwI8jshfX3XXb6fqDQ==
         """;
 
-    assertThat(client.send("POST", path, YAML, request.formatted("b", key)).message())
+    assertThat(client.send("POST", path, YAML, request.formatted(owner, "b", key)).message())
         .contains("could not verify proof-of-possession signature");
-    create(path, request.formatted("a", key));
+    create(path, request.formatted(owner, "a", key));
+    var _ = client.delete(configMaps + "/a?propagationPolicy=Orphan");
+    Polling.eventually(() -> client.get(configMaps + "/a").status() == 404);
+
+    assertThat(client.get(path + "/a").object().items("metadata", "ownerReferences")).isEmpty();
     assertThat(client.get(path + "/a").object().text("spec", "pkixPublicKey")).contains(key);
   }
 
@@ -303,5 +309,11 @@ class BetaApisTest {
     assertThat(client.get(path).object().objects("items"))
         .map(object -> json(object, "own"))
         .containsExactly("'field'");
+
+    create(
+        path,
+        "{apiVersion: storagemigration.k8s.io/v1, kind: StorageVersionMigration, metadata:"
+            + " {name: garbage, ownerReferences: [{apiVersion: v1, kind: Node, name: a, uid: a}]}}");
+    Polling.eventually(() -> client.get(path + "/garbage").status() == 404);
   }
 }

@@ -80,7 +80,9 @@ final class CustomKinds {
   synchronized boolean areServed() {
     Map<String, String> served = new HashMap<>();
     for (ApiResource resource : resources.get()) {
-      served.put(resource.address().qualifiedResource(), resource.address().version());
+      if (!Kind.isDormant(resource)) {
+        served.put(resource.address().qualifiedResource(), resource.address().version());
+      }
     }
     boolean areServed = true;
     for (Map.Entry<String, List<String>> crd : established.entrySet()) {

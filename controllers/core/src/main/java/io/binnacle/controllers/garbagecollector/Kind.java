@@ -1,5 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.controllers.common.KindNames;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -37,6 +38,11 @@ record Kind(
   /// Whether the objects of a resource can be garbage collected.
   static boolean isCollectable(ApiResource served) {
     return served.verbs().containsAll(NEEDED_VERBS);
+  }
+
+  /// Whether the server only keeps the objects of a built-in resource. A CRD can take its name.
+  static boolean isDormant(ApiResource served) {
+    return served.verbs().equals(OptionalApis.DORMANT_VERBS);
   }
 
   /// Whether an owner reference means this kind.

@@ -5,6 +5,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,10 @@ final class ServedKinds implements AutoCloseable {
   private volatile List<ResourceObserver> observers = List.of();
 
   private record ObservedKind(
-      Kind kind, ResourceObserver observer, ObjectReader.Following subscription) {}
+      Kind kind,
+      boolean isDormant,
+      ResourceObserver observer,
+      ObjectReader.Following subscription) {}
 
   /// @param resources returns what the server serves now
   /// @param removalTimeout how long to wait for the reports that the objects of a deleted
@@ -54,8 +58,12 @@ final class ServedKinds implements AutoCloseable {
   synchronized boolean refresh() throws SpiException {
     Map<String, Kind> served = new HashMap<>();
     Map<String, Kind> collectable = new HashMap<>();
+    Set<String> dormant = new HashSet<>();
     for (ApiResource resource : resources.get()) {
       Kind kind = Kind.of(resource);
+      if (Kind.isDormant(resource)) {
+        dormant.add(kind.name());
+      }
       served.put(kind.name(), kind);
       if (Kind.isCollectable(resource)
           && !IGNORED.contains(resource.address().qualifiedResource())) {
@@ -65,14 +73,18 @@ final class ServedKinds implements AutoCloseable {
     boolean hasChanged = !served.equals(kinds);
     kinds = served;
     for (ObservedKind former : List.copyOf(observedKinds.values())) {
-      if (!former.kind().equals(collectable.get(former.kind().name()))) {
-        if (!served.containsKey(former.kind().name())
-            && !isServed(former.kind())
+      // A custom kind and the dormant kind that it replaces have different objects.
+      boolean isReplaced = former.isDormant() != dormant.contains(former.kind().name());
+      if (isReplaced || !former.kind().equals(collectable.get(former.kind().name()))) {
+        boolean isGone =
+            isReplaced || (!served.containsKey(former.kind().name()) && !isServed(former.kind()));
+        if (isGone
+            && !former.isDormant()
             && !CustomKinds.isDefinedButUnserved(former.kind(), objects)) {
           former.observer().awaitRemovals(removalTimeout);
         }
         stopFollowing(former);
-        if (collectable.containsKey(former.kind().name())) {
+        if (!isReplaced && collectable.containsKey(former.kind().name())) {
           former.observer().end();
         } else {
           former.observer().endAndRemoveObjects();
@@ -82,7 +94,7 @@ final class ServedKinds implements AutoCloseable {
     try {
       for (Kind kind : collectable.values()) {
         if (!observedKinds.containsKey(kind.name())) {
-          follow(kind);
+          follow(kind, dormant.contains(kind.name()));
         }
       }
     } finally {
@@ -91,10 +103,10 @@ final class ServedKinds implements AutoCloseable {
     return hasChanged;
   }
 
-  private void follow(Kind kind) throws SpiException {
+  private void follow(Kind kind, boolean isDormant) throws SpiException {
     ResourceObserver observer = new ResourceObserver(kind, graph, absent);
     ObjectReader.Following subscription = objects.follow(kind.resource(), observer);
-    observedKinds.put(kind.name(), new ObservedKind(kind, observer, subscription));
+    observedKinds.put(kind.name(), new ObservedKind(kind, isDormant, observer, subscription));
   }
 
   private void stopFollowing(ObservedKind former) {

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.quota;
 
-import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.kinds.quota.EvaluatorRegistry;
@@ -75,8 +74,7 @@ final class MeasuredResources implements AutoCloseable {
     for (ApiResource resource : context.apiResources()) {
       Optional<Evaluator> count =
           isOnlyCounted(resource) ? evaluators.find(resource.address()) : Optional.empty();
-      if (count.filter(quota::limits).isPresent()
-          && !OptionalApis.isDormant(context.kubernetesFeatures(), resource.address())) {
+      if (count.filter(quota::limits).isPresent()) {
         follow(resource.address(), count.get());
         limited.add(new Measured(resource.address(), count.get()));
       }

@@ -1,5 +1,6 @@
 package io.binnacle.server.bootstrap;
 
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.controllermanager.ControllerDependencies;
@@ -14,6 +15,7 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.server.extension.ControllerServices;
 import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.storage.DormantResources;
 import io.binnacle.server.storage.OpenStore;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
@@ -21,6 +23,7 @@ import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.StorageException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,30 +129,45 @@ final class ControllerManagerFactory {
         .isPresent();
   }
 
-  /// Returns each resource whose objects can be listed and watched, in the version that its group
-  /// prefers, or the first one that has it.
+  /// Returns each resource whose objects can be listed and watched, in the version that clients
+  /// prefer. A hidden one follows only if clients know neither its name nor its kind.
   private List<ApiResource> resources() {
     ResourceCatalog current = catalog.get();
     Map<String, ApiResource> resources = new LinkedHashMap<>();
-    current
+    Set<String> kinds = new HashSet<>();
+    for (ServedResource served : storedByPreference(current.enabled())) {
+      kinds.add(served.definition().kind().qualifiedKind());
+      resources.putIfAbsent(
+          served.definition().address().qualifiedResource(), describe(served, current));
+    }
+    for (ServedResource hidden : storedByPreference(current)) {
+      if (!kinds.contains(hidden.definition().kind().qualifiedKind())) {
+        resources.putIfAbsent(
+            hidden.definition().address().qualifiedResource(), describe(hidden, current));
+      }
+    }
+    return List.copyOf(resources.values());
+  }
+
+  private static List<ServedResource> storedByPreference(ResourceCatalog catalog) {
+    List<ServedResource> all = new ArrayList<>();
+    catalog
         .groups()
         .forEach(
-            (group, versions) -> {
-              for (String version : versions) {
-                for (ServedResource served : current.of(group, version)) {
-                  ResourceDefinition definition = served.definition();
-                  if (definition.isStored()) {
-                    resources.putIfAbsent(
-                        definition.address().qualifiedResource(),
-                        new ApiResource(
-                            definition.address(),
-                            definition.kind().kind(),
-                            definition.namespaced(),
-                            Set.copyOf(served.discoveryVerbs())));
-                  }
-                }
-              }
-            });
-    return List.copyOf(resources.values());
+            (group, versions) ->
+                versions.forEach(version -> all.addAll(catalog.of(group, version))));
+    all.removeIf(served -> !served.definition().isStored());
+    return all;
+  }
+
+  private static ApiResource describe(ServedResource served, ResourceCatalog catalog) {
+    ResourceDefinition definition = served.definition();
+    return new ApiResource(
+        definition.address(),
+        definition.kind().kind(),
+        definition.namespaced(),
+        DormantResources.isDormant(catalog, definition.address())
+            ? OptionalApis.DORMANT_VERBS
+            : Set.copyOf(served.discoveryVerbs()));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -48,7 +47,7 @@ record ServedVersionAdmission(AdmissionControl next, Supplier<ResourceCatalog> c
         complete.enabled().equivalents(resource.get().definition()).stream()
             .filter(served -> served.definition().address().version().contains("beta"))
             .findFirst();
-    return beta.isPresent() || OptionalApis.isDormant(complete.features(), request.resource())
+    return beta.isPresent() || DormantResources.isDormant(complete, request.resource())
         ? Optional.of(new Hidden(resource.get(), beta))
         : Optional.empty();
   }

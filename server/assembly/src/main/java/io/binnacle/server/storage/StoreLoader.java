@@ -73,6 +73,10 @@ public record StoreLoader(
             services.maintenance().outdatedValues(options.kubernetes().features().version()),
             runtime.metrics().storage(),
             runtime.time());
+    runtime
+        .metrics()
+        .storage()
+        .hideCaches(address -> DormantResources.isDormant(api.catalog().get(), address));
     runtime.lifecycle().closeAt(ShutdownStage.WATCHES, objects::endWatches);
     runtime.lifecycle().closeAt(ShutdownStage.WATCH_CACHE, objects);
     DashboardStore dashboard = DashboardStore.of(objects, forObjects, runtime.clock());
@@ -149,7 +153,7 @@ public record StoreLoader(
         new PolicyParameterCheck(
             authorization,
             api.objects(),
-            kind -> api.catalog().get().ofKind(kind).map(ResourceDefinition::address));
+            kind -> api.enabledCatalog().ofKind(kind).map(ResourceDefinition::address));
     ResourceEngine engine =
         ResourceEngine.of(
             api.catalog(),

@@ -37,30 +37,44 @@ public final class ObjectExport {
     return List.copyOf(objects.values());
   }
 
-  /// Returns objects as the kube-apiserver of a release reads them. Those of a kind that is beta
-  /// there are converted from the stable version in which they are stored.
+  /// Returns the [#objects] as the kube-apiserver of a release reads them. Those of a kind that is
+  /// beta there are converted from the stable version in which they are stored. What an import has
+  /// set aside stays as kube-apiserver wrote it.
   ///
-  /// @param encrypted receives the keys of such objects that are encrypted, and stay as they are
+  /// @param stored all entries of a store
+  /// @param warnings receives a message for each object that cannot be converted, and stays as it
+  ///   is
   public static List<Entry> forRelease(
-      List<Entry> objects, KubernetesRelease release, Consumer<String> encrypted) {
-    Map<String, ServedResource> betaByPrefix = new HashMap<>();
-    for (ServedResource served : KubernetesApi.withOptionalApis(release).catalog().allServed()) {
-      String prefix = StorageKeys.ROOT + served.definition().storagePath() + "/";
-      if (release.schemas().find(BuiltInSchemas.nameOf(served.storageKind())).isEmpty()) {
-        betaByPrefix.putIfAbsent(prefix, served);
+      List<Entry> stored, KubernetesRelease release, Consumer<String> warnings) {
+    KubernetesApi api = KubernetesApi.withOptionalApis(release);
+    Map<String, ServedResource> newerByPrefix = new HashMap<>();
+    for (ServedResource resource : api.completeCatalog().allServed()) {
+      if (release.schemas().find(BuiltInSchemas.nameOf(resource.storageKind())).isEmpty()) {
+        newerByPrefix.put(StorageKeys.ROOT + resource.definition().storagePath() + "/", resource);
       }
     }
-    List<Entry> result = new ArrayList<>();
-    for (Entry entry : objects) {
+    List<Entry> converted = new ArrayList<>();
+    for (Entry entry : stored) {
       String key = entry.key().utf8();
-      ServedResource beta =
-          betaByPrefix.get(key.substring(0, key.indexOf('/', StorageKeys.ROOT.length()) + 1));
-      if (beta != null && ValueEncryption.isEncrypted(entry.value())) {
-        encrypted.accept(key);
-      }
-      result.add(beta == null ? entry : inBeta(entry, beta));
+      ServedResource newer =
+          newerByPrefix.get(key.substring(0, key.indexOf('/', StorageKeys.ROOT.length()) + 1));
+      converted.add(newer == null ? entry : inOlderVersion(entry, newer, api, warnings));
     }
-    return result;
+    return objects(converted);
+  }
+
+  private static Entry inOlderVersion(
+      Entry entry, ServedResource newer, KubernetesApi api, Consumer<String> warnings) {
+    List<ServedResource> betas = api.catalog().equivalents(newer.definition());
+    if (!betas.isEmpty() && !ValueEncryption.isEncrypted(entry.value())) {
+      return inBeta(entry, betas.getFirst());
+    }
+    String why =
+        betas.isEmpty()
+            ? "is in a newer API version than " + api.features() + " has for its kind"
+            : "is encrypted and in a newer API version; delete it and create it again";
+    warnings.accept("kube-apiserver cannot read " + entry.key().utf8() + ", which " + why);
+    return entry;
   }
 
   private static Entry inBeta(Entry entry, ServedResource beta) {
@@ -72,7 +86,6 @@ public final class ObjectExport {
       byte[] json = JsonWriter.write(beta.storageConversion().toServed(stored));
       return RegistryKeys.with(entry, entry.key(), Bytes.wrap(json));
     } catch (MalformedException notJson) {
-      // It is encrypted, or an import has set it aside.
       return entry;
     }
   }

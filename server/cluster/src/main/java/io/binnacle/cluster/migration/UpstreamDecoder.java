@@ -25,6 +25,8 @@ import java.util.function.Predicate;
 final class UpstreamDecoder {
   private static final Bytes PROTOBUF = Bytes.utf8("k8s\0");
   private static final Bytes JSON = Bytes.utf8("{");
+  private static final String TAINT_RULE = "DeviceTaintRule";
+  private static final String REMOVED_SELECTORS = "it has selectors that only the alpha API had";
 
   /// Earlier versions, or single kinds of them, whose fields have the same numbers and meanings as
   /// in the served version. A kind is stored in its beta version for one more release after it has
@@ -91,7 +93,7 @@ final class UpstreamDecoder {
     if (value.startsWith(PROTOBUF)) {
       Type stored = protobufType(value);
       version = version(stored, resource, catalog);
-      if (stored.kind().equals("DeviceTaintRule")) {
+      if (stored.kind().equals(TAINT_RULE)) {
         rejectRemovedSelectors(value);
       }
       try {
@@ -101,6 +103,9 @@ final class UpstreamDecoder {
       }
     } else {
       document = unstructured(value);
+      if (document.hasTextAt(TAINT_RULE, "kind")) {
+        rejectRemovedSelectors(document);
+      }
       if (document.text("apiVersion").orElse("").equals(CrdUpgrade.OLD_VERSION)) {
         document = CrdUpgrade.toV1(document);
       }
@@ -170,7 +175,14 @@ final class UpstreamDecoder {
       message = ProtobufMessage.read(message.bytes(field).unsafeArray());
     }
     if (message.bytes(1).length() > 0 || message.bytes(5).length() > 0) {
-      throw new MalformedException("it has selectors that only the alpha API had");
+      throw new MalformedException(REMOVED_SELECTORS);
+    }
+  }
+
+  private static void rejectRemovedSelectors(ObjectValue rule) throws MalformedException {
+    if (rule.text("spec", "deviceSelector", "deviceClassName").isPresent()
+        || !rule.items("spec", "deviceSelector", "selectors").isEmpty()) {
+      throw new MalformedException(REMOVED_SELECTORS);
     }
   }
 

@@ -193,9 +193,9 @@ class ObjectImportTest {
       textBlock =
           """
           1.34 | resourceclaims/shop/a | "exactly":{"deviceClassName":"gpu" |
-          1.34 | mutatingadmissionpolicies/a | "patchType":"JSONPatch" | admissionregistration.k8s.io/v1beta1=true
+          1.34 | mutatingadmissionpolicies/a | "patchType":"JSONPatch" | v1beta1=true --feature-gates=MutatingAdmissionPolicy=true
           1.35 | podcertificaterequests/shop/a | "pkixPublicKey":"MCow | --feature-gates=PodCertificateRequest=true
-          1.36 | devicetaintrules/a | "deviceSelector":{"pool":"a"} | resource.k8s.io/v1beta2=true
+          1.36 | devicetaintrules/a | "deviceSelector":{"pool":"a"} | v1beta2=true --feature-gates=DRADeviceTaintRules=true
           1.37 | storageversionmigrations/a | "resource":"deployments" |
           """)
   void whatKubernetesStoresInAnAlphaOrBetaVersionBecomesStable(
@@ -239,8 +239,48 @@ class ObjectImportTest {
 
     assertThat(exported.getFirst().value().utf8()).contains("admissionregistration.k8s.io/v1beta1");
     assertThat(exported.getLast()).isEqualTo(encrypted);
-    assertThat(unreadable).containsExactly("/registry/mutatingadmissionpolicies/b");
+    assertThat(unreadable)
+        .singleElement()
+        .asString()
+        .contains("/registry/mutatingadmissionpolicies/b, which is encrypted");
     assertThat(ObjectExport.forRelease(List.of(stored), KubernetesRelease.DEFAULT, unreadable::add))
         .containsExactly(stored);
+  }
+
+  @Test
+  void anExportWarnsOfAKindWithoutABetaVersionButNotOfWhatWasSetAside() {
+    Entry rule =
+        entry("devicetaintrules/a", "{'apiVersion': 'resource.k8s.io/v1', 'metadata': {}}");
+    Entry encrypted = entry("mutatingadmissionpolicies/b", "k8s:enc:aescbc:v1:key:data");
+    List<String> warnings = new ArrayList<>();
+
+    List<Entry> exported =
+        ObjectExport.forRelease(
+            List.of(rule, RegistryKeys.toUnconverted(encrypted)),
+            KubernetesRelease.of("1.35"),
+            warnings::add);
+
+    assertThat(exported).containsExactly(rule, encrypted);
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("devicetaintrules/a", "Kubernetes 1.35");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"'deviceClassName': 'gpu'", "'selectors': [{'cel': {'expression': 'false'}}]"})
+  void aTaintRuleInJsonWithARemovedSelectorIsSetAside(String selector) throws Exception {
+    Entry rule =
+        entry(
+            "devicetaintrules/a",
+            """
+            {'apiVersion': 'resource.k8s.io/v1alpha3', 'kind': 'DeviceTaintRule', 'metadata': {'name': 'a'},
+             'spec': {'deviceSelector': {%s}, 'taint': {'key': 'a', 'effect': 'NoExecute'}}}\
+            """
+                .formatted(selector));
+
+    assertThat(convert(KubernetesRelease.of("1.37"), rule).entries())
+        .contains(RegistryKeys.toUnconverted(rule));
   }
 }

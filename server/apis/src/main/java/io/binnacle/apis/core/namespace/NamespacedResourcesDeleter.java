@@ -1,7 +1,5 @@
 package io.binnacle.apis.core.namespace;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -12,6 +10,8 @@ import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
@@ -150,12 +150,14 @@ final class NamespacedResourcesDeleter {
     }
   }
 
-  /// Returns each namespaced resource once, in the version that discovery prefers.
+  /// Returns each namespaced resource once, in the version that discovery prefers. A custom
+  /// resource can have the name of a hidden built-in one, but has its own objects.
   private List<ResourceDefinition> resources() {
-    Map<String, ResourceDefinition> byName = new LinkedHashMap<>();
+    Map<List<String>, ResourceDefinition> byName = new LinkedHashMap<>();
     for (ResourceDefinition resource : catalog.get().all()) {
       if (resource.namespaced() && resource.isStored()) {
-        byName.putIfAbsent(resource.address().qualifiedResource(), resource);
+        byName.putIfAbsent(
+            List.of(resource.address().qualifiedResource(), resource.storagePath()), resource);
       }
     }
     return List.copyOf(byName.values());

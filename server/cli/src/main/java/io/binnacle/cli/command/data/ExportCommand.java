@@ -54,14 +54,14 @@ public final class ExportCommand {
     Path file = arguments.path(BackupCommand.FILE);
     OutputFile output = BackupCommand.outputFile(arguments);
     Backup backup = convertsFile ? readFile(arguments, file) : download(configuration, environment);
-    List<String> unreadable = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     List<Entry> objects =
         ObjectExport.forRelease(
-            ObjectExport.objects(backup.entries()),
+            backup.entries(),
             VersionRecord.findIn(backup.entries())
                 .flatMap(KubernetesRelease::find)
                 .orElse(VersionRecord.UNRECORDED),
-            unreadable::add);
+            warnings::add);
     EtcdSnapshot state =
         SnapshotExport.fromStore(
             new StoreState(backup.revision(), backup.entries(), backup.leases()), objects);
@@ -81,14 +81,7 @@ public final class ExportCommand {
                 + " objects, "
                 + (state.entries().size() - objects.size())
                 + " other keys");
-    for (String key : unreadable) {
-      output
-          .messages(environment)
-          .println(
-              "warning: kube-apiserver cannot read "
-                  + key
-                  + ", which is encrypted and in a newer API version; delete it and create it again");
-    }
+    warnings.forEach(warning -> output.messages(environment).println("warning: " + warning));
     VersionRecord.findIn(backup.entries())
         .flatMap(KubernetesRelease::find)
         .ifPresent(
