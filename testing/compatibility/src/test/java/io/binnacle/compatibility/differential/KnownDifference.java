@@ -54,6 +54,19 @@ enum KnownDifference {
     }
   },
 
+  /// Binnacle does not set this default of a device's taint between two mutating webhooks.
+  TAINT_TIME {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      return sequence.target().resource().matches("resourceslices|devicetaintrules")
+          && difference
+              .path()
+              .matches(
+                  "reviews.[1-9]\\d*.request.object.spec.(devices.*taints.\\d+|taint).timeAdded")
+          && difference.binnacle().equals(Difference.ABSENT);
+    }
+  },
+
   /// A message can show an empty list or map as null, or the reverse.
   EMPTY_VALUE_IN_MESSAGE {
     @Override

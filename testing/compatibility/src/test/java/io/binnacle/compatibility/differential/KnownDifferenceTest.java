@@ -48,6 +48,19 @@ class KnownDifferenceTest {
   }
 
   @Test
+  void timeOfATaintMayBeMissingOnlyAfterAnotherWebhook() {
+    String time = ".request.object.spec.devices.0.taints.0.timeAdded";
+
+    assertThat(explain(new Difference("reviews.2" + time, ABSENT, "1"), "resourceslices"))
+        .contains(KnownDifference.TAINT_TIME);
+    assertThat(explain(new Difference("reviews.0" + time, ABSENT, "1"), "resourceslices"))
+        .isEmpty();
+    Difference ofRule =
+        new Difference("reviews.2.request.object.spec.taint.timeAdded", ABSENT, "1");
+    assertThat(explain(ofRule, "devicetaintrules")).contains(KnownDifference.TAINT_TIME);
+  }
+
+  @Test
   void trafficPolicyMayBeMissingOnlyFromAnExternalNameService() {
     Difference missing =
         new Difference("events.0.object.spec.internalTrafficPolicy", ABSENT, "\"Cluster\"");
