@@ -7,7 +7,8 @@ package io.binnacle.spi;
 public interface Checkable {
 
   /// Checks the configuration and changes nothing. The command `config check` calls this method on
-  /// an instance that is never started.
+  /// an instance that is never started. So does a running server before an upgrade or a rollback,
+  /// on a second instance with the features of another Kubernetes version.
   ///
   /// @throws SpiException if [Lifecycle#start] would fail, with the same message
   void check() throws SpiException;

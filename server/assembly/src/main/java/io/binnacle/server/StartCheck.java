@@ -27,8 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Checks for the command `config check` whether a server could start with its options: creates the
-/// extensions without starting them, reads files without writing any, and does not listen.
+/// Checks, for `config check` and before a change of the Kubernetes version, whether a server could
+/// start with its options: creates the extensions without starting them, reads files without
+/// writing any, and does not listen.
 public final class StartCheck {
   private StartCheck() {}
 
@@ -53,9 +54,33 @@ public final class StartCheck {
     ServerCertificates.check(options.certificates());
     options.kubelets().check();
     Tracing.check(options.tracingFile());
-    ServerRuntime runtime =
-        ServerRuntime.create(options, ServerEnvironment.ofProcess(), HostProcess.SHARED);
-    try {
+    try (Unstarted server = Unstarted.of(options, plugins)) {
+      createAndCheck(server.extensions(), ExtensionPoint.STORAGE, List.of(options.storage()));
+      server.checkRequestExtensions();
+      return server.controllers().strictly(options.dataDirectory().resolve("pki"));
+    }
+  }
+
+  /// Checks the settings of a running server's extensions, whose validity can depend on the
+  /// Kubernetes version. Leaves out the store, which is in use.
+  ///
+  /// @param options the server's options for another version
+  /// @throws SpiException with the error that the server would fail to start with
+  static void forRestart(ServerOptions options, PluginRegistry plugins) throws SpiException {
+    try (Unstarted server = Unstarted.of(options, plugins)) {
+      server.checkRequestExtensions();
+      server.controllers().quietly();
+    }
+  }
+
+  /// The parts of a server that never starts. They share no state with a running server.
+  private record Unstarted(
+      ServerOptions options, ServerRuntime runtime, LoopbackApi api, Extensions extensions)
+      implements AutoCloseable {
+
+    static Unstarted of(ServerOptions options, PluginRegistry plugins) {
+      ServerRuntime runtime =
+          ServerRuntime.create(options, ServerEnvironment.ofProcess(), HostProcess.SHARED);
       LoopbackApi api =
           LoopbackApi.create(
               options.kubernetes().completeCatalog(),
@@ -70,7 +95,10 @@ public final class StartCheck {
               api.client(),
               List::of,
               options.peers().map(UnstartedPeerNetwork::new));
-      createAndCheck(extensions, ExtensionPoint.STORAGE, List.of(options.storage()));
+      return new Unstarted(options, runtime, api, extensions);
+    }
+
+    void checkRequestExtensions() throws SpiException {
       createAndCheck(extensions, ExtensionPoint.AUTHENTICATION, options.authenticators());
       createAndCheck(extensions, ExtensionPoint.AUTHORIZATION, options.authorizers());
       if (options.authorizationFile().isPresent()) {
@@ -94,9 +122,14 @@ public final class StartCheck {
       ConfiguredEncryption.check(options.encryption());
       createAndCheck(extensions, ExtensionPoint.AUDIT, options.audit().sinks());
       RequestComponentsFactory.auditLogs(runtime, api).check(options.audit());
-      return new ControllerChecks(options.controllers(), extensions)
-          .strictly(options.dataDirectory().resolve("pki"));
-    } finally {
+    }
+
+    ControllerChecks controllers() {
+      return new ControllerChecks(options.controllers(), extensions);
+    }
+
+    @Override
+    public void close() {
       runtime.lifecycle().stop();
     }
   }

@@ -145,7 +145,15 @@ final class Startup {
           || (store.etcd().isPresent() && StoreOnlyData.hasLocalObjects(store.backend().store()))) {
         startEtcdEndpoint(store);
       }
-      services = StoreServices.create(options, plugins, runtime, api, store, usage);
+      services =
+          StoreServices.create(
+              options,
+              plugins,
+              runtime,
+              api,
+              store,
+              usage,
+              other -> StartCheck.forRestart(other, plugins));
       administration.open(services);
       if (frontend.api().isPresent()) {
         progress.enter("loading the watch cache");

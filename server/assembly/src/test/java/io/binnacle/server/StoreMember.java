@@ -41,6 +41,9 @@ public final class StoreMember implements StorageBackend, Store, Membership {
   /// Whether this member is cut off: no linearizable reads, no commits.
   public volatile boolean cutOff;
 
+  /// Commits of keys that contain this fail, as if the store were full.
+  volatile Optional<String> noSpaceFor = Optional.empty();
+
   /// Commits of keys that contain this are applied, and nobody told.
   volatile Optional<String> answersLost = Optional.empty();
 
@@ -113,6 +116,11 @@ public final class StoreMember implements StorageBackend, Store, Membership {
   @Override
   public CommitResult commit(Commit commit) throws StorageException {
     requireQuorum();
+    if (noSpaceFor
+        .filter(key -> commit.changes().stream().anyMatch(c -> c.key().utf8().contains(key)))
+        .isPresent()) {
+      throw SharedStore.failure(StorageException.Code.NO_SPACE);
+    }
     Optional<HeldCommit> holding = held;
     CommitResult result =
         holding.isPresent()

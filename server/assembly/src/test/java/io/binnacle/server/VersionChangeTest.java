@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterVersion;
+import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -143,6 +146,35 @@ class VersionChangeTest {
     assertThat(further.code()).isEqualTo(409);
     assertThat(further.text()).contains("server b still serves Kubernetes 1.37");
     assertThat(VersionRecord.read(store.state)).isEmpty();
+  }
+
+  @Test
+  void aServerRegistersWhenAFullStoreHasSpaceAgain() throws Exception {
+    Bytes key = Bytes.utf8("/binnacle/kubernetes-servers/a");
+    StoreMember member = store.member("a");
+    member.noSpaceFor = Optional.of(key.utf8());
+    try (MemberServer a = new MemberServer(member, scratch)) {
+      a.ready();
+      assertThat(store.state.read(key, ReadOptions.latest()).entry()).isEmpty();
+      member.noSpaceFor = Optional.empty();
+      eventually(() -> store.state.read(key, ReadOptions.latest()).entry().isPresent());
+    }
+  }
+
+  @Test
+  void theEntryOfAMemberThatHasReturnedToAnEarlierReleaseIsIgnored() throws Exception {
+    // The only member of this view is "old".
+    StoreMember view = store.member("old");
+    var _ = new ServerVersions(view, "old", KubernetesRelease.of("1.37")).register();
+    ServerVersions versions = new ServerVersions(view, "a", KubernetesRelease.of("1.36"));
+    store.releases = Map.of("old", Optional.of(new Release("0.4.0", Set.of("kubernetes-1.37"))));
+    assertThat(versions.areSettled()).isFalse();
+    store.releases = Map.of("old", Optional.empty());
+    assertThat(versions.areSettled()).isFalse();
+
+    store.releases = Map.of("old", Optional.of(new Release("0.3.0", Set.of())));
+    assertThat(versions.areSettled()).isTrue();
+    assertThat(versions.all().getLast().version()).isEmpty();
   }
 
   /// Every later release reads the entries of the servers.

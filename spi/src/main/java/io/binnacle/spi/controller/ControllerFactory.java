@@ -12,7 +12,9 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
 
   /// Checks the configuration and the files that it names, and changes nothing. Only the leader
   /// creates controllers, after startup; every server calls this method before it starts, and so
-  /// does `config check`. It is not called for a controller without any configured keys.
+  /// does `config check`. Before an upgrade or a rollback, a running server calls it again, with
+  /// the features of another Kubernetes version. It is not called for a controller without any
+  /// configured keys.
   ///
   /// @param context its informers are empty, and the API may not be available yet
   /// @throws SpiException if the server must not start with this configuration

@@ -7,6 +7,10 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.DeploymentSpec;
 import io.binnacle.views.apps.v1.ReplicaSet;
@@ -18,11 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /// Creates the ReplicaSet for a new template.
 record ReplicaSetCreation(
     TypedClient client, RolloutControl control, KubernetesVersion version, Instant now) {
   private static final int MAX_NAME = 253;
+  private static final String LOSES_FIELDS =
+      "new ReplicaSets lose fields of the pod template; remove the fields of disabled feature gates from the Deployment";
 
   /// A new ReplicaSet, and the Deployment with the resulting changes of its status.
   record Outcome(Deployment deployment, ReplicaSet replicaSet) {}
@@ -39,12 +46,18 @@ record ReplicaSetCreation(
         return new Outcome(withProgress(owner, "True", "NewReplicaSetCreated", message), created);
       } catch (ApiFailure e) {
         if (!e.status().reason().equals("AlreadyExists")) {
-          reportFailure(owner, replicaSet, e);
+          if (!ApiFailures.isNamespaceTerminating(e)) {
+            reportFailure(owner, replicaSet, String.valueOf(e.getMessage()));
+          }
           throw e;
         }
         Optional<ReplicaSet> existing = findOwn(owner, replicaSet);
-        if (existing.isPresent()) {
+        if (existing.isPresent() && ReplicaSets.hasTemplateOf(owner, existing.get(), version)) {
           return new Outcome(owner, existing.get());
+        }
+        if (existing.isPresent() && losesFieldsAgain(owner, existing.get())) {
+          reportFailure(owner, replicaSet, LOSES_FIELDS);
+          throw SpiException.misconfigured(LOSES_FIELDS);
         }
         int collisions = owner.status().collisionCount().orElse(0);
         owner = owner.withStatus(status -> status.withCollisionCount(collisions + 1));
@@ -87,27 +100,49 @@ record ReplicaSetCreation(
         deployment, Conditions.of(DeploymentConditions.PROGRESSING, status, reason, message), now);
   }
 
-  /// Returns the existing ReplicaSet with the name if it has the template and belongs to the
-  /// Deployment.
+  /// Returns the existing ReplicaSet with the name if it belongs to the Deployment.
   private Optional<ReplicaSet> findOwn(Deployment deployment, ReplicaSet replicaSet)
       throws SpiException {
     return client
         .fetch(ReplicaSet.TYPE, replicaSet.key())
-        .filter(
-            other ->
-                ReplicaSets.hasTemplateOf(deployment, other, version)
-                    && other.isControlledBy(deployment));
+        .filter(other -> other.isControlledBy(deployment));
   }
 
-  private void reportFailure(Deployment deployment, ReplicaSet replicaSet, ApiFailure failure)
-      throws SpiException {
-    if (ApiFailures.isNamespaceTerminating(failure)) {
-      return;
+  /// Whether a ReplicaSet lacks fields of the template, as does the one with the previous hash. A
+  /// Deployment keeps the field of a gate that was disabled later, but new ReplicaSets lose it.
+  /// Each further hash would add one that never matches.
+  private boolean losesFieldsAgain(Deployment deployment, ReplicaSet existing) throws SpiException {
+    int collisions = deployment.status().collisionCount().orElse(0);
+    ObjectValue kept = ReplicaSets.withoutHash(existing.spec().template()).json();
+    if (collisions == 0 || !isPartOf(kept, deployment.spec().template().json())) {
+      return false;
     }
+    Deployment earlier =
+        collisions == 1
+            ? Deployment.of(deployment.json().withoutAt("status", "collisionCount"))
+            : deployment.withStatus(status -> status.withCollisionCount(collisions - 1));
+    return findOwn(deployment, replicaSetOf(earlier, 0, 0))
+        .filter(other -> ReplicaSets.withoutHash(other.spec().template()).json().equals(kept))
+        .isPresent();
+  }
+
+  private static boolean isPartOf(Value part, Value whole) {
+    return switch (part) {
+      case ObjectValue some when whole instanceof ObjectValue all ->
+          IntStream.range(0, some.size())
+              .allMatch(
+                  i -> isPartOf(some.valueAt(i), all.get(some.nameAt(i)).orElse(NullValue.NULL)));
+      case ListValue some when whole instanceof ListValue all ->
+          some.stream().allMatch(item -> all.stream().anyMatch(other -> isPartOf(item, other)));
+      default -> part.equals(whole);
+    };
+  }
+
+  private void reportFailure(Deployment deployment, ReplicaSet replicaSet, String cause)
+      throws SpiException {
     String reason = "ReplicaSetCreateError";
     String message =
-        "Failed to create new replica set \"%s\": %s"
-            .formatted(replicaSet.name(), failure.getMessage());
+        "Failed to create new replica set \"%s\": %s".formatted(replicaSet.name(), cause);
     client.recordEvent(deployment, EventType.WARNING, reason, message);
     if (control.limits().progressDeadline().isPresent()) {
       control.writeStatus(withProgress(deployment, "False", reason, message));

@@ -296,6 +296,37 @@ class DeploymentControllerTest {
   }
 
   @Test
+  void stopsCreatingReplicaSetsThatLoseAFieldOfTheTemplate() {
+    var _ =
+        cluster.create(
+            DEPLOYMENTS,
+            """
+        metadata: {name: web}
+        spec:
+          replicas: 0
+          selector: {matchLabels: {app: web}}
+          template:
+            metadata: {labels: {app: web}}
+            spec: {hostname: lost, containers: [{name: main, image: v1}]}
+        """);
+    // Removes the field from each new ReplicaSet, as the server does if its gate is disabled.
+    eventually(
+        "the controller gives up",
+        () -> {
+          for (ObjectValue set : cluster.list(REPLICA_SETS)) {
+            String patch = "spec: {template: {spec: {hostname: null}}}";
+            var _ = cluster.patch(REPLICA_SETS, AnyObject.of(set).name(), "", patch);
+          }
+          return hasReason(web(), "Progressing", "ReplicaSetCreateError");
+        });
+    assertThat(web().integer("status", "collisionCount")).contains(1L);
+
+    change(
+        "spec: {replicas: 1, template: {spec: {hostname: null, containers: [{name: main, image: v2}]}}}");
+    awaitRollout("v2", 1);
+  }
+
+  @Test
   void adoptsReplicaSetsOfADeletedDeployment() {
     var _ = create("v1", 1, "");
     awaitRollout("v1", 1);

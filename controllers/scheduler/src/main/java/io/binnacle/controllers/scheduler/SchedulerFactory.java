@@ -9,6 +9,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
@@ -23,9 +24,12 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
   /// @param config a KubeSchedulerConfiguration file, as for kube-scheduler's `--config`
   record Settings(Optional<Path> config) {}
 
+  /// A running server also checks its file for other Kubernetes versions, before an upgrade.
+  private record Check(Path file, KubernetesFeatures features) {}
+
   /// The files as they were at startup. The scheduler is created whenever this server becomes the
   /// leader, and a file that was broken in the meantime must not stop it then.
-  private final Map<Path, ObjectValue> checkedFiles = new ConcurrentHashMap<>();
+  private final Map<Check, ObjectValue> checkedFiles = new ConcurrentHashMap<>();
 
   @Override
   public String name() {
@@ -45,12 +49,13 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
     SchedulerConfigurationFile file =
         SchedulerConfigurationFile.read(
             settings.config().get(), SchedulerExtensionServices.of(context));
-    checkedFiles.put(settings.config().get(), file.content());
+    checkedFiles.put(
+        new Check(settings.config().get(), context.kubernetesFeatures()), file.content());
     return file.report();
   }
 
   private ObjectValue contentOf(Path file, PluginContext context) throws SpiException {
-    ObjectValue checked = checkedFiles.get(file);
+    ObjectValue checked = checkedFiles.get(new Check(file, context.kubernetesFeatures()));
     return checked == null
         ? SchedulerConfigurationFile.read(file, SchedulerExtensionServices.of(context)).content()
         : checked;

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,9 +97,9 @@ final class ControllerManagerFactory {
                 resource ->
                     isDisabled(resource)
                         && !ControllerOptions.NEVER_SKIPPED.contains(choice.name()),
-                () ->
-                    ControllerOptions.PAUSED_BETWEEN_VERSIONS.contains(choice.name())
-                        && !areSettled(servers),
+                ControllerOptions.PAUSED_BETWEEN_VERSIONS.contains(choice.name())
+                    ? pauseBetweenVersions(choice.name(), servers)
+                    : () -> false,
                 (informers, fence) ->
                     extensions.createController(
                         choice,
@@ -112,12 +114,23 @@ final class ControllerManagerFactory {
     return controllers;
   }
 
-  private static boolean areSettled(ServerVersions servers) {
-    try {
-      return servers.areSettled();
-    } catch (StorageException unavailable) {
-      return false;
-    }
+  /// Returns whether a controller must wait for now, and logs the start of each pause.
+  private static BooleanSupplier pauseBetweenVersions(String controller, ServerVersions servers) {
+    AtomicBoolean wasPaused = new AtomicBoolean();
+    return () -> {
+      try {
+        boolean isPaused = !servers.areSettled();
+        if (!wasPaused.getAndSet(isPaused) && isPaused) {
+          LOG.atInfo()
+              .addKeyValue("controller", controller)
+              .log(
+                  "pausing a controller until all running servers serve the cluster's Kubernetes version");
+        }
+        return isPaused;
+      } catch (StorageException unavailable) {
+        return true;
+      }
+    };
   }
 
   /// Whether a resource is built in, and disabled in all of its versions.

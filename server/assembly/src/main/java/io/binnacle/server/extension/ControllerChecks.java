@@ -45,6 +45,13 @@ public record ControllerChecks(ControllerOptions options, Extensions extensions)
     }
   }
 
+  /// Fails as [#atStartup] does, but logs nothing.
+  public void quietly() throws SpiException {
+    for (ExtensionChoice choice : configured()) {
+      var _ = extensions.checkController(choice, NOT_RUNNING);
+    }
+  }
+
   /// Checks for `config check`, which also creates each controller without starting it.
   ///
   /// @param serverKeys the directory of the server's certificates and keys

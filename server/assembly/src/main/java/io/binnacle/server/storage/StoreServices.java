@@ -42,7 +42,8 @@ public record StoreServices(
       ServerRuntime runtime,
       LoopbackApi api,
       StorageComponents store,
-      ApiUsage usage) {
+      ApiUsage usage,
+      VersionServices.RestartCheck restartCheck) {
     StorageBackend storage = store.observed();
     ServerIdentity identity = store.leadership().identity();
     // Without the API, the quota of etcd's clients is that of the whole store.
@@ -84,7 +85,7 @@ public record StoreServices(
               storage.membership(), cluster, tokens, pki, runtime.clock());
     } else {
       paths.add(maintenance.reencryptionHandler());
-      versions = Optional.of(new VersionServices(options, runtime, store, usage));
+      versions = Optional.of(new VersionServices(options, runtime, store, usage, restartCheck));
       paths.add(versions.get().requestHandler());
       join =
           new JoinHandler(

@@ -41,17 +41,37 @@ public final class VersionServices {
   private final VersionMonitor monitor;
   private volatile Optional<StoredObjects> objects = Optional.empty();
 
+  /// Checks the settings of the extensions, without any effect on the running ones.
+  @FunctionalInterface
+  public interface RestartCheck {
+    /// @throws SpiException why a server with these options could not start
+    void run(ServerOptions options) throws SpiException;
+  }
+
   /// @param components has a store that is started
   public VersionServices(
-      ServerOptions options, ServerRuntime runtime, StorageComponents components, ApiUsage usage) {
+      ServerOptions options,
+      ServerRuntime runtime,
+      StorageComponents components,
+      ApiUsage usage,
+      RestartCheck restartCheck) {
     this.options = options;
     this.runtime = runtime;
     this.leadership = components.leadership();
     this.store = components.observed().store();
     this.servers = leadership.versions();
-    this.preview = new ServerPreview(this::restartOn, usage, options.controllers().addons());
+    this.preview =
+        new ServerPreview(
+            this::restartOn,
+            release -> {
+              if (!release.equals(servers.served())) {
+                restartCheck.run(options.forRelease(release, _ -> {}));
+              }
+            },
+            usage,
+            options.controllers().addons());
     this.survey = new ReadinessSurvey(components.observed(), servers, preview, SURVEY_TIMEOUT);
-    this.monitor = new VersionMonitor(store, servers.served(), survey, this::saveHint);
+    this.monitor = new VersionMonitor(store, servers, survey, this::saveHint);
   }
 
   private KubernetesApi restartOn(KubernetesRelease release) throws SpiException {
@@ -105,8 +125,9 @@ public final class VersionServices {
       if (e.reason() != StorageException.Code.NO_SPACE) {
         throw e;
       }
-      // The server must start, so that objects can be deleted.
-      LOG.atWarn().log("cannot register this server's Kubernetes version: the store is full");
+      // The server must start, so that objects can be deleted. The monitor tries again.
+      LOG.atWarn()
+          .log("cannot register this server's Kubernetes version: the store is full; retrying");
       return false;
     }
   }
@@ -127,7 +148,8 @@ public final class VersionServices {
       runtime.background().start("kubernetes-version", monitor::run);
     }
     if (canChangeVersion()) {
-      DefaultsRewrite defaults = new DefaultsRewrite(store, servers, stored, leadership::isLeader);
+      DefaultsRewrite defaults =
+          new DefaultsRewrite(store, servers, monitor, stored, leadership::isLeader);
       runtime.background().start("new-defaults", defaults::run);
     }
   }

@@ -10,6 +10,8 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
@@ -32,6 +34,7 @@ public final class ServerVersions {
   private final StorageBackend storage;
   private final String self;
   private final KubernetesRelease served;
+  private volatile boolean isRegistered;
 
   /// A server of the store.
   ///
@@ -67,17 +70,20 @@ public final class ServerVersions {
     return storage.leadership().isPresent();
   }
 
-  /// Registers this server's version, unless that is the stored one.
+  /// Registers this server's version, unless that is the stored one. Does nothing after it has
+  /// succeeded once.
   ///
   /// @return whether it has written to the store
   public boolean register() throws StorageException {
     boolean isNeeded =
-        mayHaveOthers()
+        !isRegistered
+            && mayHaveOthers()
             && registered().stream()
                 .noneMatch(server -> server.name().equals(self) && server.serves(served));
     if (isNeeded) {
       annotate(ObjectValue.empty());
     }
+    isRegistered = true;
     return isNeeded;
   }
 
@@ -109,6 +115,7 @@ public final class ServerVersions {
     Map<String, Boolean> running = new HashMap<>();
     if (storage.membership().isPresent()) {
       storage.membership().get().members().forEach(m -> running.put(m.id(), m.reachable()));
+      removeOutdated(registered, running, storage.membership().get());
     } else if (mayHaveOthers()) {
       servers.putAll(registered);
       storage.leadership().ifPresent(all -> all.servers().forEach(name -> running.put(name, true)));
@@ -130,11 +137,39 @@ public final class ServerVersions {
     return List.copyOf(servers.values());
   }
 
+  /// Removes the entries of members whose release cannot serve the registered version. Such a
+  /// member has returned to release 0.3.0 after a rollback, and that release does not replace the
+  /// entry.
+  private void removeOutdated(
+      Map<String, Server> registered, Map<String, Boolean> running, Membership membership)
+      throws StorageException {
+    Optional<String> recorded = Optional.of(recorded());
+    List<Server> behind =
+        registered.values().stream()
+            .filter(server -> running.getOrDefault(server.name(), false))
+            .filter(server -> !server.version().equals(recorded))
+            .toList();
+    // This sends a request to each member, which a settled cluster does not need.
+    Map<String, Optional<Release>> releases = behind.isEmpty() ? Map.of() : membership.releases();
+    for (Server server : behind) {
+      Optional<Release> release = releases.getOrDefault(server.name(), Optional.empty());
+      Optional<KubernetesRelease> version = server.version().flatMap(KubernetesRelease::find);
+      if (release.isPresent()
+          && version.isPresent()
+          && !VersionRecord.isSupported(version.get(), release.get())) {
+        registered.remove(server.name());
+      }
+    }
+  }
+
+  private String recorded() throws StorageException {
+    return VersionRecord.read(storage.store()).orElse(VersionRecord.UNRECORDED.toString());
+  }
+
   /// Whether this server, and each running one that has registered, serves the recorded version.
   /// Needs a quorum.
   public boolean areSettled() throws StorageException {
-    String recorded =
-        VersionRecord.read(storage.store()).orElse(VersionRecord.UNRECORDED.toString());
+    String recorded = recorded();
     return all().stream()
         .filter(Server::isRunning)
         .allMatch(server -> server.version().orElse(recorded).equals(recorded));

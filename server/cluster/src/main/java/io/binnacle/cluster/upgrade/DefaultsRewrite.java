@@ -34,14 +34,22 @@ public final class DefaultsRewrite {
 
   private final Store store;
   private final ServerVersions servers;
+  private final VersionMonitor monitor;
   private final StoredObjects objects;
   private final BooleanSupplier isLeader;
-  private long completedChange;
+
+  /// Negative at first, so that the store is read once even if the monitor does not run.
+  private long completedChange = -1;
 
   public DefaultsRewrite(
-      Store store, ServerVersions servers, StoredObjects objects, BooleanSupplier isLeader) {
+      Store store,
+      ServerVersions servers,
+      VersionMonitor monitor,
+      StoredObjects objects,
+      BooleanSupplier isLeader) {
     this.store = store;
     this.servers = servers;
+    this.monitor = monitor;
     this.objects = objects;
     this.isLeader = isLeader;
   }
@@ -51,7 +59,7 @@ public final class DefaultsRewrite {
   public void run() throws InterruptedException {
     while (true) {
       try {
-        if (isLeader.getAsBoolean() && ClusterVersion.lastChange(store) > completedChange) {
+        if (monitor.lastChange() > completedChange && isLeader.getAsBoolean()) {
           rewriteIfDue();
         }
         if (!servers.mayHaveOthers()) {

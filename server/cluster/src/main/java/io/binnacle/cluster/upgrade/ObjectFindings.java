@@ -16,7 +16,12 @@ import java.util.stream.Stream;
 /// bounded, whatever the number of objects. Confined to one thread.
 public final class ObjectFindings {
   private static final int MAX_GROUPS = 200;
-  private static final int MAX_EXAMPLES = 5;
+  private static final int MAX_EXAMPLES = 1000;
+
+  /// With [#MIN_EXAMPLES] for each group, this limits the longest possible names to about 3.5 MB.
+  private static final int MAX_TOTAL_EXAMPLES = 10_000;
+
+  private static final int MIN_EXAMPLES = 5;
   private static final Comparator<Cause> ORDER =
       Comparator.comparing(Cause::effect)
           .thenComparing(Cause::resource)
@@ -25,6 +30,7 @@ public final class ObjectFindings {
 
   private final TreeMap<Cause, Group> groups = new TreeMap<>(ORDER);
   private long omitted;
+  private int totalExamples;
 
   /// What happens to an object, the most serious first.
   public enum Effect {
@@ -52,23 +58,31 @@ public final class ObjectFindings {
   /// @param detail the reason, without values of the object; may be empty
   record Cause(Effect effect, String resource, String field, String detail) {}
 
-  /// @param examples the first objects, as `NAMESPACE/NAME`
-  private record Group(long count, List<String> examples) {
-    Group plus(Group other) {
-      return new Group(
-          count + other.count,
-          Stream.concat(examples.stream(), other.examples.stream()).limit(MAX_EXAMPLES).toList());
-    }
+  private static final class Group {
+    /// The first objects, as `NAMESPACE/NAME`.
+    private final List<String> examples = new ArrayList<>();
+
+    private long count;
   }
 
   void add(Cause cause, ObjectKey object) {
-    add(cause, new Group(1, List.of(object.toString())));
+    add(cause, 1, List.of(object.toString()));
   }
 
-  private void add(Cause cause, Group group) {
-    groups.merge(cause, group, Group::plus);
+  private void add(Cause cause, long count, List<String> examples) {
+    Group group = groups.computeIfAbsent(cause, _ -> new Group());
+    group.count += count;
+    for (String example : examples) {
+      int limit = totalExamples < MAX_TOTAL_EXAMPLES ? MAX_EXAMPLES : MIN_EXAMPLES;
+      if (group.examples.size() < limit) {
+        group.examples.add(example);
+        totalExamples++;
+      }
+    }
     if (groups.size() > MAX_GROUPS) {
-      omitted += groups.pollLastEntry().getValue().count();
+      Group last = groups.pollLastEntry().getValue();
+      omitted += last.count;
+      totalExamples -= last.examples.size();
     }
   }
 
@@ -76,7 +90,7 @@ public final class ObjectFindings {
   public void addAll(ObjectValue json) {
     omitted += json.integer("omitted").orElse(0L);
     for (ObjectValue item : json.objects("findings")) {
-      Group group = new Group(item.integer("count").orElse(0L), item.texts("examples"));
+      long count = item.integer("count").orElse(0L);
       Stream.of(Effect.values())
           .filter(effect -> item.hasTextAt(effect.id(), "effect"))
           .findFirst()
@@ -88,8 +102,9 @@ public final class ObjectFindings {
                           item.text("resource").orElse(""),
                           item.text("field").orElse(""),
                           item.text("detail").orElse("")),
-                      group),
-              () -> omitted += group.count());
+                      count,
+                      item.texts("examples")),
+              () -> omitted += count);
     }
   }
 
@@ -104,8 +119,8 @@ public final class ObjectFindings {
                     .put("resource", cause.resource())
                     .put("field", cause.field())
                     .put("detail", cause.detail())
-                    .put("count", group.count())
-                    .put("examples", TextLists.of(group.examples()))
+                    .put("count", group.count)
+                    .put("examples", TextLists.of(group.examples))
                     .build()));
     return ObjectValue.builder()
         .put("findings", new ListValue(items))

@@ -11,7 +11,8 @@ import java.util.Optional;
 /// Thread-safe.
 ///
 /// @param addons the names of the add-ons that it installs
-public record ServerPreview(Restart restart, ApiUsage usage, List<String> addons) {
+public record ServerPreview(
+    Restart restart, ExtensionCheck extensions, ApiUsage usage, List<String> addons) {
   public ServerPreview {
     addons = List.copyOf(addons);
   }
@@ -21,6 +22,13 @@ public record ServerPreview(Restart restart, ApiUsage usage, List<String> addons
   public interface Restart {
     /// @throws SpiException why the server could not start
     KubernetesApi on(KubernetesRelease release) throws SpiException;
+  }
+
+  /// Checks the settings of this server's extensions for a version.
+  @FunctionalInterface
+  public interface ExtensionCheck {
+    /// @throws SpiException why the server could not start
+    void on(KubernetesRelease release) throws SpiException;
   }
 
   /// Returns the API that this server would serve, or the default one if it could not start.
@@ -36,6 +44,7 @@ public record ServerPreview(Restart restart, ApiUsage usage, List<String> addons
     Optional<String> obstacle = Optional.empty();
     try {
       var _ = restart.on(release);
+      extensions.on(release);
     } catch (SpiException e) {
       obstacle = Optional.of(String.valueOf(e.getMessage()));
     }

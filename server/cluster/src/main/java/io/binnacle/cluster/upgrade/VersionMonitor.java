@@ -2,9 +2,21 @@ package io.binnacle.cluster.upgrade;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterVersion;
+import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.ChangeBatch;
+import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.spi.storage.Consistency;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.storage.Subscription;
+import io.binnacle.spi.storage.WatchOptions;
+import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,9 +25,17 @@ import org.slf4j.LoggerFactory;
 /// [ReadinessSurvey] of other servers. Thread-safe.
 public final class VersionMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /// Covers the keys of the [ClusterVersion] and the requests of the survey.
+  private static final KeyRange KEYS = KeyRange.prefix(Bytes.utf8("/binnacle/kubernetes-"));
+
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+  /// For a watch that stalls, or is ahead of the local reads. Shorter than the survey's timeout.
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
 
   private final Store store;
+  private final ServerVersions servers;
   private final KubernetesRelease served;
   private final ReadinessSurvey survey;
   private final Consumer<KubernetesRelease> listener;
@@ -27,11 +47,12 @@ public final class VersionMonitor {
   /// @param listener receives each new version of the store
   public VersionMonitor(
       Store store,
-      KubernetesRelease served,
+      ServerVersions servers,
       ReadinessSurvey survey,
       Consumer<KubernetesRelease> listener) {
     this.store = store;
-    this.served = served;
+    this.servers = servers;
+    this.served = servers.served();
     this.survey = survey;
     this.listener = listener;
     this.recorded = served;
@@ -40,14 +61,57 @@ public final class VersionMonitor {
   /// Runs until interrupted. A server without others does not need it.
   public void run() throws InterruptedException {
     while (true) {
-      Thread.sleep(POLL_INTERVAL);
       try {
-        survey.respondIfRequested();
-        notice();
+        follow();
       } catch (SpiException | RuntimeException e) {
         LOG.atDebug().setCause(e).log("cannot check the cluster's Kubernetes version; retrying");
       }
+      Thread.sleep(RETRY_DELAY);
     }
+  }
+
+  /// Checks now and after each change, until the watch ends.
+  private void follow() throws SpiException, InterruptedException {
+    Signal signal = new Signal();
+    long revision = store.revision(Consistency.LOCAL);
+    try (Subscription _ = store.watch(KEYS, revision, WatchOptions.usual(), signal)) {
+      do {
+        // First, because the other two steps write, which fails while the store is full.
+        notice();
+        var _ = servers.register();
+        survey.respondIfRequested();
+      } while (signal.await());
+    }
+  }
+
+  private static final class Signal implements ChangeListener {
+    private final Semaphore changes = new Semaphore(0);
+    private volatile boolean hasEnded;
+
+    @Override
+    public void changed(ChangeBatch batch) {
+      if (!batch.events().isEmpty()) {
+        changes.release();
+      }
+    }
+
+    @Override
+    public void ended(Optional<StorageException> cause) {
+      hasEnded = true;
+      changes.release();
+    }
+
+    /// Waits until the next check is due, and returns false if the watch has ended.
+    boolean await() throws InterruptedException {
+      var _ = changes.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      changes.drainPermits();
+      return !hasEnded;
+    }
+  }
+
+  /// Returns the last [ClusterVersion#changedAt] that this server has noticed, or 0.
+  synchronized long lastChange() {
+    return seenChange;
   }
 
   /// Logs the store's version if it has changed.

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /// Prints the plan and the progress of an upgrade or a rollback for people.
 final class VersionChangeText {
+  private static final int MAX_EXAMPLES = 5;
+
   private VersionChangeText() {}
 
   static void printPlan(ObjectValue plan, PrintStream out) {
@@ -64,9 +66,12 @@ final class VersionChangeText {
                   text(finding, "detail"))
               .filter(part -> !part.isEmpty())
               .collect(Collectors.joining(": ")));
-      List<String> examples = finding.texts("examples");
+      List<String> examples = finding.texts("examples").stream().limit(MAX_EXAMPLES).toList();
       long more = finding.integer("count").orElse(0L) - examples.size();
-      lines.add("    " + String.join(", ", examples) + (more > 0 ? " and " + more + " more" : ""));
+      lines.add(
+          "    "
+              + String.join(", ", examples)
+              + (more > 0 ? " and " + more + " more (see -o json)" : ""));
     }
     objects
         .integer("omitted")
@@ -109,6 +114,7 @@ final class VersionChangeText {
       out.println(
           "Next, restart these servers one at a time, and check with \"binnacle kubernetes status\"."
               + (status.flag("defaultsPending") ? " Then upgrade the kubelets." : ""));
+      out.println("Until the last restart, any add-on and kubeadm controllers are paused.");
     } else if (status.flag("defaultsPending")) {
       out.println("The leader is setting the new defaults in stored objects.");
     }

@@ -7,6 +7,7 @@ import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,29 @@ class VersionChangeCommandsTest {
     try (ServerHere server = ServerHere.start(data)) {
       assertThat(server.admin().get(RULES + "/drain").object().text("metadata", "uid"))
           .contains(uid);
+    }
+  }
+
+  @Test
+  void aSchedulerFileThatTheOtherVersionRejectsBlocksTheStep(@TempDir Path files) throws Exception {
+    Path file =
+        Files.writeString(
+            files.resolve("scheduler.yaml"),
+            """
+            apiVersion: kubescheduler.config.k8s.io/v1
+            kind: KubeSchedulerConfiguration
+            profiles: [{pluginConfig: [{name: DynamicResources, args: {bindingTimeout: 1m}}]}]
+            """);
+    Path config =
+        Files.writeString(
+            files.resolve("binnacle.yaml"), "controllers: {scheduler: {config: " + file + "}}");
+    try (ServerHere _ = ServerHere.start(data, "--store=h2", "--config=" + config)) {
+      CommandRun blocked = run("rollback 1.35 --yes");
+      assertThat(blocked.status()).isEqualTo(1);
+      assertThat(blocked.out()).contains("could not start on Kubernetes 1.35", "bindingTimeout");
+
+      assertThat(run("upgrade 1.37 --yes").out())
+          .contains("version is now 1.37", "controllers are paused");
     }
   }
 
