@@ -94,7 +94,12 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             750,
             PodNodeSelectorSettings.class,
             (settings, _) -> settings.plugin()),
-        reading("priority", 800, PriorityAdmission::new),
+        of(
+            "priority",
+            800,
+            context ->
+                new PriorityAdmission(
+                    new TypedReader(context.objects()), context.kubernetesFeatures())),
         new Factory<>(
             "default-toleration-seconds",
             900,
@@ -113,7 +118,10 @@ public final class BuiltInAdmissionPlugin implements Plugin {
         of("extended-resource-toleration", 1_050, _ -> new ExtendedResourceToleration()),
         reading("default-storage-class", 1_100, DefaultStorageClass::new),
         of("storage-object-in-use-protection", 1_200, _ -> new StorageObjectInUseProtection()),
-        of("pod-group-protection", 1_250, _ -> new PodGroupProtection()),
+        of(
+            "pod-group-protection",
+            1_250,
+            context -> new PodGroupProtection(context.kubernetesFeatures())),
         of(
             "owner-references-permission-enforcement",
             1_300,

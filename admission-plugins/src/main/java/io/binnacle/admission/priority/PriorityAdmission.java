@@ -16,6 +16,7 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.client.TypedReader;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodSpec;
@@ -31,7 +32,11 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
 
   private final TypedReader objects;
 
-  public PriorityAdmission(TypedReader objects) {
+  /// Otherwise a resource of that name is a custom one.
+  private final boolean servesGroups;
+
+  public PriorityAdmission(TypedReader objects, KubernetesFeatures features) {
+    this.servesGroups = features.serves(PodGroup.TYPE.resource());
     this.objects = objects;
   }
 
@@ -41,7 +46,9 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
         && subresource.isEmpty()
         && (resource.equals(Pod.TYPE.resource())
             || resource.equals(PriorityClass.TYPE.resource())
-            || (resource.equals(PodGroup.TYPE.resource()) && operation == Operation.CREATE));
+            || (servesGroups
+                && resource.equals(PodGroup.TYPE.resource())
+                && operation == Operation.CREATE));
   }
 
   @Override

@@ -9,14 +9,22 @@ import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 
 /// The admission plugin PodGroupProtection: adds a finalizer to new PodGroups. A controller removes
 /// it when the group's pods have ended. Thread-safe.
 public final class PodGroupProtection implements MutatingAdmission {
+  /// Otherwise a resource of that name is a custom one.
+  private final boolean servesGroups;
+
+  public PodGroupProtection(KubernetesFeatures features) {
+    this.servesGroups = features.serves(PodGroup.TYPE.resource());
+  }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return operation == Operation.CREATE
+    return servesGroups
+        && operation == Operation.CREATE
         && subresource.isEmpty()
         && resource.equals(PodGroup.TYPE.resource());
   }

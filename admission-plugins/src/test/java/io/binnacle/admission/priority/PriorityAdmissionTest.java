@@ -4,10 +4,13 @@ import static io.binnacle.admission.Requests.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.Requests;
+import io.binnacle.admission.WorkloadFeatures;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.Mutation;
+import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -28,7 +31,8 @@ class PriorityAdmissionTest {
       new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
 
   private final Map<String, ObjectValue> classes = new TreeMap<>();
-  private final PriorityAdmission plugin = new PriorityAdmission(new TypedReader(new Classes()));
+  private final PriorityAdmission plugin =
+      new PriorityAdmission(new TypedReader(new Classes()), WorkloadFeatures.served());
 
   /// The classes that there are.
   private final class Classes implements ObjectReader {
@@ -128,6 +132,16 @@ class PriorityAdmissionTest {
     assertThat(((Mutation.Changed) mutation).object().object("spec"))
         .contains(
             ObjectValue.builder().put("priority", 10).put("priorityClassName", "usual").build());
+  }
+
+  @Test
+  void aCustomResourceNamedPodGroupIsIgnored() {
+    var withoutGroups =
+        new PriorityAdmission(
+            new TypedReader(new Classes()), KubernetesRelease.of("1.36").defaults());
+
+    assertThat(withoutGroups.handles(Operation.CREATE, PodGroup.TYPE.resource(), "")).isFalse();
+    assertThat(plugin.handles(Operation.CREATE, PodGroup.TYPE.resource(), "")).isTrue();
   }
 
   @Test

@@ -5,6 +5,8 @@ import static io.binnacle.admission.Requests.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.Requests;
+import io.binnacle.admission.WorkloadFeatures;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class PodGroupProtectionTest {
   private static final GroupVersionResource GROUPS = PodGroup.TYPE.resource();
 
-  private final PodGroupProtection plugin = new PodGroupProtection();
+  private final PodGroupProtection plugin = new PodGroupProtection(WorkloadFeatures.served());
 
   @Test
   void addsTheFinalizerOnceAndOnlyToNewGroups() {
@@ -31,5 +33,12 @@ class PodGroupProtectionTest {
     assertThat(plugin.mutate(Requests.create(GROUPS, held))).isEqualTo(new Mutation.Unchanged());
     assertThat(plugin.handles(Operation.CREATE, GROUPS, "")).isTrue();
     assertThat(plugin.handles(Operation.UPDATE, GROUPS, "")).isFalse();
+  }
+
+  @Test
+  void ignoresACustomResourceOfTheSameName() {
+    var withoutGroups = new PodGroupProtection(KubernetesRelease.of("1.36").defaults());
+
+    assertThat(withoutGroups.handles(Operation.CREATE, GROUPS, "")).isFalse();
   }
 }
