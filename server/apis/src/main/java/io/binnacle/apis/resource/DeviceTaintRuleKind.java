@@ -25,9 +25,10 @@ public final class DeviceTaintRuleKind {
         .table(DeviceTaintRuleKind.class, DeviceTaintRuleKind::cells);
   }
 
-  /// Unlike `v1`, the beta version accepts updates without a resourceVersion.
+  /// Unlike `v1`, the beta version accepts updates without a resourceVersion, and returns the
+  /// deleted object.
   public static KindBuilder inV1beta2(KindBuilder kind) {
-    return kind.traits(traits());
+    return kind.traits(traits().withDeletedObjectReturned());
   }
 
   private static KindTraits traits() {
