@@ -51,13 +51,10 @@ record GroupScheduler(
   static final String NAME = "GangScheduling";
 
   /// Pods with a nominated node come first, so that no other pod of the group takes it.
-  private static final Comparator<QueuedPod> ORDER =
-      Comparator.comparing(
-          QueuedPod::pod,
-          Comparator.comparing((PodInfo pod) -> pod.nominatedNode().isEmpty())
-              .thenComparing(
-                  pod -> pod.object().metadata().creationTimestamp().orElse(Instant.EPOCH))
-              .thenComparing(pod -> pod.key().name()));
+  private static final Comparator<PodInfo> ORDER =
+      Comparator.comparing((PodInfo pod) -> pod.nominatedNode().isEmpty())
+          .thenComparing(pod -> pod.object().metadata().creationTimestamp().orElse(Instant.EPOCH))
+          .thenComparing(pod -> pod.key().name());
 
   /// Tries the gangs of which only a part is bound. An earlier scheduler may have stopped while it
   /// was binding them, and no other pod should take the room that it had found.
@@ -79,22 +76,23 @@ record GroupScheduler(
   List<Step> schedule(QueuedPod first, ObjectKey groupKey) {
     PodGroup group = cluster.groups().get(groupKey).orElse(null);
     if (group == null || cluster.groups().members(groupKey).size() < group.minCount()) {
-      return awaitGroup(first);
+      return park(first, NAME);
     }
     List<PodGroups.Member> assigned = assigned(group);
     List<PodInfo> others = assigned.size() < group.minCount() ? waiting(group) : List.of();
     if (assigned.size() + 1 + others.size() < group.minCount()) {
-      return awaitGroup(first);
+      return park(first, NAME);
     }
     if (others.stream().anyMatch(pod -> queue.isHeld(pod.uid()))) {
-      // The last attempt is still being written. The next one will include this pod.
-      updates.retryGroup(groupKey);
+      // The last attempt is still being written. The next one will include this pod. Pods that
+      // are not held must stay parked: they would get here too, and wake each other forever.
+      others.forEach(pod -> queue.retryOnRelease(pod.uid()));
       queue.addUnschedulable(first, Set.of(NAME), clock.instant());
       return List.of();
     }
     List<QueuedPod> pods = new ArrayList<>(List.of(first));
     others.forEach(pod -> queue.take(pod.uid(), clock.instant()).ifPresent(pods::add));
-    pods.sort(ORDER);
+    pods.sort(Comparator.comparing(QueuedPod::pod, ORDER));
     return decide(group, pods, assigned);
   }
 
@@ -116,9 +114,17 @@ record GroupScheduler(
         .toList();
   }
 
-  /// As in kube-scheduler, nothing reports that a pod waits for its group.
-  private List<Step> awaitGroup(QueuedPod queued) {
-    queue.addUnschedulable(nominate(queued, ""), Set.of(NAME), clock.instant());
+  /// The node that is kept for a pod after a failed binding is not in the pod's status.
+  private PodInfo withKeptNode(PodInfo pod) {
+    return cluster.nominations().nodeOf(pod.uid()).map(pod::withNominatedNode).orElse(pod);
+  }
+
+  /// Lets a member that cannot be tried wait without a nominated node. As in kube-scheduler,
+  /// nothing reports that it waits.
+  ///
+  /// @param plugin the name of the plugin that it waits for
+  List<Step> park(QueuedPod queued, String plugin) {
+    queue.addUnschedulable(nominate(queued, ""), Set.of(plugin), clock.instant());
     return queued.pod().nominatedNode().isEmpty()
         ? List.of()
         : List.of(new Step.EndNomination(queued));
@@ -130,7 +136,7 @@ record GroupScheduler(
       requireAlike(group, pods, assigned);
       GroupPlacement.Request request =
           new GroupPlacement.Request(
-              pods.stream().map(QueuedPod::pod).toList(),
+              pods.stream().map(queued -> withKeptNode(queued.pod())).sorted(ORDER).toList(),
               assigned.size(),
               group.minCount(),
               updates.profileOf(pods.getFirst().pod()));

@@ -171,7 +171,11 @@ final class Scheduler {
   private boolean keepIfGated(QueuedPod queued) {
     for (SchedulingPlugin plugin : profileOf(queued).filters()) {
       if (plugin.gates(queued.pod())) {
-        queue.addUnschedulable(queued, Set.of(plugin.name()), clock.instant());
+        if (cluster.groups().keyOf(queued.pod().uid()).isPresent()) {
+          distribute(groups.park(queued, plugin.name()));
+        } else {
+          queue.addUnschedulable(queued, Set.of(plugin.name()), clock.instant());
+        }
         updateWaitsForChanges();
         return true;
       }

@@ -14,6 +14,9 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.Condition;
+import io.binnacle.views.resource.v1.DeviceClass;
+import io.binnacle.views.resource.v1.ResourceClaim;
+import io.binnacle.views.resource.v1.ResourceSlice;
 import io.binnacle.views.scheduling.v1.PriorityClass;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +36,13 @@ class GangSchedulingTest {
   private static final GroupVersionResource PODS = Pod.TYPE.resource();
   private static final GroupVersionResource GROUPS = PodGroup.TYPE.resource();
   private static final String HIGH = "priorityClassName: high";
+  private static final String SPREAD =
+      "\n  topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname,"
+          + " whenUnsatisfiable: DoNotSchedule, labelSelector: {matchExpressions:"
+          + " [{key: app, operator: In, values: [g, low]}]}}]";
+  private static final String AVOIDS_GANG =
+      "\n  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:"
+          + " [{topologyKey: zone, labelSelector: {matchLabels: {app: g}}}]}}";
   private static final String NO_VICTIMS =
       ", pod group preemption: No preemption victims found for incoming preemptor";
 
@@ -192,11 +202,7 @@ class GangSchedulingTest {
   void aGangPreemptsAPodOnAnotherNodeThatIsInItsWay() {
     scheduling.createNode("a", "zone: z", "");
     scheduling.createNode("b", "zone: z", "unschedulable: true");
-    scheduling.createPod(
-        "low-b",
-        "0",
-        "nodeName: b\n  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:"
-            + " [{topologyKey: zone, labelSelector: {matchLabels: {app: g}}}]}}");
+    scheduling.createPod("low-b", "0", "nodeName: b" + AVOIDS_GANG);
     createLowPod("a", "0");
     createGang("g", 1, HIGH);
     createPods("g", 0, 1, HIGH);
@@ -204,6 +210,78 @@ class GangSchedulingTest {
     eventually("only that pod is terminating", () -> terminating().equals(List.of("low-b")));
     remove("low-b");
     scheduling.awaitNode("g-0", "a");
+  }
+
+  @Test
+  void aSpreadGangPreemptsNoUnrelatedPod() {
+    createNodes("a", "b");
+    Stream.of("a", "b").forEach(node -> createLowPod(node, "2"));
+    scheduling.createPod("other", "0", "nodeName: a");
+    createGang("g", 2, HIGH);
+    createPods("g", 0, 2, HIGH + SPREAD);
+
+    eventually("two victims are terminating", () -> terminating().size() >= 2);
+    remove("low-a");
+    remove("low-b");
+
+    awaitCondition("g", "Scheduled", "");
+    assertThat(terminating()).isEmpty();
+  }
+
+  /// The removal of a terminating pod makes its domain seem emptier than an empty one.
+  @Test
+  void aGangPreemptsNothingIfNoChoiceOfVictimsPassesTheFilters() {
+    scheduling.createNode("a", "zone: z", "");
+    scheduling.createNode("b", "zone: z", "unschedulable: true");
+    scheduling.createPod("other", "0", "nodeName: b" + AVOIDS_GANG);
+    createLowPod("b", "0");
+    cluster.delete(PODS, "low-b", "");
+    createGang("g", 1, HIGH);
+    createPods("g", 0, 1, HIGH + SPREAD);
+
+    awaitCondition(
+        "g",
+        "Unschedulable",
+        "minCount (1) cannot be satisfied: 0 scheduled, 0 remaining, pod group preemption: pod"
+            + " group is unschedulable");
+    assertThat(terminating()).containsExactly("low-b");
+  }
+
+  @Test
+  void thePodsOfAGangShareTheAllocationOfAClaim() {
+    createNodes("a", "b");
+    var _ = cluster.create(DeviceClass.TYPE.resource(), "{metadata: {name: gpu}, spec: {}}");
+    var _ =
+        cluster.create(
+            ResourceSlice.TYPE.resource(),
+            """
+            metadata: {name: b}
+            spec:
+              driver: example.com
+              nodeName: b
+              pool: {name: b, generation: 1, resourceSliceCount: 1}
+              devices: [{name: only}]
+            """);
+    var _ =
+        cluster.create(
+            ResourceClaim.TYPE.resource(),
+            """
+            metadata: {name: shared}
+            spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
+            """);
+    createGang("g", 3, "");
+    List<String> pods = List.of("g-0", "g-1", "g-2");
+    for (String pod : pods) {
+      scheduling.createPod(
+          pod,
+          "0",
+          "schedulingGroup: {podGroupName: g}\n"
+              + "  resourceClaims: [{name: gpu, resourceClaimName: shared}]");
+    }
+
+    pods.forEach(pod -> scheduling.awaitNode(pod, "b"));
+    ResourceClaim claim = ResourceClaim.of(cluster.get(ResourceClaim.TYPE.resource(), "shared"));
+    assertThat(claim.status().reservedFor()).hasSize(3);
   }
 
   @Test

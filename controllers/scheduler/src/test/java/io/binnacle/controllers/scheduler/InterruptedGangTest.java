@@ -5,30 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.Profile;
+import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.plugins.NodePorts;
 import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.views.ResourceType;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
-import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// A gang that is bound in part keeps the room for the rest. All pods need the same host port, so
 /// each needs a node of its own.
 class InterruptedGangTest {
-  private static final Profile PROFILE =
+  private final Set<String> gated = new HashSet<>();
+  private Instant now = Instant.EPOCH;
+  private final Profile profile =
       new Profile(
           "default-scheduler",
-          List.of(new NodePorts()),
+          List.of(new NodePorts(), new Gate()),
           List.of(),
           List.of(),
           new Extenders(List.of()),
@@ -51,14 +58,56 @@ class InterruptedGangTest {
   @Test
   void aFailedBindingLeavesItsNodeToNoOtherPod() throws InterruptedException {
     Scheduler scheduler = schedulerWithGang(true);
-    addPod(scheduler, "g-0", "schedulingGroup: {podGroupName: g}");
-    addPod(scheduler, "g-1", "schedulingGroup: {podGroupName: g}");
-    scheduler.finishBinding(nextBinding(scheduler));
+    var _ = failSecondBinding(scheduler);
 
-    assertThat(scheduler.requeueAfterFailedBinding(nextBinding(scheduler))).isTrue();
     addPod(scheduler, "other", "");
 
     assertThat(scheduler.next()).containsInstanceOf(Step.ReportUnschedulable.class);
+  }
+
+  @Test
+  void aFailedBindingIsRetriedOnItsNode() throws InterruptedException {
+    Scheduler scheduler = schedulerWithGang(true);
+    Step.Bind failed = failSecondBinding(scheduler);
+    for (int i = 0; i < 50; i++) {
+      add(scheduler, Node.TYPE, "metadata: {name: more-" + i + "}");
+    }
+
+    now = now.plusSeconds(60);
+
+    assertThat(nextBinding(scheduler).node()).isEqualTo(failed.node());
+  }
+
+  @Test
+  void aPodThatIsGatedAfterAFailedBindingGivesUpItsNode() throws InterruptedException {
+    Scheduler scheduler = schedulerWithGang(true);
+    Step.Bind failed = failSecondBinding(scheduler);
+    gated.add(failed.queued().pod().uid());
+    now = now.plusSeconds(60);
+    assertThat(scheduler.next()).isEmpty();
+
+    addPod(scheduler, "other", "");
+
+    assertThat(nextBinding(scheduler).node()).isEqualTo(failed.node());
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void podsThatArriveDuringAReportJoinTheNextAttempt() throws InterruptedException {
+    Scheduler scheduler = schedulerWithGang(true);
+    addPod(scheduler, "other", "nodeName: a");
+    addPod(scheduler, "g-0", "schedulingGroup: {podGroupName: g}");
+    addPod(scheduler, "g-1", "schedulingGroup: {podGroupName: g}");
+    Step.ReportGroup report = (Step.ReportGroup) scheduler.next().orElseThrow();
+    addPod(scheduler, "g-2", "schedulingGroup: {podGroupName: g}");
+    addPod(scheduler, "g-3", "schedulingGroup: {podGroupName: g}");
+    assertThat(scheduler.next()).isEmpty();
+
+    scheduler.release(
+        report.pods().stream().map(Step.ReportUnschedulable::queued).toList(),
+        /* awaitsChange= */ true);
+
+    assertThat(((Step.ReportGroup) scheduler.next().orElseThrow()).pods()).hasSize(4);
   }
 
   @Test
@@ -69,17 +118,26 @@ class InterruptedGangTest {
     assertThat(scheduler.next()).containsInstanceOf(Step.Bind.class);
   }
 
+  private static Step.Bind failSecondBinding(Scheduler scheduler) throws InterruptedException {
+    addPod(scheduler, "g-0", "schedulingGroup: {podGroupName: g}");
+    addPod(scheduler, "g-1", "schedulingGroup: {podGroupName: g}");
+    scheduler.finishBinding(nextBinding(scheduler));
+    Step.Bind failed = nextBinding(scheduler);
+    assertThat(scheduler.requeueAfterFailedBinding(failed)).isTrue();
+    return failed;
+  }
+
   private static Step.Bind nextBinding(Scheduler scheduler) throws InterruptedException {
     return (Step.Bind) scheduler.next().orElseThrow();
   }
 
-  private static Scheduler schedulerWithGang(boolean isGateEnabled) {
+  private Scheduler schedulerWithGang(boolean isGateEnabled) {
     Scheduler scheduler =
         new Scheduler(
-            Map.of(PROFILE.schedulerName(), PROFILE),
+            Map.of(profile.schedulerName(), profile),
             PodBackoff.DEFAULT,
             KubernetesRelease.of("1.37").with(FeatureGate.GENERIC_WORKLOAD, isGateEnabled),
-            Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
+            ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
             new Random(1),
             new SchedulerStartTest.NoWorkers());
     add(scheduler, Node.TYPE, "metadata: {name: a}");
@@ -108,5 +166,17 @@ class InterruptedGangTest {
             new ObjectChange(
                 type.resource(), Optional.empty(), Optional.of(TestCluster.parse(yaml))),
             /* isLarge= */ false);
+  }
+
+  private final class Gate implements SchedulingPlugin {
+    @Override
+    public String name() {
+      return "Gate";
+    }
+
+    @Override
+    public boolean gates(PodInfo pod) {
+      return gated.contains(pod.uid());
+    }
   }
 }

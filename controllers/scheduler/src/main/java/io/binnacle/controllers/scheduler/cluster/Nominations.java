@@ -36,6 +36,10 @@ public final class Nominations {
     return Optional.ofNullable(removed);
   }
 
+  public Optional<String> nodeOf(String uid) {
+    return Optional.ofNullable(nodesByUid.get(uid));
+  }
+
   /// Computes something as if some pods had no nominated nodes.
   public <T> T ignoring(List<PodInfo> pods, Supplier<T> computation) {
     List<PodInfo> removed = pods.stream().flatMap(pod -> remove(pod.uid()).stream()).toList();

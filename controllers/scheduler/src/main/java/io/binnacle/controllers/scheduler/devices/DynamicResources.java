@@ -24,6 +24,7 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.ContainerExtendedResourceRequest;
@@ -60,13 +61,10 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   private final BindingConditions binding;
 
   /// What the plugins of all profiles have in common.
-  ///
-  /// @param pending the allocations that are being written, by the uid of the claim, or of the pod
-  ///   if the claim is not created yet
   private record Shared(
       DeviceInformers objects,
       DeviceSelectorEvaluator selectors,
-      Map<String, AllocationResult> pending,
+      PendingAllocations pending,
       Clock clock,
       RandomGenerator random,
       KubernetesFeatures features) {
@@ -94,7 +92,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
                 DeviceTaintRules.of(context),
                 features),
             new DeviceSelectorEvaluator(context::deviceSelector, features.version()),
-            new HashMap<>(),
+            new PendingAllocations(),
             context.clock(),
             context.random(),
             features);
@@ -128,7 +126,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   private DeviceInventory inventory() {
-    return new DeviceInventory(shared.objects(), shared.pending().values());
+    return new DeviceInventory(shared.objects(), shared.pending().all());
   }
 
   @Override
@@ -138,7 +136,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    Optional<PodDevices> needs = PodDevices.of(pod, shared.objects());
+    Optional<PodDevices> needs = needs(pod, cluster);
     if (needs.isEmpty()) {
       return rejected("pod \"" + pod.key() + "\": ResourceClaim not created yet");
     }
@@ -152,6 +150,27 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
         .orElseGet(() -> PreFilterResult.filter(filter(needs.get())));
   }
 
+  private Optional<PodDevices> needs(PodInfo pod, Cluster cluster) {
+    return PodDevices.of(pod, shared.objects())
+        .map(stored -> withSharedAllocations(stored, cluster));
+  }
+
+  /// Treats the claims as allocated that other pods of the pod's group are allocating.
+  private PodDevices withSharedAllocations(PodDevices needs, Cluster cluster) {
+    Optional<ObjectKey> group = cluster.groups().keyOf(needs.pod().uid());
+    List<ResourceClaim> claims = new ArrayList<>();
+    for (ResourceClaim claim : needs.claims()) {
+      claims.add(
+          shared
+              .pending()
+              .sharedIn(group, claim)
+              .map(allocation -> claim.withStatus(status -> status.withAllocation(allocation)))
+              .orElse(claim));
+    }
+    return new PodDevices(
+        needs.pod(), List.copyOf(claims), needs.extendedResources(), needs.leftover());
+  }
+
   private static PreFilterResult rejected(String reason) {
     return new PreFilterResult.Rejected(Rejection.unresolvable(reason));
   }
@@ -163,7 +182,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
           ResourceClaims.isFull(claim) && !ResourceClaims.isReservedFor(claim, pod.object());
       return isFull ? Optional.of("resourceclaim in use") : Optional.empty();
     }
-    if (shared.pending().containsKey(claim.uid())) {
+    if (shared.pending().contains(claim.uid())) {
       return Optional.of("resource claim " + claim.key() + " is in the process of being allocated");
     }
     return DeviceRequest.allOf(claim).stream()
@@ -188,7 +207,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
 
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
-    return PodDevices.of(pod, shared.objects())
+    return needs(pod, cluster)
         .filter(needs -> needs.hasAlternatives() && shared.version().isAtLeast(1, 35))
         .map(needs -> new FirstAvailableScorer(filter(needs)));
   }
@@ -200,13 +219,18 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     if (needs.isEmpty()) {
       return Optional.empty();
     }
-    DeviceFilter filter = filter(needs);
+    DeviceFilter filter = filter(withSharedAllocations(needs, cluster));
     Instant now = shared.clock().instant();
     List<ResourceClaimPreBind.Claim> claims = new ArrayList<>();
-    for (ResourceClaim claim : needs.allocated()) {
-      claims.add(new ResourceClaimPreBind.Claim(claim, Optional.empty(), List.of()));
-    }
+    Optional<ObjectKey> group = cluster.groups().keyOf(pod.uid());
     Map<String, AllocationResult> pending = new HashMap<>();
+    for (ResourceClaim claim : needs.claims()) {
+      Optional<AllocationResult> ofGroup = shared.pending().sharedIn(group, claim);
+      ofGroup.ifPresent(allocation -> pending.put(claim.uid(), allocation));
+      if (ofGroup.isPresent() || ResourceClaims.isAllocated(claim)) {
+        claims.add(new ResourceClaimPreBind.Claim(claim, ofGroup, List.of()));
+      }
+    }
     for (ClaimAllocation found :
         filter.allocate(node.node()).orElseThrow(DynamicResources::outdated)) {
       AllocationResult allocation =
@@ -224,8 +248,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     if (claims.isEmpty()) {
       return Optional.empty();
     }
-    shared.pending().putAll(pending);
-    Runnable release = () -> pending.forEach(shared.pending()::remove);
+    Runnable release = shared.pending().add(pending, pod.uid(), group);
     return Optional.of(
         new ResourceClaimPreBind(
             pod, node.name(), claims, shared.objects().claims(), binding, release));

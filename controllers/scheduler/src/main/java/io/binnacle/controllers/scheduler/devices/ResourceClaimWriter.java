@@ -13,6 +13,7 @@ import io.binnacle.views.meta.v1.DeleteOptions;
 import io.binnacle.views.resource.v1.AllocationResult;
 import io.binnacle.views.resource.v1.ResourceClaim;
 import io.binnacle.views.resource.v1.ResourceClaimStatus;
+import java.util.List;
 import java.util.Optional;
 
 /// Writes the scheduler's changes to ResourceClaims.
@@ -38,9 +39,10 @@ record ResourceClaimWriter(TypedClient client) {
       throws ApiFailure {
     return retrying(
         claim,
+        allocation,
         latest -> {
           ResourceClaim current = latest;
-          if (allocation.isPresent()) {
+          if (allocation.isPresent() && !ResourceClaims.isAllocated(current)) {
             if (!current.hasFinalizer(ResourceClaims.FINALIZER)) {
               current = client.update(current.withFinalizer(ResourceClaims.FINALIZER));
             }
@@ -70,7 +72,10 @@ record ResourceClaimWriter(TypedClient client) {
 
   void delete(ResourceClaim claim) throws ApiFailure {
     var _ =
-        retrying(claim, latest -> client.update(latest.withoutFinalizer(ResourceClaims.FINALIZER)));
+        retrying(
+            claim,
+            Optional.empty(),
+            latest -> client.update(latest.withoutFinalizer(ResourceClaims.FINALIZER)));
     // Unlike the typed client, this fails for a claim that is gone.
     DeleteOptions options =
         new DeleteOptions().withPreconditions(same -> same.withUid(claim.uid()));
@@ -78,7 +83,11 @@ record ResourceClaimWriter(TypedClient client) {
   }
 
   /// Runs an update, and repeats it after conflicts while the claim keeps its allocation.
-  private ResourceClaim retrying(ResourceClaim claim, Update update) throws ApiFailure {
+  ///
+  /// @param wanted an allocation that the claim may also have, since another pod of the group
+  ///   writes it too
+  private ResourceClaim retrying(
+      ResourceClaim claim, Optional<AllocationResult> wanted, Update update) throws ApiFailure {
     ResourceClaim current = claim;
     for (int attempt = 1; ; attempt++) {
       try {
@@ -92,9 +101,25 @@ record ResourceClaimWriter(TypedClient client) {
                 .fetch(ResourceClaim.TYPE, claim.key())
                 .filter(newer -> newer.uid().equals(claim.uid()))
                 .filter(newer -> !newer.isBeingDeleted())
-                .filter(newer -> newer.status().allocation().equals(claim.status().allocation()))
+                .filter(
+                    newer ->
+                        newer.status().allocation().equals(claim.status().allocation())
+                            || wanted
+                                .filter(allocation -> hasDevicesOf(newer, allocation))
+                                .isPresent())
                 .orElseThrow(() -> e);
       }
     }
+  }
+
+  /// The API server may have added defaults to the other fields of the allocation.
+  private static boolean hasDevicesOf(ResourceClaim claim, AllocationResult allocation) {
+    return devices(claim.status().allocation()).equals(devices(allocation));
+  }
+
+  private static List<List<String>> devices(AllocationResult allocation) {
+    return allocation.devices().results().stream()
+        .map(result -> List.of(result.request(), result.driver(), result.pool(), result.device()))
+        .toList();
   }
 }

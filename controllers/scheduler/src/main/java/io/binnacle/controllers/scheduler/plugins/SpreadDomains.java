@@ -1,57 +1,52 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /// How many pods each domain of a spread constraint has. Immutable.
 ///
-/// Pods are added and removed on one node at a time to try out changes, so at most one domain
-/// differs from `counts`.
-///
 /// @param counts the present numbers; shared and never changed
-/// @param emptiest a domain with the smallest number of pods
-/// @param min the number of pods of this domain
-/// @param secondMin the smallest number of the other domains
-/// @param changed the domain in which pods were added or removed; empty if there is none
-/// @param change how many pods were added; negative if they were removed
+/// @param emptiest a domain with the smallest of these numbers
+/// @param min the number of this domain
+/// @param changes how the numbers change when pods are added or removed to try this out
 record SpreadDomains(
-    Map<String, Integer> counts,
-    String emptiest,
-    int min,
-    int secondMin,
-    String changed,
-    int change) {
+    Map<String, Integer> counts, String emptiest, int min, Map<String, Integer> changes) {
 
   static SpreadDomains of(Map<String, Integer> counts) {
     String emptiest = "";
     int min = Integer.MAX_VALUE;
-    int secondMin = Integer.MAX_VALUE;
     for (Map.Entry<String, Integer> entry : counts.entrySet()) {
-      int count = entry.getValue();
-      if (count < min) {
-        secondMin = min;
-        min = count;
+      if (entry.getValue() < min) {
+        min = entry.getValue();
         emptiest = entry.getKey();
-      } else if (count < secondMin) {
-        secondMin = count;
       }
     }
-    return new SpreadDomains(counts, emptiest, min, secondMin, "", 0);
+    return new SpreadDomains(counts, emptiest, min, Map.of());
   }
 
   SpreadDomains plus(String domain, int more) {
-    return new SpreadDomains(counts, emptiest, min, secondMin, domain, change + more);
+    Map<String, Integer> changed = new HashMap<>(changes);
+    changed.merge(domain, more, Integer::sum);
+    changed.remove(domain, 0);
+    return new SpreadDomains(counts, emptiest, min, changed);
   }
 
   int get(String domain) {
-    return counts.getOrDefault(domain, 0) + (domain.equals(changed) ? change : 0);
+    return counts.getOrDefault(domain, 0) + changes.getOrDefault(domain, 0);
   }
 
   /// Returns the smallest number of pods.
   int smallest() {
-    if (change == 0) {
+    if (changes.isEmpty()) {
       return min;
     }
-    int others = changed.equals(emptiest) ? secondMin : min;
-    return Math.min(others, get(changed));
+    // Unless the emptiest domain has grown, only a changed one can have fewer pods.
+    int bound = changes.getOrDefault(emptiest, 0) > 0 ? smallestOf(counts.keySet()) : min;
+    return Math.min(bound, smallestOf(changes.keySet()));
+  }
+
+  private int smallestOf(Set<String> domains) {
+    return domains.stream().mapToInt(this::get).min().orElse(Integer.MAX_VALUE);
   }
 }

@@ -63,7 +63,11 @@ public record GroupPreemption(
     List<PodInfo> victims =
         cluster
             .nominations()
-            .ignoring(pods, () -> plugin.selection(cluster).select(trials, candidates));
+            .ignoring(pods, () -> plugin.selection(cluster).select(trials, candidates))
+            .orElse(null);
+    if (victims == null) {
+      return impossible(GroupPlacement.UNSCHEDULABLE);
+    }
     return new GroupPreemption(
         PREFIX + "found a placement for podgroup, preempting " + victims.size() + " victims",
         placement.nodes(),

@@ -50,11 +50,12 @@ record VictimSelection(Cluster cluster, DisruptionBudgets budgets) {
         : new Selection.Found(new Victims(node.node().name(), victims, violations));
   }
 
-  /// Returns the victims for the pods of a group, which fit without all candidates.
+  /// Returns the victims for the pods of a group; empty if they do not fit even without all
+  /// candidates.
   ///
   /// @param trials each pod and its node, with all assigned pods and the group's earlier pods
   /// @param candidates the most important first
-  List<PodInfo> select(List<Trial> trials, List<DisruptionUnit> candidates) {
+  Optional<List<PodInfo>> select(List<Trial> trials, List<DisruptionUnit> candidates) {
     // The cost is the product of pods and candidates, and few constraints reach other nodes.
     Set<String> nodes =
         trials.stream().map(trial -> trial.node().name()).collect(Collectors.toSet());
@@ -66,8 +67,12 @@ record VictimSelection(Cluster cluster, DisruptionBudgets budgets) {
     if (!allFit(emptied)) {
       relevant = candidates;
       emptied = without(candidates, trials);
+      if (!allFit(emptied)) {
+        return Optional.empty();
+      }
     }
-    return reprieve(relevant, budgets.violatedBy(DisruptionUnit.podsOf(relevant)), emptied);
+    return Optional.of(
+        reprieve(relevant, budgets.violatedBy(DisruptionUnit.podsOf(relevant)), emptied));
   }
 
   private List<Trial> without(List<DisruptionUnit> units, List<Trial> trials) {

@@ -173,6 +173,11 @@ public final class SchedulingQueue {
     held.put(uid, false);
   }
 
+  /// Lets a pod be tried as soon as it is released. Does nothing if it is not held.
+  public void retryOnRelease(String uid) {
+    held.replace(uid, true);
+  }
+
   public boolean isHeld(String uid) {
     return held.containsKey(uid);
   }
