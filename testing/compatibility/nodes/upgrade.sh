@@ -8,6 +8,7 @@
 set -euo pipefail
 # shellcheck source=testing/compatibility/nodes/checks.sh
 source "$(dirname "$(readlink -f "$0")")/checks.sh"
+export BINNACLE_KUBERNETES_VERSION=1.36
 programs=$1
 IMAGES+=("$2"/cluster/images/*.tar)
 release=$("$programs/kubeadm" version --output short)

@@ -2,6 +2,7 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.TestRun;
 import java.io.IOException;
@@ -228,7 +229,10 @@ public final class GoProgram {
 
   /// Returns this program as a minor version of Kubernetes has it, whatever `-Dkubernetes` says.
   GoProgram inRelease(String minorVersion) {
-    return new GoProgram(name, module, sources, library, building, Optional.of(minorVersion));
+    Optional<String> other =
+        Optional.of(minorVersion)
+            .filter(minor -> !minor.equals(KubernetesRelease.DEFAULT.toString()));
+    return new GoProgram(name, module, sources, library, building, other);
   }
 
   /// Skips a test where Go is missing.

@@ -108,15 +108,21 @@ final class RealNodes {
     }
   }
 
-  /// Like [#run], with two arguments: a directory with the programs of a newer Kubernetes version,
-  /// and one with its images.
-  void runUpgrade(String script, Duration within, String version) throws Exception {
-    Path home = directory.resolve(version);
-    RealNodes newer =
-        new RealNodes(home, FOR_CLUSTERS.stream().map(each -> each.inRelease(version)).toList());
-    String images = CACHE.resolve(version).toString();
-    newer.runHelper("prepare.sh", images, "cluster");
-    run(script, within, home.resolve("programs").toString(), images);
+  /// Runs a script on nodes of one Kubernetes version, whatever `-Dkubernetes` says. Its arguments
+  /// are a directory with the programs of a newer version, and one with the images of that version.
+  static void runUpgrade(Path directory, String script, Duration within, String from, String to)
+      throws Exception {
+    RealNodes older = ofRelease(from, directory);
+    older.runHelper("prepare.sh", CACHE.toString(), "cluster");
+    Path home = directory.resolve(to);
+    String images = CACHE.resolve(to).toString();
+    ofRelease(to, home).runHelper("prepare.sh", images, "cluster");
+    older.run(script, within, home.resolve("programs").toString(), images);
+  }
+
+  private static RealNodes ofRelease(String version, Path directory) throws Exception {
+    return new RealNodes(
+        directory, FOR_CLUSTERS.stream().map(each -> each.inRelease(version)).toList());
   }
 
   private void runHelper(String script, String... arguments) throws Exception {

@@ -1,9 +1,6 @@
 package io.binnacle.compatibility;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 import io.binnacle.testing.Suite;
-import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +17,6 @@ class RealNodesUpgradeIT {
   @Test
   void podsKeepRunningFrom136To137(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
       throws Exception {
-    assumeThat(TestRun.current().kubernetes()).as("a version other than the default").isEmpty();
-
-    RealNodes.prepare(directory).runUpgrade("upgrade.sh", Duration.ofMinutes(25), "1.37");
+    RealNodes.runUpgrade(directory, "upgrade.sh", Duration.ofMinutes(25), "1.36", "1.37");
   }
 }
