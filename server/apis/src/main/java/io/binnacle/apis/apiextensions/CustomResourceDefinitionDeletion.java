@@ -1,10 +1,11 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apis.validation.DeletionPreconditions;
 import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.DeletionPlan;
 import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.kernel.operation.PreconditionErrors;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
@@ -13,6 +14,7 @@ import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Decides what the first deletion of a CustomResourceDefinition does: the CRD becomes Terminating
 /// and gets a finalizer, so that it stays until its objects are deleted. Pure.
@@ -22,7 +24,11 @@ record CustomResourceDefinitionDeletion(KubernetesVersion version) implements De
   @Override
   public DeletionPlan plan(
       RequestTarget target, ObjectValue crd, DeleteOptions options, Instant now) {
-    PreconditionErrors.throwIfUnmet(crd, target.definition().address(), options, this::word);
+    Optional<String> unmet = DeletionPreconditions.unmet(crd, options);
+    if (unmet.isPresent()) {
+      throw ApiErrors.conflict(
+          target.definition().address(), Metadata.name(crd), word(unmet.get()));
+    }
     if (Metadata.isBeingDeleted(crd)) {
       return DeletionStrategy.super.plan(target, crd, options, now);
     }

@@ -1,16 +1,18 @@
 package io.binnacle.apis.core.namespace;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apis.validation.DeletionPreconditions;
 import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.DeletionPlan;
 import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.GarbageCollectionFinalizers;
 import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.kernel.operation.PreconditionErrors;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.strategy.KindTraits.DefaultPropagation;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
+import java.util.Optional;
 
 /// Decides what the deletion of a Namespace does: the Namespace becomes Terminating and stays until
 /// the namespace controller has deleted its objects. Pure.
@@ -19,8 +21,11 @@ final class NamespaceDeletion implements DeletionStrategy {
   @Override
   public DeletionPlan plan(
       RequestTarget target, ObjectValue namespace, DeleteOptions options, Instant now) {
-    PreconditionErrors.throwIfUnmet(
-        namespace, target.definition().address(), options, message -> message);
+    Optional<String> unmet = DeletionPreconditions.unmet(namespace, options);
+    if (unmet.isPresent()) {
+      throw ApiErrors.conflict(
+          target.definition().address(), Metadata.name(namespace), unmet.get());
+    }
     if (Metadata.isBeingDeleted(namespace)) {
       return hasOwnFinalizers(namespace)
           ? new DeletionPlan.Mark(namespace)
