@@ -56,7 +56,10 @@ done
 
 await both_replicas_respond
 expect "pods after the upgrade" "$initial_state" "$(workload_state)"
-expect "failed requests" "" "$(kubectl logs traffic | grep --invert-match '^web-')"
+await kubectl logs traffic
+responses=$(kubectl logs traffic)
+[[ $responses == web-* ]] || fail "no responses: $responses"
+expect "failed requests" "" "$(grep --invert-match '^web-' <<< "$responses")"
 kubectl run added --image registry.test/busybox:1 -- sleep 1d
 kubectl wait pod/added --for condition=Ready --timeout 5m
 echo "ok: an upgraded kubelet starts a new pod"

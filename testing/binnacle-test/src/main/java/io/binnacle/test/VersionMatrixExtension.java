@@ -99,7 +99,7 @@ final class VersionMatrixExtension
             .filter(list -> !list.isEmpty())
             .findFirst()
             .orElse(List.of("all"));
-    return ServedVersions.expand(items);
+    return SupportedVersions.expand(items);
   }
 
   private static List<String> split(String list) {

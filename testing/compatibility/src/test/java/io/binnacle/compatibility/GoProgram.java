@@ -2,7 +2,6 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.TestRun;
 import java.io.IOException;
@@ -229,9 +228,9 @@ public final class GoProgram {
 
   /// Returns this program as a minor version of Kubernetes has it, whatever `-Dkubernetes` says.
   GoProgram inRelease(String minorVersion) {
+    // The default version has no file of its own: the modules require it themselves.
     Optional<String> other =
-        Optional.of(minorVersion)
-            .filter(minor -> !minor.equals(KubernetesRelease.DEFAULT.toString()));
+        Optional.of(minorVersion).filter(minor -> Files.exists(versionFile(minor)));
     return new GoProgram(name, module, sources, library, building, other);
   }
 
@@ -308,9 +307,11 @@ public final class GoProgram {
   }
 
   private Path moduleFile() {
-    return otherRelease()
-        .map(minor -> ModulePaths.GO_SOURCES.resolve("versions").resolve(minor + ".mod"))
-        .orElse(moduleFolder().resolve("go.mod"));
+    return otherRelease().map(GoProgram::versionFile).orElse(moduleFolder().resolve("go.mod"));
+  }
+
+  private static Path versionFile(String minorVersion) {
+    return ModulePaths.GO_SOURCES.resolve("versions").resolve(minorVersion + ".mod");
   }
 
   private List<String> releaseFlags() {

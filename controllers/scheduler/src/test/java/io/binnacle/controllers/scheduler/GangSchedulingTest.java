@@ -310,7 +310,8 @@ class GangSchedulingTest {
     scheduling.createPod("urgent", "2", HIGH);
 
     eventually("a node is nominated", () -> !nominatedNode("urgent").isEmpty());
-    assertThat(terminating()).hasSize(victims);
+    eventually("the victims are terminating", () -> terminating().size() >= victims);
+    remains("no other pod is evicted", () -> terminating().size() == victims);
     terminating().forEach(GangSchedulingTest::remove);
     scheduling.awaitAnyNode("urgent");
   }

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /// Commands that upgrade or roll back the Kubernetes version of a running cluster.
 public final class VersionChangeCommands {
   private static final Parameter VERSION =
-      Parameter.positional("VERSION", "The Kubernetes version to reach, such as 1.37.");
+      Parameter.positional("VERSION", "The Kubernetes version to reach, such as 1.36.");
   private static final Parameter DRY_RUN =
       Parameter.toggle(
           "--dry-run",

@@ -11,14 +11,14 @@ import java.util.zip.ZipFile;
 
 /// The Kubernetes versions that the server's jar serves. They are read from its table, because this
 /// JVM may be too old to load its classes.
-final class ServedVersions {
+final class SupportedVersions {
   private static final String TABLE = "io/binnacle/apimachinery/features/versions.txt";
 
-  private ServedVersions() {}
+  private SupportedVersions() {}
 
   /// Replaces `all` and `latest` with versions, and drops duplicates. The server checks the others.
   static List<String> expand(List<String> items) {
-    return items.stream().flatMap(ServedVersions::expand).distinct().toList();
+    return items.stream().flatMap(SupportedVersions::expand).distinct().toList();
   }
 
   private static Stream<String> expand(String item) {
