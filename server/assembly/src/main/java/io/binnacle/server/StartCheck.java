@@ -61,14 +61,15 @@ public final class StartCheck {
     }
   }
 
-  /// Checks the settings of a running server's extensions, whose validity can depend on the
-  /// Kubernetes version. Leaves out the store, which is in use.
+  /// Checks the settings of a running server that depend on the Kubernetes version: those of
+  /// admission and the controllers. The others name files with keys and tokens, which can be pipes
+  /// that cannot be read twice.
   ///
   /// @param options the server's options for another version
   /// @throws SpiException with the error that the server would fail to start with
   static void forRestart(ServerOptions options, PluginRegistry plugins) throws SpiException {
     try (Unstarted server = Unstarted.of(options, plugins)) {
-      server.checkRequestExtensions();
+      server.checkAdmission();
       server.controllers().quietly();
     }
   }
@@ -112,9 +113,7 @@ public final class StartCheck {
                     options.kubernetes().features())
                 .load();
       }
-      for (ExtensionChoice choice : options.admission()) {
-        var _ = checked(extensions.createAdmission(choice, _ -> Decision.noOpinion()));
-      }
+      checkAdmission();
       createAndCheck(
           extensions,
           ExtensionPoint.ENCRYPTION,
@@ -122,6 +121,12 @@ public final class StartCheck {
       ConfiguredEncryption.check(options.encryption());
       createAndCheck(extensions, ExtensionPoint.AUDIT, options.audit().sinks());
       RequestComponentsFactory.auditLogs(runtime, api).check(options.audit());
+    }
+
+    void checkAdmission() throws SpiException {
+      for (ExtensionChoice choice : options.admission()) {
+        var _ = checked(extensions.createAdmission(choice, _ -> Decision.noOpinion()));
+      }
     }
 
     ControllerChecks controllers() {

@@ -29,7 +29,7 @@ record ReplicaSetCreation(
     TypedClient client, RolloutControl control, KubernetesVersion version, Instant now) {
   private static final int MAX_NAME = 253;
   private static final String LOSES_FIELDS =
-      "new ReplicaSets lose fields of the pod template; remove the fields of disabled feature gates from the Deployment";
+      "new ReplicaSets lose fields of the pod template; remove the fields of disabled feature gates from the Deployment, or restart its rollout if the cause is gone";
 
   /// A new ReplicaSet, and the Deployment with the resulting changes of its status.
   record Outcome(Deployment deployment, ReplicaSet replicaSet) {}

@@ -61,7 +61,7 @@ class KubernetesSelectionTest {
           1.36 | HPAScaleToZero=yes | invalid value of HPAScaleToZero=yes, err: strconv.ParseBool: parsing "yes": invalid syntax
           1.36 | wardle:A=true | component not registered: wardle
           1.37 | HostnameOverride=false | cannot set feature gate HostnameOverride to false, feature is locked to true
-          1.36 | HostnameOverride=false | cannot set feature gate HostnameOverride to false, Binnacle does not implement the behavior without this feature
+          1.36 | WatchList=false | cannot set feature gate WatchList to false, Binnacle does not implement the behavior without this feature
           1.35 | GenericWorkload=true | cannot set feature gate GenericWorkload to true, Binnacle does not serve its alpha APIs in Kubernetes 1.35; use Kubernetes 1.37
           1.36 | GenericWorkload=true | cannot set feature gate GenericWorkload to true, Binnacle does not serve its alpha APIs in Kubernetes 1.36; use Kubernetes 1.37
           1.37 | CBORServingAndStorage=true | cannot set feature gate CBORServingAndStorage to true, Binnacle does not implement this feature

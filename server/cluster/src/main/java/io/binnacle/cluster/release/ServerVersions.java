@@ -70,6 +70,11 @@ public final class ServerVersions {
     return storage.leadership().isPresent();
   }
 
+  /// Whether the store is replicated among the servers, so that each has its own copy.
+  public boolean areMembers() {
+    return storage.membership().isPresent();
+  }
+
   /// Registers this server's version, unless that is the stored one. Does nothing after it has
   /// succeeded once.
   ///
@@ -101,7 +106,7 @@ public final class ServerVersions {
   /// Deletes the entry of this server when it has stopped serving, since a server of a shared store
   /// may never return under its name. The entry of a member stays.
   public void leave() throws StorageException {
-    if (mayHaveOthers() && storage.membership().isEmpty()) {
+    if (mayHaveOthers() && !areMembers()) {
       commit(new Change.Delete(key(self)), Deadline.after(LEAVE_TIMEOUT));
     }
   }

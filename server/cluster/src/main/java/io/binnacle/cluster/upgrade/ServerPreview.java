@@ -45,7 +45,7 @@ public record ServerPreview(
     try {
       var _ = restart.on(release);
       extensions.on(release);
-    } catch (SpiException e) {
+    } catch (SpiException | RuntimeException e) {
       obstacle = Optional.of(String.valueOf(e.getMessage()));
     }
     return new Readiness(obstacle, usage.missingIn(api(release).features()));

@@ -29,7 +29,7 @@ public final class VersionMonitor {
   /// Covers the keys of the [ClusterVersion] and the requests of the survey.
   private static final KeyRange KEYS = KeyRange.prefix(Bytes.utf8("/binnacle/kubernetes-"));
 
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+  private static final Duration CHECK_DELAY = Duration.ofSeconds(2);
 
   /// For a watch that stalls, or is ahead of the local reads. Shorter than the survey's timeout.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
@@ -62,11 +62,16 @@ public final class VersionMonitor {
   public void run() throws InterruptedException {
     while (true) {
       try {
-        follow();
+        // On a shared store, another watch would cost a query for each commit.
+        if (servers.areMembers()) {
+          follow();
+        } else {
+          check();
+        }
       } catch (SpiException | RuntimeException e) {
         LOG.atDebug().setCause(e).log("cannot check the cluster's Kubernetes version; retrying");
       }
-      Thread.sleep(RETRY_DELAY);
+      Thread.sleep(CHECK_DELAY);
     }
   }
 
@@ -76,12 +81,16 @@ public final class VersionMonitor {
     long revision = store.revision(Consistency.LOCAL);
     try (Subscription _ = store.watch(KEYS, revision, WatchOptions.usual(), signal)) {
       do {
-        // First, because the other two steps write, which fails while the store is full.
-        notice();
-        var _ = servers.register();
-        survey.respondIfRequested();
+        check();
       } while (signal.await());
     }
+  }
+
+  private void check() throws SpiException {
+    // First, because the other two steps write, which fails while the store is full.
+    notice();
+    var _ = servers.register();
+    survey.respondIfRequested();
   }
 
   private static final class Signal implements ChangeListener {

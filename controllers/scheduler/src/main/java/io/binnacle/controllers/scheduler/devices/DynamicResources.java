@@ -270,7 +270,18 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   private Result free(DeviceFilter filter, Decision.Unschedulable failure, Cluster cluster) {
-    Optional<ResourceClaim> misplaced = filter.claimToDeallocate(failure.diagnosis(), cluster);
+    Optional<ResourceClaim> misplaced =
+        filter
+            .claimToDeallocate(failure.diagnosis(), cluster)
+            // A group's pending allocation makes a claim look allocated.
+            .filter(
+                claim ->
+                    shared
+                        .objects()
+                        .claims()
+                        .get(claim.key())
+                        .filter(ResourceClaims::isAllocated)
+                        .isPresent());
     if (misplaced.isPresent()) {
       return new Result.Frees(
           "deallocation of ResourceClaim completed",
