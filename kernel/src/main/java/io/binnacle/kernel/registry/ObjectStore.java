@@ -111,7 +111,7 @@ public final class ObjectStore implements AutoCloseable {
 
   /// Serves exactly these resources besides those of the constructor. Returns when their objects
   /// are loaded. Ends the watches of resources that are changed or no longer served; the others are
-  /// not interrupted.
+  /// not interrupted. A resource hides one of the constructor that has the same address.
   public void serve(Collection<StoredResource> changeable) throws StorageException {
     cache.serve(storedOnly(changeable));
   }

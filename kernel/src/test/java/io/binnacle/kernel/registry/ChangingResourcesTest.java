@@ -376,9 +376,9 @@ class ChangingResourcesTest {
     assertThat(list(fixture, WIDGETS)).containsExactly("ns/one=x");
   }
 
-  /// What built-in resources answer never depends on definitions, whatever their names.
+  /// The caller allows this only for built-in resources that the server does not use.
   @Test
-  void aCustomResourceCannotTakeTheAddressOfABuiltInOne() throws Exception {
+  void aCustomResourceAtTheAddressOfABuiltInOneLeavesItsObjectsAlone() throws Exception {
     fixture.create("ns/one", "x");
     ResourceDefinition impostor =
         new ResourceDefinition(
@@ -395,6 +395,9 @@ class ChangingResourcesTest {
             "example.com/gizmos",
             StorageTraits.DEFAULT);
     fixture.store.serve(List.of(stored(impostor)));
+    assertThat(fixture.list(new ListVersion.Latest(), "")).isEmpty();
+
+    fixture.store.serve(List.of());
     assertThat(fixture.list(new ListVersion.Latest(), "")).containsExactly("ns/one=x");
   }
 
