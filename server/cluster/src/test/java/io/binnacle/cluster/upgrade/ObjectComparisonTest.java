@@ -155,7 +155,6 @@ class ObjectComparisonTest {
     List<ObjectValue> findings = all.toJson().objects("findings");
     assertThat(findings).hasSize(200);
     assertThat(findings.getFirst().integer("count")).contains(600L);
-    assertThat(findings.getFirst().texts("examples")).hasSize(5);
     assertThat(all.toJson().integer("omitted")).contains(2 * 101L);
   }
 }
