@@ -30,7 +30,7 @@ class KubernetesVersionCommandsTest {
         .startsWith("NAME STAGE DEFAULT ENABLED LOCKED SUPPORT ")
         .contains(
             " HPAScaleToZero ALPHA false true false implemented ",
-            " ImageVolume GA true true true fixed ",
+            " WatchList BETA true true false fixed ",
             " MemoryQoS ALPHA false false false irrelevant ")
         .doesNotContain("HPAGeneration");
   }
