@@ -116,9 +116,7 @@ final class FeatureGatesFlag {
     Optional<KubernetesRelease> other =
         KubernetesRelease.ALL.stream()
             .filter(each -> each.gates().containsKey(unknown))
-            .min(
-                Comparator.comparingInt(
-                    each -> Math.abs(each.version().minor() - release.version().minor())));
+            .min(Comparator.comparingInt(each -> Math.abs(each.minorsAfter(release))));
     return other.isPresent()
         ? "; it exists in Kubernetes " + other.get() + ", but not in " + release
         : "; \"binnacle kubernetes gates\" lists the gates";

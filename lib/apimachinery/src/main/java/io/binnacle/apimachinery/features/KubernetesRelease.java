@@ -132,7 +132,7 @@ public final class KubernetesRelease {
 
   private StructSchema nearestSchema(String name) {
     return ALL.stream()
-        .sorted(Comparator.comparingInt(other -> Math.abs(other.version.minor() - version.minor())))
+        .sorted(Comparator.comparingInt(other -> Math.abs(minorsAfter(other))))
         .map(other -> other.schemas().find(name))
         .flatMap(Optional::stream)
         .findFirst()

@@ -11,7 +11,7 @@ public final class RealNodeVersions {
   private RealNodeVersions() {}
 
   public static boolean includes(KubernetesRelease release) {
-    return release.version().isAtLeast(OLDEST.version().major(), OLDEST.version().minor());
+    return release.minorsAfter(OLDEST) >= 0;
   }
 
   /// @param source the flag, variable or key that prepares the cluster for real nodes
