@@ -92,7 +92,8 @@ record ClusterUpdates(
 
   /// Retries the pods that wait for more pods of their group.
   private void retryIncompleteGroup(ObjectKey key) {
-    retryIf(queued -> queued.rejectedBy().contains(GroupScheduler.NAME) && isMember(queued, key));
+    retryIf(
+        queued -> queued.rejectedBy().contains(PodGroupScheduler.NAME) && isMember(queued, key));
   }
 
   private boolean isMember(QueuedPod queued, ObjectKey group) {

@@ -61,7 +61,7 @@ final class Scheduler {
 
   private final SuspendedSteps suspended = new SuspendedSteps();
   private final ClusterUpdates updates;
-  private final GroupScheduler groups;
+  private final PodGroupScheduler groups;
 
   /// The steps for the pods of a group that no worker has taken yet.
   private final Deque<Step> decided = new ArrayDeque<>();
@@ -94,7 +94,7 @@ final class Scheduler {
             wakeUps,
             clock,
             features);
-    this.groups = new GroupScheduler(cluster, queue, search, updates, this::withdraw, clock);
+    this.groups = new PodGroupScheduler(cluster, queue, search, updates, this::withdraw, clock);
   }
 
   /// Queues a change. Never waits for a worker.

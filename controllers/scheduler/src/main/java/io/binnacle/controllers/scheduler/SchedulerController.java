@@ -63,7 +63,7 @@ final class SchedulerController implements TypedController, Lifecycle {
   private final Clock clock;
   private final RandomGenerator random;
   private final StepExecution execution;
-  private final Optional<ScheduledGroups> scheduledGroups;
+  private final Optional<PodGroupStatusReconciler> scheduledGroups;
   private final Deque<Lifecycle> started = new ArrayDeque<>();
   private Optional<Scheduler> scheduler = Optional.empty();
 
@@ -84,7 +84,7 @@ final class SchedulerController implements TypedController, Lifecycle {
             FeatureGate.NOMINATED_NODE_NAME_FOR_EXPECTATION.isEnabledIn(features));
     this.scheduledGroups =
         features.serves(PodGroup.TYPE.resource())
-            ? Optional.of(new ScheduledGroups(context, profiles.keySet(), groupStatuses))
+            ? Optional.of(new PodGroupStatusReconciler(context, profiles.keySet(), groupStatuses))
             : Optional.empty();
   }
 

@@ -18,7 +18,7 @@ import io.binnacle.apimachinery.table.CellPrinter;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.conversion.FieldMapping;
-import io.binnacle.apis.conversion.MappedStrategy;
+import io.binnacle.apis.conversion.FieldMappingStrategy;
 import io.binnacle.apis.conversion.SameFieldsConversion;
 import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.kind.MetadataRules.Check;
@@ -405,7 +405,7 @@ public final class KindBuilder {
       Optional<FieldMapping> mapping) {
     return lookups -> {
       Strategy own = factory.apply(traits, lookups);
-      return mapping.isPresent() ? new MappedStrategy(own, mapping.get()) : own;
+      return mapping.isPresent() ? new FieldMappingStrategy(own, mapping.get()) : own;
     };
   }
 

@@ -15,7 +15,7 @@ public final class ClusterRoleBindingKind {
             "rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "clusterrolebindings")
         .traits(KindTraits.plain().withCreateOnUpdate())
         .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", RbacUpdates.metadataChecks(features))
+        .metadataChecks("", RbacUpdateValidation.metadataChecks(features))
         .rules(new RoleBindingRules(/* namespaced= */ false))
         .table(ClusterRoleBindingKind.class, RoleBindingCells::roleBinding);
   }

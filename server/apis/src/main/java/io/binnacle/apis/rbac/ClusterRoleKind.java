@@ -15,7 +15,7 @@ public final class ClusterRoleKind {
             "rbac.authorization.k8s.io/v1", "ClusterRole", "clusterroles")
         .traits(KindTraits.plain().withCreateOnUpdate())
         .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", RbacUpdates.metadataChecks(features))
+        .metadataChecks("", RbacUpdateValidation.metadataChecks(features))
         .rules(new RoleRules(/* namespaced= */ false));
   }
 }

@@ -25,7 +25,7 @@ public final class RoleBindingKind {
             constant("rbac.v1.RoleRef", "apiGroup", "rbac.authorization.k8s.io"),
             computed("rbac.v1.Subject", RoleBindingKind::withApiGroup))
         .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", RbacUpdates.metadataChecks(features))
+        .metadataChecks("", RbacUpdateValidation.metadataChecks(features))
         .rules(new RoleBindingRules(/* namespaced= */ true))
         .table(RoleBindingKind.class, RoleBindingCells::roleBinding);
   }

@@ -29,7 +29,7 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
-    if (RbacUpdates.areValidatedTwice(object.features())) {
+    if (RbacUpdateValidation.areValidatedTwice(object.features())) {
       validateCreate(object);
     }
     ValidatedField role = object.field("roleRef");

@@ -14,7 +14,7 @@ public final class RoleKind {
     return KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "Role", "roles")
         .traits(KindTraits.plain().withCreateOnUpdate())
         .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", RbacUpdates.metadataChecks(features))
+        .metadataChecks("", RbacUpdateValidation.metadataChecks(features))
         .rules(new RoleRules(/* namespaced= */ true));
   }
 }

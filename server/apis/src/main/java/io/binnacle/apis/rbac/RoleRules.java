@@ -21,7 +21,7 @@ record RoleRules(boolean namespaced) implements KindRules {
         object.other(old).field("aggregationRule", "clusterRoleSelectors").items().stream()
             .anyMatch(selector -> !SelectorRules.isValid(selector));
     check(object, allowAnyLabelValue);
-    if (RbacUpdates.areValidatedTwice(object.features())) {
+    if (RbacUpdateValidation.areValidatedTwice(object.features())) {
       check(object, allowAnyLabelValue);
     }
   }

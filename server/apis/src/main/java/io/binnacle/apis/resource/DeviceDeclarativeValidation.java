@@ -77,7 +77,7 @@ final class DeviceDeclarativeValidation {
       spec.field("devices").items().forEach(DeviceDeclarativeValidation::checkDevice);
     }
     if (isNewOrChanged(object, old, "spec", "sharedCounters")) {
-      checkCounterSets(spec.field("sharedCounters"), CounterRules.MAX_SETS, "name");
+      checkCounterSets(spec.field("sharedCounters"), DeviceCounterRules.MAX_SETS, "name");
     }
   }
 
@@ -191,7 +191,8 @@ final class DeviceDeclarativeValidation {
         .keys()
         .forEach(
             name -> DeclarativeValidation.checkUnion(attributes.entry(name), ATTRIBUTE_VALUES));
-    checkCounterSets(device.field("consumesCounters"), CounterRules.MAX_CONSUMPTIONS, "counterSet");
+    checkCounterSets(
+        device.field("consumesCounters"), DeviceCounterRules.MAX_CONSUMPTIONS, "counterSet");
     device.field("taints").items().forEach(t -> t.field("effect").checkRequiredEnum(EFFECTS));
     checkBindingConditions(device);
   }

@@ -87,7 +87,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
           version.isAtLeast(1, 35) ? MAX_TAINTS : MAX_TAINTS_IN_1_34,
           DeviceRules::checkTaint);
     }
-    CounterRules.checkConsumption(device, slice);
+    DeviceCounterRules.checkConsumption(device, slice);
     checkNodeSelection(device);
     ResourceClaimStatusRules.checkBindingConditions(device);
   }

@@ -64,7 +64,7 @@ final class ResourceSliceRules implements KindRules {
         advanced ? MAX_DEVICES_WITH_ADVANCED_FEATURES : MAX_DEVICES,
         new DeviceRules(spec, before.field("devices"))::check,
         "name");
-    CounterRules.checkSlice(spec);
+    DeviceCounterRules.checkSlice(spec);
   }
 
   /// Returns the effects of taints and tolerations.

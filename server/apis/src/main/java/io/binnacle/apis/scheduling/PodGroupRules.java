@@ -22,7 +22,7 @@ final class PodGroupRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    GroupFields spec = GroupFields.ofSpec(object, old);
+    PodGroupSpecRules spec = PodGroupSpecRules.ofSpec(object, old);
     spec.checkGated("parentCompositePodGroupName");
     spec.checkImmutable(
         "workloadRef",

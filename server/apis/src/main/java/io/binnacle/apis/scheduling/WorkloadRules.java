@@ -34,7 +34,7 @@ final class WorkloadRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-    GroupFields spec = GroupFields.ofSpec(object, old);
+    PodGroupSpecRules spec = PodGroupSpecRules.ofSpec(object, old);
     ValidatedField templates = spec.struct().field(TEMPLATES);
     if (templates.isEmpty() && spec.struct().field(COMPOSITE_TEMPLATES).isEmpty()) {
       spec.struct()
@@ -60,7 +60,7 @@ final class WorkloadRules implements KindRules {
 
   private static void checkNewTemplate(ValidatedField template) {
     template.field("name").checkRequired(NameRules::declaredLabel);
-    new GroupFields(template, Optional.empty()).checkShared();
+    new PodGroupSpecRules(template, Optional.empty()).checkShared();
   }
 
   private static void checkChangedTemplates(ValidatedField templates, ValidatedField stored) {
@@ -79,7 +79,7 @@ final class WorkloadRules implements KindRules {
           MAX_TEMPLATES,
           WorkloadRules::nameOf,
           template ->
-              new GroupFields(template, Optional.ofNullable(before.get(nameOf(template))))
+              new PodGroupSpecRules(template, Optional.ofNullable(before.get(nameOf(template))))
                   .checkShared());
     }
   }

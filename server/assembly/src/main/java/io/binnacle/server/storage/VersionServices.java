@@ -7,8 +7,8 @@ import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.cluster.upgrade.ApiUsage;
 import io.binnacle.cluster.upgrade.DefaultsRewrite;
-import io.binnacle.cluster.upgrade.ReadinessSurvey;
-import io.binnacle.cluster.upgrade.ServerPreview;
+import io.binnacle.cluster.upgrade.PreflightSurvey;
+import io.binnacle.cluster.upgrade.RestartPreview;
 import io.binnacle.cluster.upgrade.StoredObjects;
 import io.binnacle.cluster.upgrade.VersionChangeHandler;
 import io.binnacle.cluster.upgrade.VersionMonitor;
@@ -36,8 +36,8 @@ public final class VersionServices {
   private final ServerLeadership leadership;
   private final Store store;
   private final ServerVersions servers;
-  private final ServerPreview preview;
-  private final ReadinessSurvey survey;
+  private final RestartPreview preview;
+  private final PreflightSurvey survey;
   private final VersionMonitor monitor;
   private volatile Optional<StoredObjects> objects = Optional.empty();
 
@@ -61,7 +61,7 @@ public final class VersionServices {
     this.store = components.observed().store();
     this.servers = leadership.versions();
     this.preview =
-        new ServerPreview(
+        new RestartPreview(
             this::restartOn,
             release -> {
               if (!release.equals(servers.served())) {
@@ -70,7 +70,7 @@ public final class VersionServices {
             },
             usage,
             options.controllers().addons());
-    this.survey = new ReadinessSurvey(components.observed(), servers, preview, SURVEY_TIMEOUT);
+    this.survey = new PreflightSurvey(components.observed(), servers, preview, SURVEY_TIMEOUT);
     this.monitor = new VersionMonitor(store, servers, survey, this::saveHint);
   }
 
@@ -127,7 +127,8 @@ public final class VersionServices {
       }
       // The server must start, so that objects can be deleted. The monitor tries again.
       LOG.atWarn()
-          .log("cannot register this server's Kubernetes version: the store is full; retrying");
+          .log(
+              "cannot register this server's Kubernetes version: the store is full; delete objects or raise the storage quota");
       return false;
     }
   }

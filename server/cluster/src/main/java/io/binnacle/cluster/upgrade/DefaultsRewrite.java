@@ -131,7 +131,8 @@ public final class DefaultsRewrite {
       LOG.atWarn()
           .addKeyValue("resource", resource.definition().address().qualifiedResource())
           .addKeyValue("object", key)
-          .log("an object is too large for the new defaults; skipping it");
+          .log(
+              "skipping an object that is too large for the defaults of the new Kubernetes version; make it smaller before its next update");
     }
   }
 

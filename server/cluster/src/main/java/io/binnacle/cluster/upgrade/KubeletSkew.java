@@ -20,7 +20,7 @@ final class KubeletSkew {
   private KubeletSkew() {}
 
   /// Skips hollow nodes, which follow the servers, and Nodes that report no Kubernetes version.
-  static List<Concern> of(VersionStep step, Iterable<ObjectValue> nodes) {
+  static List<PreflightFinding> of(VersionStep step, Iterable<ObjectValue> nodes) {
     Map<Integer, List<String>> byMinor = new TreeMap<>();
     int target = step.to().version().minor();
     for (ObjectValue node : nodes) {
@@ -33,7 +33,7 @@ final class KubeletSkew {
         }
       }
     }
-    List<Concern> concerns = new ArrayList<>();
+    List<PreflightFinding> concerns = new ArrayList<>();
     byMinor.forEach(
         (minor, names) -> {
           String problem =
@@ -43,7 +43,7 @@ final class KubeletSkew {
                       + step.to()
                       + "; upgrade them first";
           concerns.add(
-              new Concern(
+              new PreflightFinding(
                   "kubelet-skew",
                   !step.ignoresKubeletSkew(),
                   "the kubelets of version 1.%d on %s are %s"

@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 public record VersionChangeHandler(
     Store store,
     ServerVersions servers,
-    ServerPreview preview,
-    ReadinessSurvey survey,
+    RestartPreview preview,
+    PreflightSurvey survey,
     VersionMonitor monitor,
     Supplier<StoredObjects> objects,
     Clock clock,
@@ -101,8 +101,8 @@ public record VersionChangeHandler(
   private ObjectValue scan(Route.Call call) throws SpiException {
     KubernetesApi target = preview.api(targetOf(call));
     KubernetesApi current = preview.api(ClusterVersion.read(store).release());
-    return new ObjectScan(
-            objects.get(), new ObjectComparison(current, target, clock.instant(), random))
+    return new CompatibilityScan(
+            objects.get(), new ObjectCompatibilityCheck(current, target, clock.instant(), random))
         .next(call.request().query().first(CONTINUE).orElse(""), Deadline.after(SCAN_TIME));
   }
 
@@ -127,8 +127,8 @@ public record VersionChangeHandler(
             target,
             Set.copyOf(query.all(IGNORE_SERVER)),
             query.all(IGNORE_KUBELET_SKEW).equals(List.of("true")));
-    List<ReadinessSurvey.Answer> answers = survey.ask(target);
-    List<Concern> concerns = new ArrayList<>(ServerChecks.of(step, answers));
+    List<PreflightSurvey.Answer> answers = survey.ask(target);
+    List<PreflightFinding> concerns = new ArrayList<>(ServerPreflightChecks.of(step, answers));
     concerns.addAll(KubeletSkew.of(step, stored.nodes()));
     boolean isDryRun = !query.all(DRY_RUN).isEmpty();
     if (!isDryRun) {
@@ -137,7 +137,7 @@ public record VersionChangeHandler(
     }
     return result
         .put("changed", !isDryRun)
-        .put("blockers", toJson(concerns.stream().filter(Concern::isBlocker)))
+        .put("blockers", toJson(concerns.stream().filter(PreflightFinding::isBlocker)))
         .put("warnings", toJson(concerns.stream().filter(concern -> !concern.isBlocker())))
         .put(
             "changes",
@@ -150,7 +150,7 @@ public record VersionChangeHandler(
   }
 
   private void commit(
-      ClusterVersion current, VersionStep step, List<ReadinessSurvey.Answer> answers)
+      ClusterVersion current, VersionStep step, List<PreflightSurvey.Answer> answers)
       throws SpiException {
     List<String> stopped =
         answers.stream()
@@ -190,16 +190,19 @@ public record VersionChangeHandler(
     }
   }
 
-  private static void requireNoBlockers(List<Concern> concerns) {
+  private static void requireNoBlockers(List<PreflightFinding> concerns) {
     List<String> blockers =
-        concerns.stream().filter(Concern::isBlocker).map(Concern::message).toList();
+        concerns.stream()
+            .filter(PreflightFinding::isBlocker)
+            .map(PreflightFinding::message)
+            .toList();
     if (!blockers.isEmpty()) {
       throw conflict(String.join(". Also, ", blockers));
     }
   }
 
-  private static ListValue toJson(Stream<Concern> concerns) {
-    return new ListValue(concerns.<Value>map(Concern::toJson).toList());
+  private static ListValue toJson(Stream<PreflightFinding> concerns) {
+    return new ListValue(concerns.<Value>map(PreflightFinding::toJson).toList());
   }
 
   private static ApiException conflict(String message) {

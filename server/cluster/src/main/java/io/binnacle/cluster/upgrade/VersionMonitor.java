@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tells a running server that the store has another Kubernetes version now, and responds to the
-/// [ReadinessSurvey] of other servers. Thread-safe.
+/// [PreflightSurvey] of other servers. Thread-safe.
 public final class VersionMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
 
@@ -37,7 +37,7 @@ public final class VersionMonitor {
   private final Store store;
   private final ServerVersions servers;
   private final KubernetesRelease served;
-  private final ReadinessSurvey survey;
+  private final PreflightSurvey survey;
   private final Consumer<KubernetesRelease> listener;
 
   // Guarded by this.
@@ -48,7 +48,7 @@ public final class VersionMonitor {
   public VersionMonitor(
       Store store,
       ServerVersions servers,
-      ReadinessSurvey survey,
+      PreflightSurvey survey,
       Consumer<KubernetesRelease> listener) {
     this.store = store;
     this.servers = servers;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ServerVersions.Server;
-import io.binnacle.cluster.upgrade.ReadinessSurvey.Answer;
+import io.binnacle.cluster.upgrade.PreflightSurvey.Answer;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -33,8 +33,8 @@ class StepChecksTest {
             Optional.of(version).filter(known -> !known.equals("-")),
             !state.equals("down"),
             ObjectValue.empty());
-    Readiness readiness =
-        new Readiness(
+    RestartPreflight readiness =
+        new RestartPreflight(
             Optional.of("--feature-gates: unknown gate").filter(_ -> state.equals("misfit")),
             Map.of());
     boolean isReady = List.of("ready", "misfit").contains(state);
@@ -69,11 +69,12 @@ class StepChecksTest {
           """)
   void aServerMustServeTheVersionBeforeOrAfterTheStep(
       String to, String version, String state, boolean isIgnored, String check, boolean blocks) {
-    List<Concern> concerns =
-        ServerChecks.of(from136(to, isIgnored ? "b" : "c"), List.of(answer(version, state)));
+    List<PreflightFinding> concerns =
+        ServerPreflightChecks.of(
+            from136(to, isIgnored ? "b" : "c"), List.of(answer(version, state)));
 
     assertThat(concerns)
-        .extracting(Concern::check, Concern::isBlocker)
+        .extracting(PreflightFinding::check, PreflightFinding::isBlocker)
         .isEqualTo(check.isEmpty() ? List.of() : List.of(tuple(check, blocks)));
   }
 
@@ -96,11 +97,11 @@ class StepChecksTest {
                     Value.of("true"), "metadata", "annotations", HollowNodes.HOLLOW_ANNOTATION));
 
     assertThat(KubeletSkew.of(from136("1.37"), nodes))
-        .extracting(Concern::message)
+        .extracting(PreflightFinding::message)
         .containsExactly(
             "the kubelets of version 1.33 on old are more than three minor versions older than Kubernetes 1.37; upgrade them first");
     assertThat(KubeletSkew.of(from136("1.35"), nodes))
-        .extracting(Concern::isBlocker, Concern::message)
+        .extracting(PreflightFinding::isBlocker, PreflightFinding::message)
         .containsExactly(
             tuple(
                 true,

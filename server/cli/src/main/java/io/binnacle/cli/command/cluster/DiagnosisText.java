@@ -36,7 +36,7 @@ final class DiagnosisText {
           out.printf("%-9s %s%n", line.severity().name(), line.text(servers));
           out.printf("%-9s fix: %s%n", "", plain(line.remedy()));
         });
-    diagnosis.kubernetes().ifPresent(kubernetes -> KubernetesText.print(kubernetes, out));
+    diagnosis.kubernetes().ifPresent(kubernetes -> KubernetesVersionText.print(kubernetes, out));
     String checked =
         isStopped
             ? "the files in " + data + " (no server is running there)"

@@ -68,7 +68,9 @@ public final class StatusCommand {
     out.printf(
         "node:     %s (version %s)%n",
         status.text("node").orElse(""), status.text("version").orElse(""));
-    diagnosis.flatMap(Diagnosis::kubernetes).ifPresent(served -> KubernetesText.print(served, out));
+    diagnosis
+        .flatMap(Diagnosis::kubernetes)
+        .ifPresent(served -> KubernetesVersionText.print(served, out));
     out.printf("store:    %s%n", text(status, "store", "name"));
     if (status.at("store", "revision").isPresent()) {
       out.printf(

@@ -9,7 +9,7 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.cluster.FormatFlag;
-import io.binnacle.cluster.upgrade.ObjectFindings;
+import io.binnacle.cluster.upgrade.CompatibilityFindings;
 import io.binnacle.cluster.upgrade.VersionChangeHandler;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
@@ -156,7 +156,7 @@ public final class VersionChangeCommands {
   }
 
   private static ObjectValue scanObjects(ApiClient client, String target) throws SpiException {
-    ObjectFindings findings = new ObjectFindings();
+    CompatibilityFindings findings = new CompatibilityFindings();
     Optional<String> position = Optional.of("");
     while (position.isPresent()) {
       String query = parameter(VersionChangeHandler.CONTINUE, position.get());

@@ -86,7 +86,7 @@ public final class EnvtestCommand {
   }
 
   /// @param kubernetes the variables that select the version, the gates and the APIs
-  private RunResult runOnce(Map<String, String> kubernetes)
+  private TestCommandResult runOnce(Map<String, String> kubernetes)
       throws SpiException, InterruptedException {
     Map<String, String> variables = environment.variables();
     String configured = variables.getOrDefault("TMPDIR", "");
@@ -102,7 +102,7 @@ public final class EnvtestCommand {
       if (TestCommand.hasRun(status) && !host.hasRunApiServer()) {
         environment.warn(NO_CONTROL_PLANE);
       }
-      return new RunResult(
+      return new TestCommandResult(
           status,
           command.interruptStatus().isPresent(),
           host.hasRunApiServer(),

@@ -11,13 +11,13 @@ import java.util.Map;
 /// The results of a command for each version of a [VersionMatrix]. Not thread-safe.
 final class MatrixSummary {
   private final List<KubernetesRelease> releases;
-  private final Map<KubernetesRelease, RunResult> results = new HashMap<>();
+  private final Map<KubernetesRelease, TestCommandResult> results = new HashMap<>();
 
   MatrixSummary(List<KubernetesRelease> releases) {
     this.releases = releases;
   }
 
-  void add(KubernetesRelease release, RunResult result) {
+  void add(KubernetesRelease release, TestCommandResult result) {
     results.put(release, result);
   }
 
@@ -26,7 +26,7 @@ final class MatrixSummary {
     return releases.stream()
         .filter(results::containsKey)
         .map(results::get)
-        .mapToInt(RunResult::status)
+        .mapToInt(TestCommandResult::status)
         .filter(status -> status != 0)
         .findFirst()
         .orElse(0);
@@ -36,7 +36,7 @@ final class MatrixSummary {
     TextTable table = new TextTable();
     table.add("KUBERNETES", "RESULT", "TIME");
     for (KubernetesRelease release : releases) {
-      RunResult result = results.get(release);
+      TestCommandResult result = results.get(release);
       if (result == null) {
         table.add(release.toString(), "not run", "");
       } else {
@@ -48,7 +48,7 @@ final class MatrixSummary {
     table.print(out);
   }
 
-  private static String describe(RunResult result) {
+  private static String describe(TestCommandResult result) {
     if (result.isInterrupted()) {
       return "interrupted";
     }

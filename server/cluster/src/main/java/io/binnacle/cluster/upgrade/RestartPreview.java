@@ -11,9 +11,9 @@ import java.util.Optional;
 /// Thread-safe.
 ///
 /// @param addons the names of the add-ons that it installs
-public record ServerPreview(
+public record RestartPreview(
     Restart restart, ExtensionCheck extensions, ApiUsage usage, List<String> addons) {
-  public ServerPreview {
+  public RestartPreview {
     addons = List.copyOf(addons);
   }
 
@@ -40,7 +40,7 @@ public record ServerPreview(
     }
   }
 
-  Readiness readiness(KubernetesRelease release) {
+  RestartPreflight readiness(KubernetesRelease release) {
     Optional<String> obstacle = Optional.empty();
     try {
       var _ = restart.on(release);
@@ -48,6 +48,6 @@ public record ServerPreview(
     } catch (SpiException | RuntimeException e) {
       obstacle = Optional.of(String.valueOf(e.getMessage()));
     }
-    return new Readiness(obstacle, usage.missingIn(api(release).features()));
+    return new RestartPreflight(obstacle, usage.missingIn(api(release).features()));
   }
 }

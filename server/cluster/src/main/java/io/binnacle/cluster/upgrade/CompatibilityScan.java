@@ -1,7 +1,7 @@
 package io.binnacle.cluster.upgrade;
 
-import io.binnacle.cluster.upgrade.ObjectFindings.Cause;
-import io.binnacle.cluster.upgrade.ObjectFindings.Effect;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Cause;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Effect;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -13,14 +13,14 @@ import io.binnacle.spi.value.Value;
 
 /// Compares all stored objects with another version, in parts that each fit into a request.
 /// Confined to one thread.
-record ObjectScan(StoredObjects objects, ObjectComparison comparison) {
-  /// Returns the [ObjectFindings] of the next objects, and `continue` if more may follow.
+record CompatibilityScan(StoredObjects objects, ObjectCompatibilityCheck comparison) {
+  /// Returns the [CompatibilityFindings] of the next objects, and `continue` if more may follow.
   ///
   /// @param position the last `continue`; empty to begin
   /// @param deadline when to stop; at least one object is compared
   ObjectValue next(String position, Deadline deadline) {
     String[] parts = position.split(" ", 2);
-    ObjectFindings findings = new ObjectFindings();
+    CompatibilityFindings findings = new CompatibilityFindings();
     for (ServedResource resource : objects.resources()) {
       ResourceDefinition definition = resource.definition();
       int order = definition.storagePath().compareTo(parts[0]);

@@ -4,8 +4,8 @@ import io.binnacle.apis.kind.MetadataRules.Check;
 import io.binnacle.spi.model.KubernetesFeatures;
 
 /// Kubernetes 1.34 validates a changed role or binding twice, and so reports each error twice.
-final class RbacUpdates {
-  private RbacUpdates() {}
+final class RbacUpdateValidation {
+  private RbacUpdateValidation() {}
 
   static boolean areValidatedTwice(KubernetesFeatures features) {
     return !features.version().isAtLeast(1, 35);

@@ -4,8 +4,8 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.Filters;
-import io.binnacle.controllers.scheduler.framework.GroupPlacement;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
+import io.binnacle.controllers.scheduler.framework.PodGroupPlacement;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.Trial;
 import java.util.ArrayList;
@@ -21,26 +21,26 @@ import java.util.stream.Collectors;
 ///   help
 /// @param victims empty also if they are terminating already
 /// @param isOngoing whether the nodes are those of an earlier preemption
-public record GroupPreemption(
+public record PodGroupPreemption(
     String message, Map<String, String> nodes, List<PodInfo> victims, boolean isOngoing) {
 
   /// The result for a profile without preemption.
-  public static final GroupPreemption DISABLED =
-      new GroupPreemption("", Map.of(), List.of(), /* isOngoing= */ false);
+  public static final PodGroupPreemption DISABLED =
+      new PodGroupPreemption("", Map.of(), List.of(), /* isOngoing= */ false);
 
   private static final String PREFIX = "pod group preemption: ";
 
   /// Leaves the cluster and the plugins as they were.
   ///
   /// @param request pods that have the same priority and preemption policy
-  public static GroupPreemption of(
-      GroupPlacement.Request request, Preemption plugin, NodeSearch search, Cluster cluster) {
+  public static PodGroupPreemption of(
+      PodGroupPlacement.Request request, Preemption plugin, NodeSearch search, Cluster cluster) {
     List<PodInfo> pods = request.pods();
     if (Preemption.neverPreempts(pods.getFirst())) {
       return impossible(Preemption.POLICY_NEVER);
     }
     if (pods.stream().anyMatch(pod -> Preemption.awaitsVictims(pod, cluster))) {
-      return new GroupPreemption(
+      return new PodGroupPreemption(
           PREFIX + "ongoing preemption on nominated nodes",
           pods.stream().collect(Collectors.toMap(PodInfo::uid, PodInfo::nominatedNode)),
           List.of(),
@@ -53,7 +53,7 @@ public record GroupPreemption(
     if (candidates.isEmpty()) {
       return impossible("No preemption victims found for incoming preemptor");
     }
-    GroupPlacement placement =
+    PodGroupPlacement placement =
         searchWithout(DisruptionUnit.podsOf(candidates), request, search, cluster);
     if (placement.shortfall().isPresent()) {
       return impossible(placement.shortfall().get());
@@ -66,9 +66,9 @@ public record GroupPreemption(
             .ignoring(pods, () -> plugin.selection(cluster).select(trials, candidates))
             .orElse(null);
     if (victims == null) {
-      return impossible(GroupPlacement.UNSCHEDULABLE);
+      return impossible(PodGroupPlacement.UNSCHEDULABLE);
     }
-    return new GroupPreemption(
+    return new PodGroupPreemption(
         PREFIX + "found a placement for podgroup, preempting " + victims.size() + " victims",
         placement.nodes(),
         victims,
@@ -81,15 +81,18 @@ public record GroupPreemption(
     return !isOngoing && !nodes.isEmpty() && victims.isEmpty();
   }
 
-  private static GroupPreemption impossible(String reason) {
-    return new GroupPreemption(PREFIX + reason, Map.of(), List.of(), /* isOngoing= */ false);
+  private static PodGroupPreemption impossible(String reason) {
+    return new PodGroupPreemption(PREFIX + reason, Map.of(), List.of(), /* isOngoing= */ false);
   }
 
-  private static GroupPlacement searchWithout(
-      List<PodInfo> removed, GroupPlacement.Request request, NodeSearch search, Cluster cluster) {
+  private static PodGroupPlacement searchWithout(
+      List<PodInfo> removed,
+      PodGroupPlacement.Request request,
+      NodeSearch search,
+      Cluster cluster) {
     removed.forEach(pod -> cluster.removePod(pod.uid()));
     try {
-      return GroupPlacement.search(request, search, cluster);
+      return PodGroupPlacement.search(request, search, cluster);
     } finally {
       removed.forEach(cluster::put);
     }
@@ -97,10 +100,10 @@ public record GroupPreemption(
 
   /// The filters are created with all pods in the cluster, because a plugin creates none if no pod
   /// is in its way.
-  private static List<Trial> trials(GroupPlacement placement, Profile profile, Cluster cluster) {
+  private static List<Trial> trials(PodGroupPlacement placement, Profile profile, Cluster cluster) {
     List<Trial> trials = new ArrayList<>();
     try {
-      for (GroupPlacement.Placed placed : placement.placed()) {
+      for (PodGroupPlacement.Placed placed : placement.placed()) {
         PodInfo pod = placed.pod();
         NodeInfo node = cluster.node(placed.node()).orElseThrow();
         trials.add(new Trial(pod, node, Filters.of(pod, profile, cluster)));

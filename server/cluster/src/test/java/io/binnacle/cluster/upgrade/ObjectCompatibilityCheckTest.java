@@ -7,8 +7,8 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.KubernetesApi;
-import io.binnacle.cluster.upgrade.ObjectFindings.Cause;
-import io.binnacle.cluster.upgrade.ObjectFindings.Effect;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Cause;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Effect;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.ObjectKey;
@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ObjectComparisonTest {
+class ObjectCompatibilityCheckTest {
   private static final String TEMPLATE =
       """
       "selector": {"matchLabels": {"a": "b"}},
@@ -45,7 +45,7 @@ class ObjectComparisonTest {
                 kind,
                 members,
                 resource.namespaced() ? "\"namespace\": \"default\", " : "");
-    return new ObjectComparison(current, target, Instant.EPOCH, new Random(1))
+    return new ObjectCompatibilityCheck(current, target, Instant.EPOCH, new Random(1))
         .causes(resource.address(), JsonReader.readStored(json.getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -142,13 +142,13 @@ class ObjectComparisonTest {
 
   @Test
   void findingsAreBoundedAndKeepTheMostSeriousCauses() {
-    ObjectFindings part = new ObjectFindings();
+    CompatibilityFindings part = new CompatibilityFindings();
     for (int i = 0; i < 300; i++) {
       ObjectKey key = new ObjectKey("default", "pod-" + i);
       part.add(new Cause(Effect.FIELD_DISABLED, "pods", "field" + i, ""), key);
       part.add(new Cause(Effect.UPDATE_REJECTED, "pods", "spec", ""), key);
     }
-    ObjectFindings all = new ObjectFindings();
+    CompatibilityFindings all = new CompatibilityFindings();
     all.addAll(part.toJson());
     all.addAll(part.toJson());
 

@@ -8,14 +8,14 @@ import java.util.TreeSet;
 
 /// Validates the counters of partitionable devices. In 1.34, a counter set is in the slice of its
 /// devices, and the limits apply to totals. Later, it has its own slice, and each list has a limit.
-final class CounterRules {
+final class DeviceCounterRules {
   static final int MAX_SETS = 8;
   static final int MAX_CONSUMPTIONS = 2;
   private static final int MAX_COUNTERS = 32;
   private static final int MAX_CONSUMED_IN_SLICE = 1024;
   private static final int MAX_SHOWN_KEY_LENGTH = 63;
 
-  private CounterRules() {}
+  private DeviceCounterRules() {}
 
   /// Validates the counter sets in the `spec` of a slice.
   static void checkSlice(ValidatedField spec) {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /// Applies the strategy of the storage version to the objects of a version that has its fields in
 /// other places. For kinds without allocations, graceful deletion and subresources of their own.
-public record MappedStrategy(Strategy stable, FieldMapping mapping) implements Strategy {
+public record FieldMappingStrategy(Strategy stable, FieldMapping mapping) implements Strategy {
 
   @Override
   public KindTraits traits() {

@@ -6,4 +6,5 @@ import java.time.Duration;
 ///
 /// @param status the exit status of the command
 /// @param isInterrupted whether a signal has asked to stop, whatever the command made of it
-record RunResult(int status, boolean isInterrupted, boolean hasRunApiServer, Duration time) {}
+record TestCommandResult(
+    int status, boolean isInterrupted, boolean hasRunApiServer, Duration time) {}

@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 ///
 /// @param check identifies the check, for scripts
 /// @param isBlocker whether it prevents the step
-record Concern(String check, boolean isBlocker, String message) {
+record PreflightFinding(String check, boolean isBlocker, String message) {
   ObjectValue toJson() {
     return ObjectValue.builder().put("check", check).put("message", message).build();
   }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 ///
 /// @param obstacle why it could not start
 /// @param missingApis the APIs that its clients have used and would lose, each with some users
-record Readiness(Optional<String> obstacle, Map<String, List<String>> missingApis) {
+record RestartPreflight(Optional<String> obstacle, Map<String, List<String>> missingApis) {
   ObjectValue toJson() {
     ObjectValue.Builder apis = ObjectValue.builder();
     missingApis.forEach((api, users) -> apis.put(api, TextLists.of(users)));
@@ -20,9 +20,9 @@ record Readiness(Optional<String> obstacle, Map<String, List<String>> missingApi
     return json.build();
   }
 
-  static Readiness of(ObjectValue json) {
+  static RestartPreflight of(ObjectValue json) {
     ObjectValue apis = json.object("missingApis").orElse(ObjectValue.empty());
-    return new Readiness(
+    return new RestartPreflight(
         json.text("obstacle"),
         apis.names().stream().collect(Collectors.toMap(api -> api, api -> apis.texts(api))));
   }

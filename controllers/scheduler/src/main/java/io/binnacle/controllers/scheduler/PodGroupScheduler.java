@@ -5,11 +5,11 @@ import io.binnacle.controllers.scheduler.cluster.PodGroups;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Decision;
-import io.binnacle.controllers.scheduler.framework.GroupPlacement;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
+import io.binnacle.controllers.scheduler.framework.PodGroupPlacement;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
-import io.binnacle.controllers.scheduler.preemption.GroupPreemption;
+import io.binnacle.controllers.scheduler.preemption.PodGroupPreemption;
 import io.binnacle.controllers.scheduler.preemption.Preemption;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 ///
 /// @param withdraw takes the node away from a victim whose binding waits, and returns whether it
 ///   did
-record GroupScheduler(
+record PodGroupScheduler(
     Cluster cluster,
     SchedulingQueue queue,
     NodeSearch search,
@@ -134,13 +134,13 @@ record GroupScheduler(
     boolean isDecided = false;
     try {
       requireAlike(group, pods, assigned);
-      GroupPlacement.Request request =
-          new GroupPlacement.Request(
+      PodGroupPlacement.Request request =
+          new PodGroupPlacement.Request(
               pods.stream().map(queued -> withKeptNode(queued.pod())).sorted(ORDER).toList(),
               assigned.size(),
               group.minCount(),
               updates.profileOf(pods.getFirst().pod()));
-      GroupPlacement placement = GroupPlacement.search(request, search, cluster);
+      PodGroupPlacement placement = PodGroupPlacement.search(request, search, cluster);
       List<Step> steps =
           placement.shortfall().isEmpty()
               ? assign(pods, placement)
@@ -193,11 +193,11 @@ record GroupScheduler(
     return new SchedulingException("all pods in a single pod group should have the same " + what);
   }
 
-  private List<Step> assign(List<QueuedPod> pods, GroupPlacement placement) {
+  private List<Step> assign(List<QueuedPod> pods, PodGroupPlacement placement) {
     Map<String, QueuedPod> unplaced = new LinkedHashMap<>();
     pods.forEach(queued -> unplaced.put(queued.pod().uid(), queued));
     List<Step> steps = new ArrayList<>();
-    for (GroupPlacement.Placed placed : placement.placed()) {
+    for (PodGroupPlacement.Placed placed : placement.placed()) {
       QueuedPod queued = Objects.requireNonNull(unplaced.remove(placed.pod().uid()));
       updates.assign(queued, placed.node());
       steps.add(new Step.Bind(queued, placed.node(), placed.work(), /* isResumed= */ false));
@@ -210,15 +210,15 @@ record GroupScheduler(
   private Step reject(
       PodGroup group,
       List<QueuedPod> pods,
-      GroupPlacement.Request request,
-      GroupPlacement placement) {
+      PodGroupPlacement.Request request,
+      PodGroupPlacement placement) {
     Map<String, List<ApiWrite>> writes = writesThatFree(request, placement);
-    GroupPreemption preemption = preemption(request);
+    PodGroupPreemption preemption = preemption(request);
     String shortfall = placement.shortfall().orElseThrow();
     String message =
         shortfall + (preemption.message().isEmpty() ? "" : ", " + preemption.message());
     String ofPlaced =
-        preemption.nodes().isEmpty() ? GroupPlacement.UNSCHEDULABLE + ", " + message : message;
+        preemption.nodes().isEmpty() ? PodGroupPlacement.UNSCHEDULABLE + ", " + message : message;
     Set<String> placed = placement.nodes().keySet();
 
     List<Step.ReportUnschedulable> reports = new ArrayList<>();
@@ -255,7 +255,7 @@ record GroupScheduler(
 
   /// Returns the requests of the post filters other than preemption, by the uids of the pods.
   private Map<String, List<ApiWrite>> writesThatFree(
-      GroupPlacement.Request request, GroupPlacement placement) {
+      PodGroupPlacement.Request request, PodGroupPlacement placement) {
     Map<String, List<ApiWrite>> writes = new HashMap<>();
     for (PodInfo pod : request.pods()) {
       Decision.Unschedulable failure = placement.rejected().get(pod.uid());
@@ -270,13 +270,13 @@ record GroupScheduler(
     return writes;
   }
 
-  private GroupPreemption preemption(GroupPlacement.Request request) {
+  private PodGroupPreemption preemption(PodGroupPlacement.Request request) {
     for (PostFilter plugin : request.profile().postFilters()) {
       if (plugin instanceof Preemption preemption) {
-        return GroupPreemption.of(request, preemption, search, cluster);
+        return PodGroupPreemption.of(request, preemption, search, cluster);
       }
     }
-    return GroupPreemption.DISABLED;
+    return PodGroupPreemption.DISABLED;
   }
 
   /// Sets the nominated node of a pod that is not in the queue.

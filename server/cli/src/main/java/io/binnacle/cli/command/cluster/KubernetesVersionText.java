@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /// Prints the Kubernetes version, and the gates and APIs that are not the default, for `status` and
 /// `doctor`. An item that not all servers have is followed by the names of those that do.
-final class KubernetesText {
-  private KubernetesText() {}
+final class KubernetesVersionText {
+  private KubernetesVersionText() {}
 
   static void print(ServedKubernetes kubernetes, PrintStream out) {
     List<Server> servers = kubernetes.servers();
@@ -25,7 +25,7 @@ final class KubernetesText {
         describe(servers, server -> List.of(server.version())),
         isAdopted ? "" : " (the store records " + DiagnosisText.plain(kubernetes.version()) + ")");
     printIfAny("gates:", describe(servers, Server::featureGates), out);
-    printIfAny("APIs:", describe(servers, KubernetesText::runtimeConfig), out);
+    printIfAny("APIs:", describe(servers, KubernetesVersionText::runtimeConfig), out);
   }
 
   private static List<String> runtimeConfig(Server server) {

@@ -17,7 +17,7 @@ import java.util.Set;
 /// Marks a PodGroup as scheduled when `minCount` of its pods are bound. This follows the stored
 /// pods instead of the scheduler's decisions, so that it also happens after a failed write or a
 /// restart. Thread-safe.
-final class ScheduledGroups {
+final class PodGroupStatusReconciler {
   /// Tells the keys of groups from those of pods, whose names have no slash.
   private static final String PREFIX = "podgroups/";
 
@@ -29,7 +29,7 @@ final class ScheduledGroups {
   private final Set<String> schedulerNames;
   private final PodGroupStatusWriter statuses;
 
-  ScheduledGroups(
+  PodGroupStatusReconciler(
       PluginContext context, Set<String> schedulerNames, PodGroupStatusWriter statuses) {
     this.groups = TypedInformer.of(context, PodGroup.TYPE);
     this.boundPods = TypedInformer.of(context, Pod.TYPE).index(GROUP_OF_BOUND);
@@ -45,7 +45,8 @@ final class ScheduledGroups {
     return List.of(
         Triggers.of(PodGroup.TYPE, group -> List.of(queueKey(group.key()))),
         Triggers.of(
-            Pod.TYPE, pod -> groupOfBound(pod).map(ScheduledGroups::queueKey).stream().toList()));
+            Pod.TYPE,
+            pod -> groupOfBound(pod).map(PodGroupStatusReconciler::queueKey).stream().toList()));
   }
 
   private static ObjectKey queueKey(ObjectKey group) {

@@ -2,7 +2,7 @@ package io.binnacle.cluster.upgrade;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.cluster.release.ServerVersions.Server;
-import io.binnacle.cluster.upgrade.ReadinessSurvey.Answer;
+import io.binnacle.cluster.upgrade.PreflightSurvey.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +14,17 @@ import java.util.stream.Collectors;
 
 /// Decides whether the servers can take a step. Their invariant is that no two of them are more
 /// than one minor version apart, so each must serve the version before or after the step. Pure.
-final class ServerChecks {
-  private ServerChecks() {}
+final class ServerPreflightChecks {
+  private ServerPreflightChecks() {}
 
-  static List<Concern> of(VersionStep step, List<Answer> answers) {
-    List<Concern> concerns = new ArrayList<>();
+  static List<PreflightFinding> of(VersionStep step, List<Answer> answers) {
+    List<PreflightFinding> concerns = new ArrayList<>();
     Map<String, Set<String>> missingApis = new TreeMap<>();
     for (Answer answer : answers) {
       ofServer(step, answer).ifPresent(concerns::add);
       answer
           .readiness()
-          .map(Readiness::missingApis)
+          .map(RestartPreflight::missingApis)
           .orElse(Map.of())
           .forEach(
               (api, users) -> missingApis.computeIfAbsent(api, _ -> new TreeSet<>()).addAll(users));
@@ -32,7 +32,7 @@ final class ServerChecks {
     missingApis.forEach(
         (api, users) ->
             concerns.add(
-                new Concern(
+                new PreflightFinding(
                     "used-api",
                     /* isBlocker= */ false,
                     "Kubernetes %s will not serve %s, which clients have used: %s"
@@ -45,7 +45,7 @@ final class ServerChecks {
     return concerns;
   }
 
-  private static Optional<Concern> ofServer(VersionStep step, Answer answer) {
+  private static Optional<PreflightFinding> ofServer(VersionStep step, Answer answer) {
     Server server = answer.server();
     String name = server.name();
     boolean isIgnored = step.ignoredServers().contains(name);
@@ -60,7 +60,7 @@ final class ServerChecks {
       // A rollback must remain possible when a server does not come back from an upgrade.
       boolean isTolerated = isIgnored || (isInRange && !step.isUpgrade());
       return Optional.of(
-          new Concern("server-down", !isTolerated, down(server, isInRange, isTolerated)));
+          new PreflightFinding("server-down", !isTolerated, down(server, isInRange, isTolerated)));
     }
     if (!isInRange && server.version().isPresent()) {
       return blocker(
@@ -92,7 +92,7 @@ final class ServerChecks {
         .obstacle()
         .map(
             why -> "server %s could not start on Kubernetes %s: %s".formatted(name, step.to(), why))
-        .map(message -> new Concern("server-flags", !isIgnored, message + advice));
+        .map(message -> new PreflightFinding("server-flags", !isIgnored, message + advice));
   }
 
   private static String down(Server server, boolean isInRange, boolean isTolerated) {
@@ -108,7 +108,7 @@ final class ServerChecks {
     return "server " + server.name() + " is down or unreachable, " + risk + advice;
   }
 
-  private static Optional<Concern> blocker(String check, String message) {
-    return Optional.of(new Concern(check, /* isBlocker= */ true, message));
+  private static Optional<PreflightFinding> blocker(String check, String message) {
+    return Optional.of(new PreflightFinding(check, /* isBlocker= */ true, message));
   }
 }

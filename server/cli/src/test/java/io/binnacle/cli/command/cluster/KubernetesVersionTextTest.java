@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class KubernetesTextTest {
+class KubernetesVersionTextTest {
   private static List<String> lines(String recorded, Server... servers) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    KubernetesText.print(
+    KubernetesVersionText.print(
         new ServedKubernetes(recorded, List.of(servers)),
         new PrintStream(out, true, StandardCharsets.UTF_8));
     return out.toString(StandardCharsets.UTF_8).lines().toList();

@@ -4,8 +4,8 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.migration.ImportValidation;
-import io.binnacle.cluster.upgrade.ObjectFindings.Cause;
-import io.binnacle.cluster.upgrade.ObjectFindings.Effect;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Cause;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Effect;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /// Finds what the API of another version would reject in, or drop from, an object that the current
 /// one accepts. Knows no kind: it decodes and validates the object with both. Confined to one
 /// thread.
-final class ObjectComparison {
+final class ObjectCompatibilityCheck {
   private static final int MAX_LENGTH = 300;
   private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
   private static final Pattern COMPILER_ERROR = Pattern.compile("compilation failed: (.*)");
@@ -39,7 +39,7 @@ final class ObjectComparison {
   private final ImportValidation currentRules;
   private final ImportValidation targetRules;
 
-  ObjectComparison(
+  ObjectCompatibilityCheck(
       KubernetesApi current, KubernetesApi target, Instant now, RandomGenerator random) {
     this.current = current;
     this.target = target;

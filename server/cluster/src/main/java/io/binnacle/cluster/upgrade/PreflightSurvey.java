@@ -21,16 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Asks all servers for their [Readiness]. A server requests it by writing to the store, and each
-/// responds in its entry of the [ServerVersions]. A response covers every version that the server
-/// can move to, so concurrent commands can share it. Thread-safe.
-public final class ReadinessSurvey {
+/// Asks all servers for their [RestartPreflight]. A server requests it by writing to the store, and
+/// each responds in its entry of the [ServerVersions]. A response covers every version that the
+/// server can move to, so concurrent commands can share it. Thread-safe.
+public final class PreflightSurvey {
   private static final Bytes REQUEST = Bytes.utf8("/binnacle/kubernetes-survey");
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final StorageBackend storage;
   private final ServerVersions servers;
-  private final ServerPreview preview;
+  private final RestartPreview preview;
   private final Duration timeout;
   private volatile long answeredRequest;
 
@@ -41,12 +41,12 @@ public final class ReadinessSurvey {
   record Answer(
       Server server,
       boolean hasResponded,
-      Optional<Readiness> readiness,
+      Optional<RestartPreflight> readiness,
       Optional<String> olderRelease) {}
 
   /// @param timeout how long to wait for servers that are running
-  public ReadinessSurvey(
-      StorageBackend storage, ServerVersions servers, ServerPreview preview, Duration timeout) {
+  public PreflightSurvey(
+      StorageBackend storage, ServerVersions servers, RestartPreview preview, Duration timeout) {
     this.storage = storage;
     this.servers = servers;
     this.preview = preview;
@@ -58,19 +58,19 @@ public final class ReadinessSurvey {
     Map<String, Optional<Release>> releases =
         storage.membership().map(Membership::releases).orElse(Map.of());
     long request = servers.all().size() > 1 ? writeRequest() : 0;
-    Optional<Readiness> own = Optional.of(preview.readiness(target));
+    Optional<RestartPreflight> own = Optional.of(preview.readiness(target));
     Deadline deadline = Deadline.after(timeout);
     while (true) {
       List<Answer> answers = new ArrayList<>();
       for (Server server : servers.all()) {
         boolean isSelf = server.name().equals(servers.self());
         boolean isFresh = request > 0 && server.notes().integer("request").orElse(0L) >= request;
-        Optional<Readiness> reported =
+        Optional<RestartPreflight> reported =
             server
                 .notes()
                 .object("versions", target.toString())
                 .filter(_ -> isFresh)
-                .map(Readiness::of);
+                .map(RestartPreflight::of);
         Optional<String> older =
             releases
                 .getOrDefault(server.name(), Optional.empty())
@@ -78,7 +78,7 @@ public final class ReadinessSurvey {
                 .map(Release::version);
         answers.add(new Answer(server, isSelf || isFresh, isSelf ? own : reported, older));
       }
-      if (deadline.passed() || answers.stream().noneMatch(ReadinessSurvey::isAwaited)) {
+      if (deadline.passed() || answers.stream().noneMatch(PreflightSurvey::isAwaited)) {
         return answers;
       }
       Thread.sleep(POLL_INTERVAL);

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// @param placed the pods for which a node was found, in the order of the search
 /// @param rejected why other pods fit on no node, by their uids
 /// @param shortfall why the group gets no nodes; empty if it does
-public record GroupPlacement(
+public record PodGroupPlacement(
     List<Placed> placed, Map<String, Decision.Unschedulable> rejected, Optional<String> shortfall) {
 
   /// The message of kube-scheduler where it has no more specific one.
@@ -32,12 +32,12 @@ public record GroupPlacement(
   /// Looks for a node for each pod in turn, with the earlier pods on theirs, as long as `minCount`
   /// can be reached. Leaves the cluster as it was. The plugins keep their reservations only if
   /// there is no shortfall.
-  public static GroupPlacement search(Request request, NodeSearch search, Cluster cluster) {
+  public static PodGroupPlacement search(Request request, NodeSearch search, Cluster cluster) {
     List<Placed> placed = new ArrayList<>();
     boolean fits = false;
     try {
       // A pod that is placed would count twice if it also had its nominated node.
-      GroupPlacement placement =
+      PodGroupPlacement placement =
           cluster
               .nominations()
               .ignoring(request.pods(), () -> placeInTurn(request, search, cluster, placed));
@@ -51,7 +51,7 @@ public record GroupPlacement(
     }
   }
 
-  private static GroupPlacement placeInTurn(
+  private static PodGroupPlacement placeInTurn(
       Request request, NodeSearch search, Cluster cluster, List<Placed> placed) {
     Map<String, Decision.Unschedulable> rejected = new LinkedHashMap<>();
     int remaining = request.pods().size();
@@ -69,10 +69,10 @@ public record GroupPlacement(
         String shortfall =
             "minCount (%d) cannot be satisfied: %d scheduled, %d remaining"
                 .formatted(request.minCount(), scheduled, remaining);
-        return new GroupPlacement(List.copyOf(placed), rejected, Optional.of(shortfall));
+        return new PodGroupPlacement(List.copyOf(placed), rejected, Optional.of(shortfall));
       }
     }
-    return new GroupPlacement(
+    return new PodGroupPlacement(
         List.copyOf(placed),
         rejected,
         placed.isEmpty() ? Optional.of(UNSCHEDULABLE) : Optional.empty());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// What another Kubernetes version would do with stored objects, grouped by cause. Its size is
 /// bounded, whatever the number of objects. Confined to one thread.
-public final class ObjectFindings {
+public final class CompatibilityFindings {
   private static final int MAX_GROUPS = 200;
   private static final int MAX_EXAMPLES = 1000;
 

@@ -12,12 +12,12 @@ import java.util.function.Consumer;
 /// same fields. Upstream declares all of these rules by tags.
 ///
 /// @param stored the same struct of the stored object; empty on creation
-record GroupFields(ValidatedField struct, Optional<ValidatedField> stored) {
+record PodGroupSpecRules(ValidatedField struct, Optional<ValidatedField> stored) {
   private static final long MAX_PRIORITY = 1_000_000_000;
 
   /// Returns the `spec` of an object.
-  static GroupFields ofSpec(ValidatedField object, Optional<ObjectValue> old) {
-    return new GroupFields(
+  static PodGroupSpecRules ofSpec(ValidatedField object, Optional<ObjectValue> old) {
+    return new PodGroupSpecRules(
         object.field("spec"), old.map(before -> object.other(before).field("spec")));
   }
 
@@ -35,7 +35,7 @@ record GroupFields(ValidatedField struct, Optional<ValidatedField> stored) {
 
   /// Checks the fields from `schedulingPolicy` on, in the order of the Go types.
   void checkShared() {
-    new GroupFields(
+    new PodGroupSpecRules(
             struct.field("schedulingPolicy"), stored.map(old -> old.field("schedulingPolicy")))
         .checkPolicy();
     checkGated("schedulingConstraints");
