@@ -8,6 +8,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.BufferRecycler;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import com.fasterxml.jackson.core.util.RecyclerPool;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -43,6 +46,11 @@ public final class JsonReader {
   /// Go's message for nesting that is too deep.
   public static final String TOO_DEEP = "exceeded max depth";
 
+  /// Holds one set of buffers for each document that was parsed at the same time. Jackson's default
+  /// is one for each thread, which every virtual thread would allocate and keep.
+  private static final RecyclerPool<BufferRecycler> BUFFERS =
+      JsonRecyclerPools.newConcurrentDequePool();
+
   private static final JsonFactory RECEIVED = factory(MAX_DEPTH);
   private static final JsonFactory STORED = factory(MAX_STORED_DEPTH);
 
@@ -50,6 +58,7 @@ public final class JsonReader {
 
   private static JsonFactory factory(int maxDepth) {
     return JsonFactory.builder()
+        .recyclerPool(BUFFERS)
         .streamReadConstraints(
             StreamReadConstraints.builder()
                 .maxNestingDepth(maxDepth)
