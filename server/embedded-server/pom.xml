@@ -78,6 +78,10 @@
       <artifactId>settings</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>controller-manager</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.jimfs</groupId>
       <artifactId>jimfs</artifactId>
     </dependency>

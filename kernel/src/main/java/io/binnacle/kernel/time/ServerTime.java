@@ -8,7 +8,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// The time of a server, and the methods by which its threads wait for work. An ordinary server has
-/// the system's time. With a [ControlledTime] a test can advance the time, and wait until the
+/// the system's time. In an embedded control plane a test can advance the time, and wait until the
 /// server has no work left: a thread counts as idle while it waits in one of these methods.
 ///
 /// Waits in the middle of some work, and timeouts of requests and connections, use
@@ -22,6 +22,23 @@ public interface ServerTime extends Ticker {
   /// it has missed.
   default Runnable registerPeriodic(TimedWork work) {
     return register(work);
+  }
+
+  /// Calls an action once, when a delay has passed by this time. No thread waits meanwhile. The
+  /// owner must cancel the timer when it stops.
+  ///
+  /// @param action counts as work; must be quick and must not block
+  /// @return cancels the timer; an action that is about to run may still run
+  Runnable schedule(Duration delay, Runnable action);
+
+  /// Like [#schedule], for the next round of [periodic work][#registerPeriodic].
+  default Runnable schedulePeriodic(Duration delay, Runnable action) {
+    return schedule(delay, action);
+  }
+
+  /// Like [#schedule], for the next poll: the action runs when a [#pause] would return.
+  default Runnable schedulePoll(Duration longest, Runnable action) {
+    return schedule(longest, action);
   }
 
   /// Returns a condition on which threads wait while they have no work. A wait with a timeout may

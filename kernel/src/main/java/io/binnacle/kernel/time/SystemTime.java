@@ -2,6 +2,8 @@ package io.binnacle.kernel.time;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -23,6 +25,23 @@ final class SystemTime implements ServerTime {
   @Override
   public long nanoTime() {
     return System.nanoTime();
+  }
+
+  @Override
+  public Runnable schedule(Duration delay, Runnable action) {
+    // Created here, so that it has the caller's context class loader.
+    Thread thread = Thread.ofVirtual().name("timer").unstarted(action);
+    CompletableFuture<Boolean> isDue = new CompletableFuture<>();
+    var _ =
+        isDue
+            .completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS)
+            .thenAccept(
+                due -> {
+                  if (due) {
+                    thread.start();
+                  }
+                });
+    return () -> isDue.complete(false);
   }
 
   @Override

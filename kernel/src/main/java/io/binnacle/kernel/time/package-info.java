@@ -1,5 +1,4 @@
-/// The time of a server: the system's, or one that a test can advance and that tracks whether the
-/// server has work left.
+/// The time of a server, and the threads and timers of its background work.
 @NullMarked
 package io.binnacle.kernel.time;
 

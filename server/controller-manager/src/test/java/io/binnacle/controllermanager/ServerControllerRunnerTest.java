@@ -3,8 +3,8 @@ package io.binnacle.controllermanager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.kernel.metrics.MetricRegistry;
-import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,8 @@ package io.binnacle.controllermanager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.kernel.metrics.Metrics;
-import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import java.nio.charset.StandardCharsets;

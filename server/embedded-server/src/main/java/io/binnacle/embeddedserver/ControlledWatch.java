@@ -1,9 +1,9 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.controllermanager.time.ControlledTime;
+import io.binnacle.controllermanager.time.ControlledTime.WorkSource;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.kernel.exchange.WatchBody;
-import io.binnacle.kernel.time.ControlledTime;
-import io.binnacle.kernel.time.ControlledTime.WorkSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embeddedserver.FaultRules.Subject;
-import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.WebhookClient;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.FaultHandle;
@@ -13,7 +14,6 @@ import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInterceptor;
-import io.binnacle.kernel.time.ControlledTime;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Change;

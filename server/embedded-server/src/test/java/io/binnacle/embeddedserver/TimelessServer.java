@@ -72,6 +72,11 @@ public final class TimelessServer implements AutoCloseable {
     }
 
     @Override
+    public Runnable schedule(Duration delay, Runnable action) {
+      return system.schedule(delay, action);
+    }
+
+    @Override
     public Condition idleCondition(ReentrantLock lock) {
       return system.idleCondition(lock);
     }

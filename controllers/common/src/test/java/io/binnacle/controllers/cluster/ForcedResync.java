@@ -3,7 +3,7 @@ package io.binnacle.controllers.cluster;
 import static io.binnacle.controllers.cluster.TestCluster.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.time.ControlledTime;
+import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;

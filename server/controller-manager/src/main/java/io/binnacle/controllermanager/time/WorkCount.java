@@ -1,4 +1,4 @@
-package io.binnacle.kernel.time;
+package io.binnacle.controllermanager.time;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,11 +62,21 @@ final class WorkCount {
     return condition.getAsBoolean() && begun.get() == before;
   }
 
-  /// Waits until no work is left, at most for this time. May return early.
-  void awaitEnd(long nanos) {
+  /// How much work has ended so far.
+  long ended() {
+    return ended.get();
+  }
+
+  /// Waits until some work has ended and none is left, at most for this time. May return early.
+  ///
+  /// @param seen what [#ended] returned before
+  void awaitEnd(long seen, long nanos) {
     observer = Thread.currentThread();
     try {
-      LockSupport.parkNanos(this, nanos);
+      long now = ended.get();
+      if (now == seen || now != begun.get()) {
+        LockSupport.parkNanos(this, nanos);
+      }
     } finally {
       observer = null;
     }

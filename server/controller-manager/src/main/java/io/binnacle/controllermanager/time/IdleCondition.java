@@ -1,10 +1,8 @@
-package io.binnacle.kernel.time;
+package io.binnacle.controllermanager.time;
 
 import java.util.ArrayDeque;
 import java.util.Date;
 import java.util.Deque;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,20 +13,8 @@ import java.util.concurrent.locks.ReentrantLock;
 final class IdleCondition implements Condition {
   private final ReentrantLock lock;
   private final WorkCount work;
-  private final Polls polls;
+  private final Timers polls;
   private final Deque<Waiter> waiters = new ArrayDeque<>();
-
-  /// The waits with a short timeout, after which the thread polls for work. Thread-safe.
-  static final class Polls {
-    private static final long MAX_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    private final Set<Waiter> waiting = ConcurrentHashMap.newKeySet();
-
-    /// Ends these waits as if their timeout had passed.
-    void expireAll() {
-      waiting.forEach(Waiter::expire);
-    }
-  }
 
   private final class Waiter {
     final Thread thread = Thread.currentThread();
@@ -54,7 +40,7 @@ final class IdleCondition implements Condition {
     }
   }
 
-  IdleCondition(ReentrantLock lock, WorkCount work, Polls polls) {
+  IdleCondition(ReentrantLock lock, WorkCount work, Timers polls) {
     this.lock = lock;
     this.work = work;
     this.polls = polls;
@@ -88,24 +74,26 @@ final class IdleCondition implements Condition {
 
   @Override
   public long awaitNanos(long nanos) throws InterruptedException {
-    Waiter self = new Waiter();
-    // Before the thread counts as idle: a caller that then expires all polls must find this one.
-    if (nanos <= Polls.MAX_TIMEOUT_NANOS) {
-      polls.waiting.add(self);
+    if (nanos <= 0) {
+      return nanos;
     }
+    long start = System.nanoTime();
+    Waiter self = new Waiter();
+    // Before the thread counts as idle: a caller that then runs all polls must find this one.
+    Runnable cancelTimeout = polls.add(nanos, self::expire);
     enter(self);
-    long remaining = nanos;
     try {
-      while (!self.signalled && !self.expired && remaining > 0) {
-        remaining = self.woken.awaitNanos(remaining);
+      while (!self.signalled && !self.expired) {
+        self.woken.await();
       }
     } catch (InterruptedException ended) {
       passSignalOn(self);
       throw ended;
     } finally {
-      polls.waiting.remove(self);
+      cancelTimeout.run();
       leave(self);
     }
+    long remaining = nanos - (System.nanoTime() - start);
     // A signalled thread must not get a result that means a timeout.
     return self.signalled ? Math.max(1, remaining) : Math.min(0, remaining);
   }

@@ -1,5 +1,6 @@
-package io.binnacle.kernel.time;
+package io.binnacle.controllermanager.time;
 
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.TimedWork;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,9 +29,15 @@ public final class ControlledTime implements ServerTime {
   /// A `long` cannot hold many more nanoseconds.
   private static final Duration MAX_ADVANCE = Duration.ofDays(200 * 365);
 
-  /// How often to check whether work is left. Nothing signals the end of work when a store reports
-  /// a change that nobody watches.
-  private static final long CHECK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+  /// How often to check whether the caches have caught up. Nothing signals that when a store
+  /// reports a change that nobody watches.
+  private static final long STORE_CHECK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
+  /// How often to check for other work, whose end is signalled unless its thread has died.
+  private static final long WORK_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /// Polls at longer intervals do not run early.
+  private static final Duration SHORT_POLL = Duration.ofSeconds(30);
 
   /// For this long after its start, an advance stops for all periodic work. That is long enough for
   /// a heartbeat that the test has just stopped to be missed.
@@ -44,7 +51,9 @@ public final class ControlledTime implements ServerTime {
   private final List<TimedWork> timed = new CopyOnWriteArrayList<>();
   private final List<TimedWork> periodic = new CopyOnWriteArrayList<>();
   private final List<StoreProgress> stores = new CopyOnWriteArrayList<>();
-  private final IdleCondition.Polls polls = new IdleCondition.Polls();
+  private final Timers deadlines = new Timers(this::nanoTime, work);
+  private final Timers rounds = new Timers(this::nanoTime, work);
+  private final Timers polls = new Timers(this::nanoTime, work);
   private final ReentrantLock pauseLock = new ReentrantLock();
 
   /// The condition of [#pause], which nothing signals.
@@ -60,6 +69,8 @@ public final class ControlledTime implements ServerTime {
   /// @param advanced by how much this time is ahead of the system's at the beginning
   public ControlledTime(Duration advanced) {
     this.advancedNanos = advanced.toNanos();
+    timed.add(deadlines);
+    periodic.add(rounds);
   }
 
   private static final class AdvancedClock extends Clock {
@@ -112,6 +123,21 @@ public final class ControlledTime implements ServerTime {
   public Runnable registerPeriodic(TimedWork registered) {
     periodic.add(registered);
     return () -> periodic.remove(registered);
+  }
+
+  @Override
+  public Runnable schedule(Duration delay, Runnable action) {
+    return deadlines.add(TimeUnit.NANOSECONDS.convert(delay), action);
+  }
+
+  @Override
+  public Runnable schedulePeriodic(Duration delay, Runnable action) {
+    return rounds.add(TimeUnit.NANOSECONDS.convert(delay), action);
+  }
+
+  @Override
+  public Runnable schedulePoll(Duration longest, Runnable action) {
+    return polls.add(TimeUnit.NANOSECONDS.convert(longest), action);
   }
 
   @Override
@@ -364,7 +390,8 @@ public final class ControlledTime implements ServerTime {
         next = nextStop(start, target);
       }
       advanceTo(target);
-      polls.expireAll();
+      polls.runShort(SHORT_POLL);
+      List.of(deadlines, rounds, polls).forEach(Timers::resetAlarm);
     } finally {
       control.unlock();
     }
@@ -431,7 +458,7 @@ public final class ControlledTime implements ServerTime {
                 timeout.toNanos() - (System.nanoTime() - start), /* includesPostponed= */ true);
         long revision = revision();
         if (remaining > 0) {
-          polls.expireAll();
+          polls.runShort(SHORT_POLL);
           remaining = awaitIdle(remaining, /* includesPostponed= */ true);
         }
         if (Thread.interrupted()) {
@@ -472,20 +499,28 @@ public final class ControlledTime implements ServerTime {
   /// @return the remaining time; 0 or less if work was left when the time had passed
   private long awaitIdle(long nanos, boolean includesPostponed) {
     long end = System.nanoTime() + nanos;
-    while (!isIdle(includesPostponed)) {
+    runDue();
+    while (true) {
+      long ended = work.ended();
+      if (work.isIdle(() -> isNothingPending(includesPostponed))) {
+        return Math.max(1, end - System.nanoTime());
+      }
       if (end - System.nanoTime() <= 0 || Thread.currentThread().isInterrupted()) {
         return 0;
       }
-      work.awaitEnd(CHECK_NANOS);
+      boolean waitsForStore = work.isIdle(() -> !areCachesCaughtUp());
+      work.awaitEnd(ended, waitsForStore ? STORE_CHECK_NANOS : WORK_CHECK_NANOS);
     }
-    return Math.max(1, end - System.nanoTime());
   }
 
-  private boolean isIdle(boolean includesPostponed) {
+  /// Asking all timed work is expensive, so this is called only when no work is running.
+  private boolean isNothingPending(boolean includesPostponed) {
     runDue();
-    return work.isIdle(
-        () ->
-            stores.stream().allMatch(StoreProgress::isCaughtUp)
-                && (!includesPostponed || timed.stream().noneMatch(TimedWork::isUnderWay)));
+    return areCachesCaughtUp()
+        && (!includesPostponed || timed.stream().noneMatch(TimedWork::isUnderWay));
+  }
+
+  private boolean areCachesCaughtUp() {
+    return stores.stream().allMatch(StoreProgress::isCaughtUp);
   }
 }

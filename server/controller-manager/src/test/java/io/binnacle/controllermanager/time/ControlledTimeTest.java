@@ -1,8 +1,9 @@
-package io.binnacle.kernel.time;
+package io.binnacle.controllermanager.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.TimedWork;
 import java.time.Duration;
 import java.util.ArrayList;
