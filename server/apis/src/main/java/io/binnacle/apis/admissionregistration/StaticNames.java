@@ -66,9 +66,7 @@ public final class StaticNames {
   }
 
   static void warn(ValidatedField object, List<String> warnings) {
-    if (name(object).endsWith(SUFFIX)
-        && (object.features().version().isAtLeast(1, 37)
-            || object.isEnabled(MANIFEST_BASED_ADMISSION_CONTROL_CONFIG))) {
+    if (name(object).endsWith(SUFFIX) && object.features().version().isAtLeast(1, 36)) {
       warnings.add("metadata.name: " + RESERVED);
     }
   }

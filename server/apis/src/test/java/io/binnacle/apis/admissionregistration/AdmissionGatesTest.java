@@ -28,7 +28,7 @@ class AdmissionGatesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.36, false, 0", "1.36, true, 1", "1.37, false, 1", "1.37, true, 1"})
+  @CsvSource({"1.36, false, 1", "1.36, true, 1", "1.37, false, 1", "1.37, true, 1"})
   void onlyNewObjectsCannotHaveStaticNames(String version, boolean isEnabled, int warnings)
       throws Exception {
     String name = "a.static.k8s.io";
