@@ -209,7 +209,7 @@ public final class BuiltInApis {
         // scheduling.k8s.io/v1
         PriorityClassKind.definition(),
         // scheduling.k8s.io/v1beta1
-        PodGroupKind.definition(features),
+        PodGroupKind.definition(),
         WorkloadKind.definition(),
         // coordination.k8s.io/v1
         LeaseKind.definition(),

@@ -21,7 +21,7 @@ class PodGroupApiTest {
   @TempDir private Path data;
 
   @Test
-  void aGroupIsProtectedOnlyWhileItsKindIsServed() throws Exception {
+  void finalizersProtectObjectsOnlyWhileTheirKindIsServed() throws Exception {
     try (ServerHere server =
         start(
             "--feature-gates=GenericWorkload=true",
@@ -69,7 +69,7 @@ class PodGroupApiTest {
         """
         apiVersion: scheduling.k8s.io/v1beta1
         kind: Workload
-        metadata: {name: w}
+        metadata: {name: w, finalizers: [example.com/keep]}
         spec:
           podGroupTemplates: [{name: t, schedulingPolicy: {basic: {}}, schedulingConstraints: %s}]
         """

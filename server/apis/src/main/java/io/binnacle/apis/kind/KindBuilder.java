@@ -11,6 +11,7 @@ import static io.binnacle.kernel.operation.Verb.WATCH;
 
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.schema.StructSchema;
@@ -383,7 +384,9 @@ public final class KindBuilder {
         withDefaults(Map.copyOf(resetFields), traits),
         fieldLabels,
         printer.apply(features.version()),
-        deletion,
+        namespaced && OptionalApis.isDormant(features, address())
+            ? new DeletionIgnoringFinalizers()
+            : deletion,
         relatedWrites,
         operations);
   }

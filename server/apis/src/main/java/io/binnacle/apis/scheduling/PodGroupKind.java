@@ -7,19 +7,11 @@ import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.kernel.operation.DeleteOptions;
-import io.binnacle.kernel.operation.DeletionPlan;
-import io.binnacle.kernel.operation.DeletionStrategy;
-import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
-import io.binnacle.kinds.pod.PodGroup;
-import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.time.Instant;
 import java.util.List;
 
 /// The kind PodGroup of `scheduling.k8s.io/v1beta1`.
@@ -27,7 +19,7 @@ public final class PodGroupKind {
 
   private PodGroupKind() {}
 
-  public static KindBuilder definition(KubernetesFeatures features) {
+  public static KindBuilder definition() {
     return KindDefinition.namespaced("scheduling.k8s.io/v1beta1", "PodGroup", "podgroups")
         .statusSubresource()
         .traits(
@@ -45,9 +37,6 @@ public final class PodGroupKind {
                 "DRAWorkloadResourceClaims", "spec.resourceClaims", "status.resourceClaimStatuses"),
             GatedFields.of("PodGroupPreemptionPolicy", "spec.preemptionPolicy"),
             GatedFields.of("TopologyAwareWorkloadScheduling", "spec.schedulingConstraints"))
-        .when(
-            !features.serves(PodGroup.TYPE.resource()),
-            kind -> kind.deletion(new IgnoringFinalizers()))
         .rules(new PodGroupRules())
         .table(PodGroupKind.class, PodGroupKind::cells);
   }
@@ -70,15 +59,5 @@ public final class PodGroupKind {
     return o.condition("PodGroupInitiallyScheduled")
         .map(status -> status.equals("True") ? "Scheduled" : "Unschedulable")
         .orElse("Pending");
-  }
-
-  /// While the kind is not served, no controller can remove a finalizer, and the deletion of a
-  /// namespace would wait forever.
-  private static final class IgnoringFinalizers implements DeletionStrategy {
-    @Override
-    public DeletionPlan plan(
-        RequestTarget target, ObjectValue object, DeleteOptions options, Instant now) {
-      return DEFAULT.plan(target, Metadata.withFinalizers(object, List.of()), options, now);
-    }
   }
 }
