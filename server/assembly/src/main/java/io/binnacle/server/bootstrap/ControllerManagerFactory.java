@@ -21,7 +21,9 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -117,9 +120,17 @@ final class ControllerManagerFactory {
   /// Returns whether a controller must wait for now, and logs the start of each pause.
   private static BooleanSupplier pauseBetweenVersions(String controller, ServerVersions servers) {
     AtomicBoolean wasPaused = new AtomicBoolean();
+    // Each waiting key asks, and each check sends a request to every member.
+    AtomicReference<Deadline> nextCheck = new AtomicReference<>(Deadline.after(Duration.ZERO));
     return () -> {
+      if (wasPaused.get() && !nextCheck.get().passed()) {
+        return true;
+      }
       try {
         boolean isPaused = !servers.areSettled();
+        if (isPaused) {
+          nextCheck.set(Deadline.after(Duration.ofSeconds(1)));
+        }
         if (!wasPaused.getAndSet(isPaused) && isPaused) {
           LOG.atInfo()
               .addKeyValue("controller", controller)
