@@ -1,11 +1,11 @@
 package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.controllers.common.claim.PodClaims;
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
-import io.binnacle.views.core.v1.ObjectReference;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
@@ -113,7 +113,7 @@ final class WantedVolumes {
     return claims
         .get(claim)
         .map(found -> found.spec().volumeName().equals(volume.name()))
-        .orElseGet(() -> claimOf(volume).equals(Optional.of(claim)));
+        .orElseGet(() -> VolumeBindings.claimOf(volume).equals(Optional.of(claim)));
   }
 
   static boolean isBound(PersistentVolumeClaim claim) {
@@ -147,7 +147,7 @@ final class WantedVolumes {
   List<String> nodesUsingVolume(String volumeName) {
     return volumes
         .get("", volumeName)
-        .flatMap(WantedVolumes::claimOf)
+        .flatMap(VolumeBindings::claimOf)
         .map(this::nodesUsing)
         .orElse(List.of());
   }
@@ -159,18 +159,13 @@ final class WantedVolumes {
         .toList();
   }
 
-  private static Optional<ObjectKey> claimOf(PersistentVolume volume) {
-    ObjectReference claim = volume.spec().claimRef();
-    return claim.toOptional().map(_ -> new ObjectKey(claim.namespace(), claim.name()));
-  }
-
   /// Returns the pods that use a volume on other nodes.
   ///
   /// @param aliases all PersistentVolumes that refer to the same storage
   List<Pod> usersElsewhere(VolumeOnNode volume, List<PersistentVolume> aliases) {
     return Stream.concat(
             aliases.stream()
-                .flatMap(alias -> claimOf(alias).stream())
+                .flatMap(alias -> VolumeBindings.claimOf(alias).stream())
                 .flatMap(claim -> podsByClaim.get(claim.toString()).stream()),
             podsByInlineVolume.get(volume.statusName()).stream())
         .filter(pod -> !nodeOfUser(pod).isEmpty())

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.ObjectKey;
@@ -52,7 +53,7 @@ final class PvcBinder {
           "ClaimLost",
           "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
           writes);
-    } else if (StorageFields.claimOf(volume.get()).isPresent()
+    } else if (VolumeBindings.claimOf(volume.get()).isPresent()
         && !StorageFields.claimUidOf(volume.get()).equals(claim.uid())) {
       lose(
           claim,
@@ -92,7 +93,7 @@ final class PvcBinder {
     }
     PersistentVolume volume = found.get();
     String name = volume.name();
-    if (StorageFields.claimOf(volume).isEmpty()) {
+    if (VolumeBindings.claimOf(volume).isEmpty()) {
       Optional<String> mismatch = VolumeMatch.mismatch(volume, claim);
       if (mismatch.isEmpty()) {
         writes.bind(volume, claim);

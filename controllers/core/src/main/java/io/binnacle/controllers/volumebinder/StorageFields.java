@@ -1,9 +1,8 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.ApiObject;
-import io.binnacle.views.core.v1.ObjectReference;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.Optional;
@@ -65,12 +64,6 @@ final class StorageFields {
     return volume.spec().capacity().getOrDefault("storage", Quantity.ZERO);
   }
 
-  /// Returns the key of the claim that a volume is bound to or reserved for.
-  static Optional<ObjectKey> claimOf(PersistentVolume volume) {
-    ObjectReference claim = volume.spec().claimRef();
-    return claim.toOptional().map(_ -> new ObjectKey(claim.namespace(), claim.name()));
-  }
-
   /// Returns the uid of the claim that a volume is bound to; empty while it is only reserved for a
   /// name.
   static String claimUidOf(PersistentVolume volume) {
@@ -80,7 +73,7 @@ final class StorageFields {
   /// Whether a volume is bound to a claim or reserved for it.
   static boolean refersTo(PersistentVolume volume, PersistentVolumeClaim claim) {
     String uid = claimUidOf(volume);
-    return claimOf(volume).equals(Optional.of(claim.key()))
+    return VolumeBindings.claimOf(volume).equals(Optional.of(claim.key()))
         && (uid.isEmpty() || uid.equals(claim.uid()));
   }
 }

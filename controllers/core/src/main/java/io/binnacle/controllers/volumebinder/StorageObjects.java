@@ -1,6 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
 import io.binnacle.controllers.common.claim.PodClaims;
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.ObjectKey;
@@ -65,7 +66,7 @@ final class StorageObjects {
   }
 
   private static List<String> claimOfVolume(PersistentVolume volume) {
-    return StorageFields.claimOf(volume).stream().map(ObjectKey::toString).toList();
+    return VolumeBindings.claimOf(volume).stream().map(ObjectKey::toString).toList();
   }
 
   private static List<String> classOfUnboundClaim(PersistentVolumeClaim claim) {
@@ -75,7 +76,7 @@ final class StorageObjects {
   }
 
   private static List<String> classOfAvailableVolume(PersistentVolume volume) {
-    return StorageFields.claimOf(volume).isEmpty() && volume.status().phase().equals("Available")
+    return VolumeBindings.claimOf(volume).isEmpty() && volume.status().phase().equals("Available")
         ? List.of(StorageFields.classOfVolume(volume))
         : List.of();
   }

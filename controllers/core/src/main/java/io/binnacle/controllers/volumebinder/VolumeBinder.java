@@ -1,6 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
 import io.binnacle.controllers.common.claim.PodClaims;
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
@@ -92,7 +93,7 @@ public final class VolumeBinder implements TypedController {
     PersistentVolume volume = after.or(() -> before).orElseThrow();
     List<ObjectKey> keys = keysOf(objects.claimsOnVolume(volume.name()));
     keys.add(volume.key());
-    StorageFields.claimOf(volume).ifPresent(keys::add);
+    VolumeBindings.claimOf(volume).ifPresent(keys::add);
     if (after.filter(VolumeBinder::isAvailable).isPresent()) {
       objects.unboundClaims(StorageFields.classOfVolume(volume)).stream()
           .filter(claim -> VolumeMatch.isAvailableTo(volume, claim))

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
@@ -57,7 +58,7 @@ final class VolumeMatch {
 
   /// Whether a volume is available and could be bound to a claim.
   static boolean isAvailableTo(PersistentVolume volume, PersistentVolumeClaim claim) {
-    return StorageFields.claimOf(volume).isEmpty()
+    return VolumeBindings.claimOf(volume).isEmpty()
         && volume.status().phase().equals("Available")
         && hasSameClass(volume, claim)
         && satisfies(volume, claim)

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
 import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
@@ -51,7 +52,7 @@ final class VolumeReclaimer {
   /// yet, so the API is asked before a volume is released or deleted.
   private Optional<PersistentVolumeClaim> claimOf(PersistentVolume volume, StorageWrites writes)
       throws SpiException {
-    ObjectKey key = StorageFields.claimOf(volume).orElseThrow();
+    ObjectKey key = VolumeBindings.claimOf(volume).orElseThrow();
     String uid = StorageFields.claimUidOf(volume);
     Optional<PersistentVolumeClaim> cached =
         objects.claim(key).filter(claim -> claim.uid().equals(uid));

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
@@ -31,7 +32,7 @@ final class VolumeRecycler {
   }
 
   Result recycle(PersistentVolume volume, StorageWrites writes) throws SpiException {
-    ObjectKey claim = StorageFields.claimOf(volume).orElseThrow();
+    ObjectKey claim = VolumeBindings.claimOf(volume).orElseThrow();
     List<Pod> users = objects.podsOnClaim(claim);
     // Pods of a new claim with the same name use another volume.
     if (!users.isEmpty() && objects.claim(claim).isEmpty()) {

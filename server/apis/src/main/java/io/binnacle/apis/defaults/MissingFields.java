@@ -6,11 +6,7 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /// Tests whether fields are unset, as Go sees them, and adds missing ones. Pure.
 public final class MissingFields {
@@ -53,14 +49,5 @@ public final class MissingFields {
                   case NullValue none -> true;
                 })
         .orElse(true);
-  }
-
-  /// Applies a change to every object in a list.
-  public static ListValue mapObjects(List<Value> items, UnaryOperator<ObjectValue> change) {
-    List<Value> changed = new ArrayList<>(items.size());
-    for (Value item : items) {
-      changed.add(item instanceof ObjectValue object ? change.apply(object) : item);
-    }
-    return new ListValue(changed);
   }
 }

@@ -1,11 +1,11 @@
 package io.binnacle.apis.resource;
 
+import static io.binnacle.apis.defaults.ListItems.mapObjectsAt;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 
 import io.binnacle.apis.conversion.FieldMapping;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -145,11 +145,6 @@ public final class ResourceV1beta1 {
 
   private static ObjectValue withItems(
       ObjectValue object, List<String> path, UnaryOperator<ObjectValue> change) {
-    String[] steps = path.toArray(String[]::new);
-    List<Value> items =
-        object.items(steps).stream()
-            .map(item -> item instanceof ObjectValue fields ? change.apply(fields) : item)
-            .toList();
-    return items.isEmpty() ? object : object.withAt(new ListValue(items), steps);
+    return mapObjectsAt(object, change, path.toArray(String[]::new));
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.apis.core.pod;
 
+import static io.binnacle.apis.defaults.ListItems.mapObjectsAt;
+
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -7,7 +9,6 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /// Merges `matchLabelKeys` and `mismatchLabelKeys` of a new pod into the label selectors next to
 /// them: each key becomes a requirement with the pod's own value of that label. Pure.
@@ -25,30 +26,17 @@ final class PodMatchLabelKeys {
     }
     ObjectValue podLabels = labels.get();
     ObjectValue result =
-        mapObjects(
+        mapObjectsAt(
             spec.get(), term -> withMergedSelector(term, podLabels), "topologySpreadConstraints");
     for (String affinity : List.of("podAffinity", "podAntiAffinity")) {
       result =
-          mapObjects(
+          mapObjectsAt(
               result, term -> withMergedSelector(term, podLabels), "affinity", affinity, REQUIRED);
       result =
-          mapObjects(
+          mapObjectsAt(
               result, term -> withMergedTerm(term, podLabels), "affinity", affinity, PREFERRED);
     }
     return result.equals(spec.get()) ? pod : pod.with("spec", result);
-  }
-
-  private static ObjectValue mapObjects(
-      ObjectValue spec, UnaryOperator<ObjectValue> change, String... path) {
-    List<Value> items = spec.items(path);
-    return items.isEmpty()
-        ? spec
-        : spec.withAt(
-            new ListValue(
-                items.stream()
-                    .<Value>map(item -> item instanceof ObjectValue o ? change.apply(o) : item)
-                    .toList()),
-            path);
   }
 
   private static ObjectValue withMergedTerm(ObjectValue term, ObjectValue labels) {

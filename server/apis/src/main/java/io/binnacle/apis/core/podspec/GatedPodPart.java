@@ -1,6 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
-import static io.binnacle.apis.defaults.MissingFields.mapObjects;
+import static io.binnacle.apis.defaults.ListItems.mapObjectsAt;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.kind.GatedFeature;
@@ -64,13 +64,13 @@ final class GatedPodPart implements GatedFeature {
     ObjectValue result = spec;
     for (String list : CONTAINER_LISTS) {
       result =
-          withEachChanged(
+          mapObjectsAt(
               result,
-              list,
               container ->
                   list.equals("initContainers") && container.hasTextAt("Always", "restartPolicy")
                       ? container.without("restartPolicyRules")
-                      : container.without("restartPolicyRules").without("restartPolicy"));
+                      : container.without("restartPolicyRules").without("restartPolicy"),
+              list);
     }
     return result;
   }
@@ -88,20 +88,13 @@ final class GatedPodPart implements GatedFeature {
     ObjectValue result = withoutItems(spec, "volumes", volume -> volume.has("image"));
     for (String list : CONTAINER_LISTS) {
       result =
-          withEachChanged(
+          mapObjectsAt(
               result,
-              list,
               container ->
-                  withoutItems(container, "volumeMounts", mount -> images.contains(name(mount))));
+                  withoutItems(container, "volumeMounts", mount -> images.contains(name(mount))),
+              list);
     }
     return result;
-  }
-
-  private static ObjectValue withEachChanged(
-      ObjectValue holder, String list, UnaryOperator<ObjectValue> change) {
-    return holder.items(list).isEmpty()
-        ? holder
-        : holder.with(list, mapObjects(holder.items(list), change));
   }
 
   private static ObjectValue withoutItems(

@@ -1,7 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
+import static io.binnacle.apis.defaults.ListItems.mapObjects;
 import static io.binnacle.apis.defaults.MissingFields.isZero;
-import static io.binnacle.apis.defaults.MissingFields.mapObjects;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 

@@ -2,8 +2,8 @@ package io.binnacle.apis.core.service;
 
 import static io.binnacle.apimachinery.table.PrintedObject.NONE;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
+import static io.binnacle.apis.defaults.ListItems.mapObjects;
 import static io.binnacle.apis.defaults.MissingFields.isZero;
-import static io.binnacle.apis.defaults.MissingFields.mapObjects;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.kernel.operation.Verb.CREATE;
