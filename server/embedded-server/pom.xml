@@ -90,6 +90,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.javalin</groupId>
+      <artifactId>javalin</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>

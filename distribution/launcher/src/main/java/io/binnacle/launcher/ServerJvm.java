@@ -106,7 +106,7 @@ public final class ServerJvm {
 
   /** Returns whether the arguments of the program start a server. */
   public static boolean isServer(String... arguments) {
-    if (hostsEnvtest(arguments)) {
+    if (hostsTests(arguments)) {
       return true;
     }
     List<String> argumentList = Arrays.asList(arguments);
@@ -121,10 +121,13 @@ public final class ServerJvm {
         || arguments[0].equals("server");
   }
 
-  /** Returns whether the arguments are those of {@code binnacle envtest} with a command to run. */
-  private static boolean hostsEnvtest(String... arguments) {
+  /**
+   * Returns whether the arguments are those of {@code envtest} or {@code with-cluster} with a
+   * command to run.
+   */
+  private static boolean hostsTests(String... arguments) {
     return arguments.length > 1
-        && arguments[0].equals("envtest")
+        && (arguments[0].equals("envtest") || arguments[0].equals("with-cluster"))
         && (!arguments[1].startsWith("-") || Arrays.asList(arguments).contains("--"));
   }
 
@@ -175,7 +178,7 @@ public final class ServerJvm {
         // The optimizing compiler would cost a short-lived server more time than it saves.
         options.add("-XX:TieredStopAtLevel=1");
       }
-      if (hostsEnvtest(arguments) && !hasUserOption("Threshold")) {
+      if (hostsTests(arguments) && !hasUserOption("Threshold")) {
         // Startup code runs again for each control plane, so compiling it early pays off.
         options.add("-XX:CompileThresholdScaling=0.2");
       }
@@ -226,7 +229,7 @@ public final class ServerJvm {
   /** Returns whether the arguments start a server that keeps no data, as tests do. */
   public boolean isShortLived(String... arguments) {
     List<String> argumentList = Arrays.asList(arguments);
-    return hostsEnvtest(arguments)
+    return hostsTests(arguments)
         || argumentList.contains("--ephemeral")
         || argumentList.contains("--ephemeral=true")
         || ("true".equalsIgnoreCase(environment.get("BINNACLE_EPHEMERAL"))

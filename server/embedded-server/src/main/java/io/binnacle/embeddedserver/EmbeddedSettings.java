@@ -75,8 +75,12 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
       EnabledExtensions.checkSections(configuration, plugins);
       EnabledExtensions extensions = EnabledExtensions.of(configuration);
       extensions.check(plugins);
-      return new EmbeddedSettings(
-          ServerSettings.of(configuration, data, Optional.empty(), extensions, plugins), plugins);
+      ServerOptions options =
+          ServerSettings.of(configuration, data, Optional.empty(), extensions, plugins);
+      for (String warning : options.manifests().warnings()) {
+        LOG.atWarn().addKeyValue("warning", warning).log("manifests read with a warning");
+      }
+      return new EmbeddedSettings(options, plugins);
     } catch (SpiException | RuntimeException e) {
       plugins.close();
       throw e;

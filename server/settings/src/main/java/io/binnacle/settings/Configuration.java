@@ -229,6 +229,17 @@ public final class Configuration {
     return file.map(found -> found.sections(point)).orElse(ObjectValue.empty());
   }
 
+  /// The sections of all extension points, as a configuration file without settings has them.
+  public ObjectValue allSections() {
+    ObjectValue.Builder all = ObjectValue.builder();
+    for (ExtensionPoint<?> point : ExtensionPoint.WITH_SECTION) {
+      if (!sections(point).isEmpty()) {
+        all.put(point.key(), sections(point));
+      }
+    }
+    return all.build();
+  }
+
   /// The name of the configuration file; empty without one.
   public String fileName() {
     return file.map(ConfigurationFile::name).orElse("");

@@ -420,6 +420,11 @@ public final class Setting<T> implements Comparable<Setting<?>> {
               "Controllers to run: * (the defaults), NAME, -NAME or -* (none). NAME enables a"
                   + " controller and -NAME disables it. Defaults to *, or to none with"
                   + " --ephemeral.");
+  public static final Setting<Boolean> DEFAULT_CONTROLLERS =
+      flag(Topic.CONTROLLERS, "default-controllers", OFF)
+          .help(
+              "With --ephemeral, run the controllers, scheduler and hollow node that dev runs without it."
+                  + " The with-cluster command enables this by default.");
   public static final Setting<Boolean> SCHEDULER =
       common(Topic.CONTROLLERS, "scheduler", BOOLEAN)
           .help("Run the scheduler; enabled by default, except with --ephemeral.");

@@ -15,7 +15,15 @@ public final class UnknownVariables {
   /// The names, without the prefix, of the variables that have a meaning but are no settings.
   /// Images and scripts set the version.
   private static final List<String> OTHERS =
-      List.of("CLUSTERS_DIR", "CONFIG", "FAST_START", "JAVA_HOME", "JAVA_OPTIONS", "VERSION");
+      List.of(
+          "CLUSTERS_DIR",
+          "CONFIG",
+          "CONTROL_TOKEN",
+          "CONTROL_URL",
+          "FAST_START",
+          "JAVA_HOME",
+          "JAVA_OPTIONS",
+          "VERSION");
 
   /// The variables that Kubernetes sets in every container for a Service `binnacle`.
   private static final Pattern SERVICE_LINK =

@@ -142,6 +142,8 @@ final class CodingRules {
                               "io.binnacle.cli.command..",
                               "io.binnacle.cli.jvm..",
                               "io.binnacle.cli.envtest..",
+                              "io.binnacle.cli.testrun..",
+                              "io.binnacle.embeddedserver.control..",
                               "io.binnacle.embeddedserver.envtest..",
                               "io.binnacle.process")))
                   // Their threads end before the call returns, or by a timeout.

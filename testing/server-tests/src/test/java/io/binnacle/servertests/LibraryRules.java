@@ -20,6 +20,7 @@ final class LibraryRules {
           .resideOutsideOfPackages(
               "io.binnacle.httpserver..",
               "io.binnacle.etcd.consul..",
+              "io.binnacle.embeddedserver.control..",
               "io.binnacle.cli.command.dashboard..",
               "io.binnacle.controllers.hollownode.https..")
           .should()

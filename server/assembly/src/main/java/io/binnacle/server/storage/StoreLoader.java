@@ -62,6 +62,9 @@ public record StoreLoader(
       if (requests.nodeAuthorization().followCluster(storage.store())) {
         defaults.add(ClusterDefault.NODE_AUTHORIZATION);
       }
+    } else if (options.controllers().simulation().isPresent()
+        && !options.manifests().hasExportedNodes()) {
+      defaults.addAll(Set.of(ClusterDefault.SIMULATION, ClusterDefault.SIMULATED_INGRESS));
     }
     version.requireRecorded(services.versions().orElseThrow());
     StorageBackend forObjects = services.maintenance().storageForObjects();

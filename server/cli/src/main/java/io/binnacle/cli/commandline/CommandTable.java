@@ -38,7 +38,7 @@ final class CommandTable {
     all.add(config());
     all.add(plugins());
     all.add(aotCache());
-    all.addAll(EnvtestCommandTable.commands());
+    all.addAll(TestCommandTable.commands());
     all.add(
         CommandDefinition.withoutSettings(
                 "version",

@@ -66,8 +66,14 @@ final class HelpScreen {
 
   private void addBody(CommandHelp help, List<HelpSection> sections) {
     addWrapped("", help.definition().description());
-    addHeading("Usage");
-    help.usage().forEach(form -> addLine(INDENT + form));
+    if (help.isRoot()) {
+      // The list of commands needs the line.
+      addLine("");
+      addLine("Usage: " + help.usage().getFirst());
+    } else {
+      addHeading("Usage");
+      help.usage().forEach(form -> addLine(INDENT + form));
+    }
     int termWidth =
         sections.stream()
             .flatMap(section -> section.entries().stream())

@@ -29,7 +29,8 @@ class HelpTest {
           .as(command.path())
           .hasSizeLessThanOrEqualTo(SCREEN_LINES)
           .allMatch(line -> line.length() <= SCREEN_COLUMNS)
-          .contains("Usage:", "Examples:")
+          .anyMatch(line -> line.startsWith("Usage:"))
+          .contains("Examples:")
           .last()
           .asString()
           .contains("--help-all");

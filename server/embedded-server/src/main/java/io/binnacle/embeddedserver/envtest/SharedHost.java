@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.embeddedserver.control.HostedControlPlanes;
 import io.binnacle.embeddedserver.envtest.StandIn.Call;
 import io.binnacle.embeddedserver.envtest.flags.ApiServerFlags;
 import io.binnacle.embeddedserver.envtest.flags.ApiServerFlags.Translation;
@@ -43,6 +44,9 @@ public final class SharedHost {
 
   /// @param stopped completes when the program `etcd` has ended
   private record HostedEtcd(SharedMemoryStore objects, CompletableFuture<?> stopped) {}
+
+  /// @param planes the control planes of the control API
+  public SharedHost(HostedControlPlanes planes) {}
 
   /// Starts to serve the scripts, and continues until the process ends. Can be called again with
   /// another queue.

@@ -66,8 +66,8 @@ final class ControllerSettings {
   }
 
   /// Returns the selected controllers. Without a setting that selects them, controllers run neither
-  /// on the stores of releases that had none, nor with `--ephemeral`, since tests write statuses
-  /// themselves. `--real-nodes` selects them in both cases.
+  /// on the stores of releases that had none, nor with `--ephemeral` alone, since tests write
+  /// statuses themselves. `--real-nodes` selects them in both cases.
   ///
   /// @throws ConfigurationException when a controller does not exist
   static ControllerOptions of(Configuration configuration, PluginRegistry plugins)
@@ -94,9 +94,7 @@ final class ControllerSettings {
   /// Returns the controllers that differ in a new `dev` cluster; empty for other servers.
   private Optional<List<ExtensionChoice>> simulation(int nodes)
       throws ConfigurationException, PluginException {
-    if (configuration.isTrue(Setting.EPHEMERAL)
-        || hasRealNodes()
-        || ServerSettings.isMember(configuration)) {
+    if (lacksDefaults() || hasRealNodes() || ServerSettings.isMember(configuration)) {
       return Optional.empty();
     }
     List<ExtensionChoice> choices = new ArrayList<>();
@@ -130,10 +128,14 @@ final class ControllerSettings {
     ExtensionChoice choice = choice(setting, name, derivedSettings);
     if (configuration.isSet(setting) || hasRealNodes()) {
       enabled.add(choice);
-    } else if (!configuration.isTrue(Setting.EPHEMERAL)
-        && plugins.names(ExtensionPoint.CONTROLLERS).contains(name)) {
+    } else if (!lacksDefaults() && plugins.names(ExtensionPoint.CONTROLLERS).contains(name)) {
       byDefault.add(choice);
     }
+  }
+
+  private boolean lacksDefaults() {
+    return configuration.isTrue(Setting.EPHEMERAL)
+        && !configuration.isTrue(Setting.DEFAULT_CONTROLLERS);
   }
 
   private boolean hasRealNodes() {

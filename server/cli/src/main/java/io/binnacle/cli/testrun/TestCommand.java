@@ -1,4 +1,4 @@
-package io.binnacle.cli.envtest.run;
+package io.binnacle.cli.testrun;
 
 import io.binnacle.files.PathParser;
 import io.binnacle.launcher.Launcher;
@@ -9,13 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// The command that `binnacle envtest` runs, as a child process with this one's standard streams.
+/// The command of [TestRuns], as a child process with the standard streams of this one.
 final class TestCommand {
   // The exit statuses of a shell.
   private static final int NOT_EXECUTABLE = 126;
@@ -74,14 +73,15 @@ final class TestCommand {
     stopSignal.compareAndSet(0, number);
   }
 
+  /// Returns the command with the environment of this process, for [#run].
+  ProcessBuilder process() {
+    return new ProcessBuilder(words).inheritIO();
+  }
+
   /// Runs the command, and then terminates the processes that it left running.
   ///
-  /// @param variables added to its environment
   /// @return its exit status, which is 128 plus the signal's number if a signal ended it
-  int run(Workspace workspace, Map<String, String> variables) throws InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
-    builder.environment().putAll(variables);
-    builder.environment().put("KUBEBUILDER_ASSETS", workspace.assets().toString());
+  int run(ProcessBuilder builder, Workspace workspace) throws InterruptedException {
     SignalForwarding signals = SignalForwarding.install(this::noteSignal);
     // A signal between two runs has no child to go to.
     if (interruptStatus().isPresent()) {

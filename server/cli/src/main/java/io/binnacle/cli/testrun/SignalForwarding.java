@@ -1,4 +1,4 @@
-package io.binnacle.cli.envtest.run;
+package io.binnacle.cli.testrun;
 
 import io.binnacle.launcher.Launcher;
 import java.io.FileInputStream;

@@ -1,4 +1,4 @@
-package io.binnacle.cli.envtest.run;
+package io.binnacle.cli.testrun;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.TextTable;
@@ -55,6 +55,6 @@ final class MatrixSummary {
     if (result.status() != 0) {
       return "failed (exit code " + result.status() + ")";
     }
-    return result.hasRunApiServer() ? "passed" : "passed (no control plane)";
+    return result.hasControlPlane() ? "passed" : "passed (no control plane)";
   }
 }

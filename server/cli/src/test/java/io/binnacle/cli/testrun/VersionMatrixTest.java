@@ -1,4 +1,4 @@
-package io.binnacle.cli.envtest.run;
+package io.binnacle.cli.testrun;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

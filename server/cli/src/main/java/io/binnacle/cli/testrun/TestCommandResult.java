@@ -1,4 +1,4 @@
-package io.binnacle.cli.envtest.run;
+package io.binnacle.cli.testrun;
 
 import java.time.Duration;
 
@@ -7,4 +7,4 @@ import java.time.Duration;
 /// @param status the exit status of the command
 /// @param isInterrupted whether a signal has asked to stop, whatever the command made of it
 record TestCommandResult(
-    int status, boolean isInterrupted, boolean hasRunApiServer, Duration time) {}
+    int status, boolean isInterrupted, boolean hasControlPlane, Duration time) {}

@@ -1,4 +1,4 @@
-package io.binnacle.cli.envtest.run;
+package io.binnacle.cli.testrun;
 
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.process.CommandEnvironment;
@@ -13,8 +13,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The temporary directory of `binnacle envtest`. Only this user can enter it, since the requests
-/// in it name files that a server reads and programs that it runs.
+/// The temporary directory of a [TestCommand]. Only this user can enter it, since it has a
+/// kubeconfig, or requests that name files that a server reads and programs that it runs.
 ///
 /// A shell process removes the directory when this object is closed or this process dies.
 final class Workspace implements AutoCloseable {
@@ -29,11 +29,11 @@ final class Workspace implements AutoCloseable {
   }
 
   static Workspace create(Path parent, CommandEnvironment environment) throws IOException {
-    Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "binnacle-envtest-");
+    Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "binnacle-run-");
     // In a session of its own, the cleaner survives a SIGKILL to the process group.
     List<String> command = new ArrayList<>(inNewSession(environment));
     String script = JarResource.text(Workspace.class, "clean-up.sh");
-    command.addAll(List.of("/bin/sh", "-c", script, "binnacle-envtest", directory.toString()));
+    command.addAll(List.of("/bin/sh", "-c", script, "binnacle-run", directory.toString()));
     try {
       return new Workspace(
           directory,
@@ -59,29 +59,8 @@ final class Workspace implements AutoCloseable {
         .orElse(List.of());
   }
 
-  /// Returns the directory for `KUBEBUILDER_ASSETS`.
-  Path assets() {
-    return directory.resolve("bin");
-  }
-
-  /// Returns the directory in which the scripts create their requests.
-  Path requests() {
-    return directory.resolve("requests");
-  }
-
-  /// Creates the named pipe through which the scripts announce their requests.
-  Path createQueue() throws IOException, InterruptedException {
-    Path queue = Files.createDirectories(requests()).resolve("queue");
-    Process mkfifo =
-        new ProcessBuilder("mkfifo", queue.toString()).redirectErrorStream(true).start();
-    String output = new String(mkfifo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (mkfifo.waitFor() != 0) {
-      throw new IOException(output.strip());
-    }
-    if (!Files.isExecutable(assets().resolve("etcd"))) {
-      throw new IOException("the file system does not allow programs to run");
-    }
-    return queue;
+  Path resolve(String name) {
+    return directory.resolve(name);
   }
 
   /// Sets the processes that get SIGTERM if this process dies.

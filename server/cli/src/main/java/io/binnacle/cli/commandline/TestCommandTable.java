@@ -1,0 +1,57 @@
+package io.binnacle.cli.commandline;
+
+import static io.binnacle.cli.commandline.CommandDefinition.command;
+
+import io.binnacle.cli.envtest.assets.EnvtestAssetsCommand;
+import io.binnacle.cli.testrun.EnvtestCommand;
+import io.binnacle.cli.testrun.TestRuns;
+import io.binnacle.cli.testrun.WithClusterCommand;
+import io.binnacle.embeddedserver.control.ControlPlaneFlags;
+import io.binnacle.settings.Setting;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The commands for tests that need a control plane.
+final class TestCommandTable {
+  private static final CommandSettings TEMPORARY_CLUSTER =
+      new CommandSettings(
+          Setting.values().stream()
+              .filter(ControlPlaneFlags::isApplicable)
+              .collect(Collectors.toSet()));
+
+  private TestCommandTable() {}
+
+  static List<CommandDefinition> commands() {
+    return List.of(
+        command(
+                "with-cluster",
+                "Run a command with KUBECONFIG set to a temporary cluster. The cluster is like that of dev, but in memory."
+                    + " If --kubernetes-version is a comma-separated list or all, runs the command once for each version and prints a summary.",
+                TEMPORARY_CLUSTER,
+                WithClusterCommand::run,
+                TestRuns.COMMAND)
+            .withExample(
+                "Install a Helm chart", "binnacle with-cluster -- helm install web ./chart --wait")
+            .withExample(
+                "Run a script on every version, with CRDs",
+                "binnacle with-cluster --kubernetes-version all --manifests crds -- ./test.sh"),
+        command(
+                "envtest",
+                "Run Go tests with one process hosting all of their envtest control planes."
+                    + " If --kubernetes-version is a comma-separated list or all, runs the command once for each version and prints a summary.",
+                CommandSettings.KUBERNETES,
+                EnvtestCommand::run,
+                TestRuns.COMMAND)
+            .withExample("Run the tests of an operator", "binnacle envtest -- go test ./...")
+            .withExample(
+                "Run them on the oldest version and on that of the project",
+                "binnacle envtest --kubernetes-version 1.34,go.mod -- go test ./..."),
+        command(
+                "envtest-assets",
+                "Create a KUBEBUILDER_ASSETS directory that makes envtest run Binnacle.",
+                CommandSettings.KUBERNETES,
+                EnvtestAssetsCommand::run,
+                EnvtestAssetsCommand.FOLDER)
+            .withExample("Write the assets to bin/envtest", "binnacle envtest-assets bin/envtest"));
+  }
+}

@@ -1,0 +1,86 @@
+package io.binnacle.cli.testrun;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.envtest.assets.AssetsFolder;
+import io.binnacle.embeddedserver.ServerProvider;
+import io.binnacle.embeddedserver.control.HostedControlPlanes;
+import io.binnacle.embeddedserver.envtest.SharedHost;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.logging.ErrorStreamLogging;
+import io.binnacle.settings.Configuration;
+import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/// Runs a command with `KUBEBUILDER_ASSETS` set, and hosts the control planes that it starts.
+public final class EnvtestCommand implements TestFixture {
+  private static final String NO_CONTROL_PLANE =
+      "the command started no control plane, so no test ran on Binnacle; check"
+          + " that nothing sets DownloadBinaryAssets, UseExistingCluster or KUBEBUILDER_ASSETS";
+
+  private final CommandEnvironment environment;
+  private final HostedControlPlanes planes;
+  private final SharedHost host;
+
+  private EnvtestCommand(CommandEnvironment environment, HostedControlPlanes planes) {
+    this.environment = environment;
+    this.planes = planes;
+    this.host = new SharedHost(planes);
+  }
+
+  /// Returns the exit status of the command, or of its first run that failed.
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    TestRuns runs = new TestRuns(configuration, arguments, environment, new ServerProvider());
+    // A kube-apiserver with --v must not make the control planes of the control API verbose.
+    ErrorStreamLogging.separateLevel();
+    ErrorStreamLogging.setLevel(TestRuns.logLevel(configuration));
+    return runs.run(new EnvtestCommand(environment, runs.planes()));
+  }
+
+  @Override
+  public void setUp(
+      Workspace workspace, Optional<KubernetesRelease> release, Map<String, String> variables)
+      throws SpiException, IOException, InterruptedException {
+    Path assets = workspace.resolve("bin");
+    Path requests = workspace.resolve("requests");
+    var _ = AssetsFolder.callingHost(requests).write(assets, variables.getOrDefault("PATH", ""));
+    if (!Files.isExecutable(assets.resolve("etcd"))) {
+      throw new IOException("the file system does not allow programs to run");
+    }
+    host.start(createQueue(requests), environment::warn);
+    variables.put("KUBEBUILDER_ASSETS", assets.toString());
+  }
+
+  /// Creates the named pipe through which the scripts announce their requests.
+  private static Path createQueue(Path requests) throws IOException, InterruptedException {
+    Path queue = Files.createDirectories(requests).resolve("queue");
+    Process mkfifo =
+        new ProcessBuilder("mkfifo", queue.toString()).redirectErrorStream(true).start();
+    String output = new String(mkfifo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (mkfifo.waitFor() != 0) {
+      throw new IOException(output.strip());
+    }
+    return queue;
+  }
+
+  @Override
+  public boolean tearDown(int status) {
+    boolean hasControlPlane = host.hasRunApiServer() || planes.hasCreated();
+    if (TestCommand.hasRun(status) && !hasControlPlane) {
+      environment.warn(NO_CONTROL_PLANE);
+    }
+    return hasControlPlane;
+  }
+
+  @Override
+  public void reset() {
+    host.reset();
+  }
+}

@@ -1,0 +1,151 @@
+package io.binnacle.cli.testrun;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.envtest.assets.KubernetesVariables;
+import io.binnacle.embedded.ControlPlaneProvider;
+import io.binnacle.embeddedserver.control.ControlApi;
+import io.binnacle.embeddedserver.control.ControlPlaneFlags;
+import io.binnacle.embeddedserver.control.HostedControlPlanes;
+import io.binnacle.files.FileErrors;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.LauncherMonitor;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.KubernetesSettings;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Runs a command with a [TestFixture] and the control API. With a [VersionMatrix], runs it once
+/// for each version.
+public final class TestRuns {
+  public static final Parameter COMMAND =
+      Parameter.remainingWords("COMMAND", "Command to run, followed by its arguments.");
+
+  private final Configuration configuration;
+  private final CommandEnvironment environment;
+  private final TestCommand command;
+  private final List<KubernetesRelease> matrix;
+  private final ControlPlaneProvider provider;
+  private final HostedControlPlanes planes = new HostedControlPlanes();
+
+  /// @throws SpiException if the command cannot run
+  TestRuns(
+      Configuration configuration,
+      Arguments arguments,
+      CommandEnvironment environment,
+      ControlPlaneProvider provider)
+      throws SpiException {
+    if (File.separatorChar != '/') {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "this command needs shell scripts, which Windows can run only in WSL");
+    }
+    this.configuration = configuration;
+    this.environment = environment;
+    this.command = TestCommand.of(arguments.words(COMMAND.name()), environment);
+    this.matrix = VersionMatrix.of(configuration);
+    this.provider = provider;
+  }
+
+  /// The log shares the terminal with the command, so a successful run prints nothing by default.
+  static String logLevel(Configuration configuration) {
+    return configuration.isSet(Setting.LOG_LEVEL) ? configuration.text(Setting.LOG_LEVEL) : "warn";
+  }
+
+  HostedControlPlanes planes() {
+    return planes;
+  }
+
+  boolean hasSeveralVersions() {
+    return matrix.size() > 1;
+  }
+
+  /// Returns the exit status of the command, or of its first run that failed.
+  int run(TestFixture fixture) throws SpiException {
+    LauncherMonitor.start();
+    try {
+      return matrix.isEmpty()
+          ? runOnce(fixture, KubernetesSettings.release(configuration, environment::warn)).status()
+          : runEach(fixture);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return ExitStatus.FAILURE;
+    }
+  }
+
+  /// Reports on standard error, because a program may parse the command's output.
+  private int runEach(TestFixture fixture) throws SpiException, InterruptedException {
+    MatrixSummary summary = new MatrixSummary(matrix);
+    try {
+      for (int i = 0; i < matrix.size() && command.interruptStatus().isEmpty(); i++) {
+        KubernetesRelease release = matrix.get(i);
+        environment
+            .err()
+            .printf("binnacle: Kubernetes %s (run %s of %s)%n", release, i + 1, matrix.size());
+        summary.add(release, runOnce(fixture, Optional.of(release)));
+        fixture.reset();
+        planes.reset();
+      }
+    } finally {
+      summary.print(environment.err());
+    }
+    return command.interruptStatus().orElseGet(summary::firstFailure);
+  }
+
+  private TestCommandResult runOnce(TestFixture fixture, Optional<KubernetesRelease> release)
+      throws SpiException, InterruptedException {
+    String configured = environment.variables().getOrDefault("TMPDIR", "");
+    Path temporary =
+        Path.of(configured.isEmpty() ? System.getProperty("java.io.tmpdir") : configured);
+    long start = System.nanoTime();
+    try (Workspace workspace = Workspace.create(temporary, environment);
+        ControlApi api = openControlApi(release)) {
+      ProcessBuilder process = command.process();
+      Map<String, String> variables = process.environment();
+      variables.putAll(api.variables());
+      ClientVariables.selectKubernetes(variables, KubernetesVariables.of(configuration, release));
+      ClientVariables.bypassProxy(variables);
+      fixture.setUp(workspace, release, variables);
+      int status = command.run(process, workspace);
+      boolean hasControlPlane = fixture.tearDown(status);
+      return new TestCommandResult(
+          status,
+          command.interruptStatus().isPresent(),
+          hasControlPlane,
+          Duration.ofNanos(System.nanoTime() - start));
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "cannot create temporary files in "
+              + temporary
+              + ": "
+              + FileErrors.reason(e)
+              + "; set TMPDIR to use another directory",
+          e);
+    }
+  }
+
+  private ControlApi openControlApi(Optional<KubernetesRelease> release) throws StartException {
+    ControlPlaneFlags inherited = ControlPlaneFlags.inheritedFrom(configuration, release);
+    try {
+      return ControlApi.open(planes, provider, inherited, new SecureRandom());
+    } catch (IOException e) {
+      throw new StartException(
+          ErrorKind.UNAVAILABLE,
+          "cannot listen on 127.0.0.1 for the control API: " + e.getMessage(),
+          e);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.binnacle.cli.testrun;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.embedded.ControlPlaneException;
+import io.binnacle.embedded.ControlPlaneProvider;
+import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embeddedserver.ServerProvider;
+import io.binnacle.embeddedserver.control.ControlPlaneFlags;
+import io.binnacle.embeddedserver.control.HostedControlPlanes;
+import io.binnacle.files.DurableFile;
+import io.binnacle.manifests.StartupManifests;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ServerPreload;
+import io.binnacle.process.logging.ErrorStreamLogging;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.flags.SettingFlags;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Runs a command with `KUBECONFIG` set to a temporary cluster.
+public final class WithClusterCommand implements TestFixture {
+  private final Configuration configuration;
+  private final ControlPlaneProvider provider;
+  private final HostedControlPlanes planes;
+  private Runnable stopCluster = () -> {};
+
+  private WithClusterCommand(
+      Configuration configuration, ControlPlaneProvider provider, HostedControlPlanes planes) {
+    this.configuration = configuration;
+    this.provider = provider;
+    this.planes = planes;
+  }
+
+  /// Returns the exit status of the command, or of its first run that failed.
+  public static int run(
+      Configuration configuration, Arguments arguments, CommandEnvironment environment)
+      throws SpiException {
+    ControlPlaneProvider provider = new ServerProvider();
+    TestRuns runs = new TestRuns(configuration, arguments, environment, provider);
+    if (runs.hasSeveralVersions()
+        && configuration.list(Setting.MANIFESTS).contains(StartupManifests.STANDARD_INPUT)) {
+      throw configuration.error(
+          Setting.MANIFESTS, "cannot read standard input for several versions; use a file");
+    }
+    ErrorStreamLogging.setLevel(TestRuns.logLevel(configuration));
+    return runs.run(new WithClusterCommand(configuration, provider, runs.planes()));
+  }
+
+  @Override
+  public void setUp(
+      Workspace workspace, Optional<KubernetesRelease> release, Map<String, String> variables)
+      throws SpiException, IOException {
+    ControlPlaneFlags flags = ControlPlaneFlags.of(configuration, release);
+    List<String> arguments = new ArrayList<>(flags.toList());
+    // The flags have the file's settings already, without those that are not applicable.
+    ObjectValue sections = configuration.allSections();
+    if (!sections.isEmpty()) {
+      Path file = Files.writeString(workspace.resolve("config.json"), sections.toJson());
+      arguments.add(SettingFlags.CONFIG + "=" + file);
+    }
+    Path kubeconfig = workspace.resolve("kubeconfig");
+    ServerPreload.start().await();
+    try {
+      EmbeddedControlPlane cluster = provider.start(arguments);
+      HostedControlPlanes.Registration listed = planes.registerDefault(cluster, flags.release());
+      stopCluster =
+          () -> {
+            listed.close();
+            cluster.close();
+          };
+      DurableFile.writePrivate(kubeconfig, cluster.kubeconfig());
+    } catch (ControlPlaneException e) {
+      if (e.getCause() instanceof SpiException cause) {
+        throw cause;
+      }
+      throw e;
+    }
+    ClientVariables.selectCluster(variables, kubeconfig);
+  }
+
+  /// Stops the cluster even if the process exits next, so that its audit log is complete.
+  @Override
+  public boolean tearDown(int status) {
+    stopCluster.run();
+    return true;
+  }
+}

@@ -1,0 +1,339 @@
+package io.binnacle.embeddedserver.control;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.jar.JarResource;
+import io.binnacle.embedded.ControlPlaneException;
+import io.binnacle.embedded.ControlPlaneProvider;
+import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.Manifest;
+import io.binnacle.embedded.ObjectChange;
+import io.binnacle.embedded.WebhookCertificate;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The routes of the control API, which `openapi.json` describes. Each calls an
+/// [EmbeddedControlPlane]. Thread-safe.
+final class ControlRoutes {
+  private static final Logger LOG = LoggerFactory.getLogger(ControlRoutes.class);
+
+  private static final String ALL = "/v1/control-planes";
+  private static final String ONE = ALL + "/{id}";
+  private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost");
+  private static final Duration MAX_ADVANCE = Duration.ofDays(200 * 365);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
+
+  private final HostedControlPlanes planes;
+  private final ControlPlaneProvider provider;
+  private final ControlPlaneFlags inherited;
+
+  /// @param parameters the names of its query parameters
+  record Route(HandlerType method, String path, Handler handler, List<String> parameters) {}
+
+  @FunctionalInterface
+  interface Handler {
+    Reply handle(ControlRequest request) throws InterruptedException;
+  }
+
+  @FunctionalInterface
+  private interface ControlPlaneHandler {
+    Reply handle(HostedControlPlane hosted, ControlRequest request) throws InterruptedException;
+  }
+
+  ControlRoutes(
+      HostedControlPlanes planes, ControlPlaneProvider provider, ControlPlaneFlags inherited) {
+    this.planes = planes;
+    this.provider = provider;
+    this.inherited = inherited;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        get("/openapi.json", _ -> openApi()),
+        get(ALL, this::list, "server"),
+        post(ALL, this::create),
+        get(ONE, using((hosted, _) -> describe(200, hosted, hosted.plane().kubeconfig()))),
+        delete(ONE, this::deleteControlPlane),
+        post(ONE + "/forks", using(this::fork)),
+        get(ONE + "/kubeconfig", using((hosted, _) -> kubeconfig(hosted))),
+        post(ONE + "/manifests", using(ControlRoutes::apply)),
+        post(ONE + "/faults", using(ControlRoutes::inject)),
+        get(ONE + "/faults/{fault}", using(ControlRoutes::describeFault)),
+        delete(ONE + "/faults/{fault}", using(ControlRoutes::removeFault)),
+        get(ONE + "/clock", using((hosted, _) -> clock(hosted))),
+        post(ONE + "/clock/advance", using(ControlRoutes::advance)),
+        post(ONE + "/quiescence", using(ControlRoutes::awaitQuiescence)),
+        get(ONE + "/webhook-certificate", using((hosted, _) -> webhookCertificate(hosted))),
+        post(ONE + "/webhook-redirects", using(ControlRoutes::redirectWebhooks)),
+        get(ONE + "/history", using(ControlRoutes::history), "path"),
+        get(ONE + "/report", using(ControlRoutes::report), "all"));
+  }
+
+  private static Route get(String path, Handler handler, String... parameters) {
+    return new Route(HandlerType.GET, path, handler, List.of(parameters));
+  }
+
+  private static Route post(String path, Handler handler) {
+    return new Route(HandlerType.POST, path, handler, List.of());
+  }
+
+  private static Route delete(String path, Handler handler) {
+    return new Route(HandlerType.DELETE, path, handler, List.of());
+  }
+
+  private Handler using(ControlPlaneHandler handler) {
+    return request -> {
+      HostedControlPlane hosted = planes.get(request.pathParameter("id"));
+      return hosted.use(() -> handler.handle(hosted, request));
+    };
+  }
+
+  void addTo(JavalinConfig config) {
+    List<Route> routes = routes();
+    for (Route route : routes) {
+      config.routes.addHttpHandler(
+          route.method(), route.path(), context -> respond(route, context).writeTo(context.res()));
+    }
+    for (HandlerType method : routes.stream().map(Route::method).distinct().toList()) {
+      config.routes.addHttpHandler(
+          method, "*", context -> noRoute(method.name(), context.path()).writeTo(context.res()));
+    }
+  }
+
+  static Reply noRoute(String method, String path) {
+    return Reply.error(
+        404, "the control API has no " + method + " " + path + "; see GET /openapi.json");
+  }
+
+  private static Reply respond(Route route, Context context) {
+    try {
+      return route.handler().handle(new ControlRequest(context, route.parameters()));
+    } catch (ControlError e) {
+      return e.reply();
+    } catch (IllegalArgumentException e) {
+      return Reply.error(400, String.valueOf(e.getMessage()));
+    } catch (UnsupportedOperationException e) {
+      return Reply.error(409, String.valueOf(e.getMessage()));
+    } catch (ControlPlaneException e) {
+      return Reply.error(422, String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Reply.error(503, "the control API is shutting down");
+    } catch (RuntimeException e) {
+      LOG.atError()
+          .addKeyValue("route", route.path())
+          .setCause(e)
+          .log("a request to the control API failed");
+      return Reply.error(500, "internal error: " + e);
+    }
+  }
+
+  private static Reply openApi() {
+    return new Reply(200, Reply.JSON, JarResource.text(ControlRoutes.class, "openapi.json"));
+  }
+
+  private Reply list(ControlRequest request) {
+    Optional<URI> server = request.query("server").map(ControlRoutes::serverUrl);
+    return Reply.items(
+        planes.list().stream()
+            .filter(hosted -> server.isEmpty() || isSameServer(server.get(), hosted.server()))
+            .map(HostedControlPlane::summary)
+            .toList());
+  }
+
+  /// The `Host` of client-go's configuration may lack the scheme.
+  private static URI serverUrl(String text) {
+    String problem = "server: must be a URL such as https://127.0.0.1:6443";
+    try {
+      URI url = new URI(text.contains("://") ? text : "https://" + text);
+      if (url.getHost() == null) {
+        throw ControlError.badRequest(problem);
+      }
+      return url;
+    } catch (URISyntaxException e) {
+      throw ControlError.badRequest(problem);
+    }
+  }
+
+  private static boolean isSameServer(URI given, URI own) {
+    return given.getPort() == own.getPort()
+        && (given.getHost().equals(own.getHost()) || LOOPBACK.contains(given.getHost()));
+  }
+
+  private Reply create(ControlRequest request) {
+    JsonFields fields = request.fields("flags", "manifests");
+    List<Manifest> manifests = manifests(fields);
+    ControlPlaneFlags flags;
+    try {
+      flags = inherited.with(fields.texts("flags"));
+    } catch (SpiException e) {
+      throw ControlError.badRequest(String.valueOf(e.getMessage()));
+    }
+    return add(start(flags), flags.release(), manifests);
+  }
+
+  private EmbeddedControlPlane start(ControlPlaneFlags flags) {
+    try {
+      return provider.start(flags.toList());
+    } catch (ControlPlaneException e) {
+      if (e.getCause() instanceof SpiException cause && ExitStatus.of(cause) == ExitStatus.USAGE) {
+        throw ControlError.badRequest(String.valueOf(e.getMessage()));
+      }
+      throw e;
+    }
+  }
+
+  private Reply fork(HostedControlPlane parent, ControlRequest request) {
+    var _ = request.fields();
+    return add(parent.plane().fork(), parent.release(), List.of());
+  }
+
+  /// Stops the new control plane if this fails, since no client would know its ID.
+  private Reply add(
+      EmbeddedControlPlane plane, KubernetesRelease release, List<Manifest> manifests) {
+    try {
+      if (!manifests.isEmpty()) {
+        plane.apply(manifests);
+      }
+      String kubeconfig = plane.kubeconfig();
+      return describe(201, planes.add(plane, release), kubeconfig);
+    } catch (RuntimeException e) {
+      plane.close();
+      throw e;
+    }
+  }
+
+  private static Reply describe(int status, HostedControlPlane hosted, String kubeconfig) {
+    return Reply.json(status, hosted.summary().with("kubeconfig", Value.of(kubeconfig)));
+  }
+
+  private Reply deleteControlPlane(ControlRequest request) {
+    planes.delete(request.pathParameter("id"));
+    return Reply.NO_CONTENT;
+  }
+
+  private static Reply kubeconfig(HostedControlPlane hosted) {
+    return new Reply(200, Reply.YAML, hosted.plane().kubeconfig());
+  }
+
+  private static Reply apply(HostedControlPlane hosted, ControlRequest request) {
+    if (request.hasType(Reply.YAML)) {
+      hosted.plane().apply(List.of(new Manifest("body", request.text())));
+      return Reply.NO_CONTENT;
+    }
+    JsonFields fields = request.fields("manifests");
+    if (!fields.has("manifests")) {
+      throw fields.invalid("manifests", "is required");
+    }
+    hosted.plane().apply(manifests(fields));
+    return Reply.NO_CONTENT;
+  }
+
+  private static List<Manifest> manifests(JsonFields fields) {
+    return fields.objects("manifests", "source", "text").stream()
+        .map(item -> new Manifest(item.text("source", "manifest"), item.text("text")))
+        .toList();
+  }
+
+  private static Reply inject(HostedControlPlane hosted, ControlRequest request) {
+    String id = hosted.inject(FaultReader.read(request));
+    return Reply.json(201, ObjectValue.of("id", Value.of(id)));
+  }
+
+  private static Reply describeFault(HostedControlPlane hosted, ControlRequest request) {
+    String id = request.pathParameter("fault");
+    return Reply.json(
+        200,
+        ObjectValue.builder().put("id", id).put("matched", hosted.fault(id).matched()).build());
+  }
+
+  private static Reply removeFault(HostedControlPlane hosted, ControlRequest request) {
+    hosted.fault(request.pathParameter("fault")).close();
+    return Reply.NO_CONTENT;
+  }
+
+  private static Reply clock(HostedControlPlane hosted) {
+    return Reply.json(200, ObjectValue.of("now", Value.of(hosted.plane().now().toString())));
+  }
+
+  private static Reply advance(HostedControlPlane hosted, ControlRequest request) {
+    hosted.plane().advance(request.fields("seconds").seconds("seconds", MAX_ADVANCE));
+    return clock(hosted);
+  }
+
+  private static Reply awaitQuiescence(HostedControlPlane hosted, ControlRequest request)
+      throws InterruptedException {
+    String name = "timeoutSeconds";
+    JsonFields fields = request.fields(name);
+    Duration timeout = fields.has(name) ? fields.seconds(name, MAX_TIMEOUT) : DEFAULT_TIMEOUT;
+    return Reply.json(
+        200, ObjectValue.of("quiescent", Value.of(hosted.plane().awaitQuiescence(timeout))));
+  }
+
+  private static Reply webhookCertificate(HostedControlPlane hosted) {
+    WebhookCertificate certificate = hosted.plane().webhookCertificate();
+    return Reply.json(
+        200,
+        ObjectValue.builder()
+            .put("caPem", certificate.caPem())
+            .put("certificatePem", certificate.certificatePem())
+            .put("keyPem", certificate.keyPem())
+            .build());
+  }
+
+  private static Reply redirectWebhooks(HostedControlPlane hosted, ControlRequest request) {
+    JsonFields fields = request.fields("service", "port");
+    hosted.plane().redirectWebhooks(fields.text("service", "*"), fields.integer("port", 1, 65_535));
+    return Reply.NO_CONTENT;
+  }
+
+  private static Reply history(HostedControlPlane hosted, ControlRequest request) {
+    String path =
+        request.query("path").orElseThrow(() -> ControlError.badRequest("path: is required"));
+    return Reply.items(hosted.plane().history(path).stream().map(ControlRoutes::json).toList());
+  }
+
+  private static ObjectValue json(ObjectChange change) {
+    return ObjectValue.builder()
+        .put("resourceVersion", change.resourceVersion())
+        .put("time", change.time().toString())
+        .put("verb", change.verb())
+        .put("user", change.user())
+        .put("fieldManager", change.fieldManager())
+        .put("object", JsonReader.readStored(change.object().getBytes(StandardCharsets.UTF_8)))
+        .build();
+  }
+
+  private static Reply report(HostedControlPlane hosted, ControlRequest request) {
+    EmbeddedControlPlane plane = hosted.plane();
+    String timeline =
+        switch (request.query("all").orElse("false")) {
+          case "true" -> plane.timeline();
+          case "false" -> plane.clientTimeline();
+          default -> throw ControlError.badRequest("all: must be true or false");
+        };
+    List<Value> unmatched = plane.unmatchedFaults().stream().<Value>map(Value::of).toList();
+    return Reply.json(
+        200,
+        ObjectValue.builder()
+            .put("timeline", timeline)
+            .put("unmatchedFaults", new ListValue(unmatched))
+            .build());
+  }
+}

@@ -1,0 +1,91 @@
+package io.binnacle.embeddedserver.control;
+
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.config.JavalinConfig;
+import jakarta.servlet.DispatcherType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.thread.VirtualThreadPool;
+
+/// The Javalin application of the [ControlApi]. Thread-safe.
+final class ControlServer implements AutoCloseable {
+  private static final int UNLIMITED = 0;
+  private static final long STOP_TIMEOUT_SECONDS = 30;
+
+  /// Clients cannot retry a POST that crosses the closing of an idle connection.
+  private static final Duration IDLE_TIMEOUT = Duration.ofHours(2);
+
+  private final ExecutorService threads =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("control-request").factory());
+  private final Javalin javalin;
+
+  private ControlServer(ServerSocketChannel socket, String token, ControlRoutes routes) {
+    AccessFilter access = new AccessFilter(socket.socket().getLocalPort(), token);
+    this.javalin =
+        Javalin.create(
+            config -> {
+              configure(config);
+              config.jetty.addConnector((server, http) -> connector(server, http, socket));
+              config.jetty.modifyServletContextHandler(
+                  context -> context.addFilter(access, "/*", EnumSet.of(DispatcherType.REQUEST)));
+              routes.addTo(config);
+            });
+  }
+
+  static ControlServer start(ServerSocketChannel socket, String token, ControlRoutes routes) {
+    ControlServer server = new ControlServer(socket, token, routes);
+    server.javalin.start();
+    return server;
+  }
+
+  private void configure(JavalinConfig config) {
+    config.startup.showJavalinBanner = false;
+    config.startup.showOldJavalinVersionWarning = false;
+    config.startup.startupWatcherEnabled = false;
+    config.http.compressionStrategy = CompressionStrategy.NONE;
+    VirtualThreadPool pool = new VirtualThreadPool();
+    pool.setMaxConcurrentTasks(UNLIMITED);
+    pool.setVirtualThreadsExecutor(threads);
+    config.jetty.threadPool = pool;
+  }
+
+  private static ServerConnector connector(
+      Server server, HttpConfiguration http, ServerSocketChannel socket) {
+    http.setSendServerVersion(false);
+    // Otherwise a token would be replaced by an earlier one that differs only in case.
+    http.setHeaderCacheCaseSensitive(true);
+    ServerConnector connector =
+        new ServerConnector(
+            server, /* acceptors= */ 0, /* selectors= */ 1, new HttpConnectionFactory(http));
+    connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+    try {
+      connector.open(socket);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return connector;
+  }
+
+  /// Interrupts the requests and waits for them, so that none adds a control plane later.
+  @Override
+  public void close() {
+    javalin.stop();
+    threads.shutdownNow();
+    try {
+      boolean _ = threads.awaitTermination(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.binnacle.embeddedserver.control;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.Fault;
+import io.binnacle.embedded.FaultHandle;
+import io.binnacle.spi.value.ObjectValue;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// A control plane in [HostedControlPlanes], with its fault rules and the requests that use it.
+/// Thread-safe.
+final class HostedControlPlane {
+  /// Removed rules count too, since their matches can still be read.
+  static final int MAX_FAULTS = 10_000;
+
+  private final String id;
+  private final EmbeddedControlPlane plane;
+  private final KubernetesRelease release;
+  private final boolean isDeletable;
+  private final URI server;
+
+  /// Guarded by itself.
+  private final Map<String, FaultHandle> faults = new HashMap<>();
+
+  // Guarded by this.
+  private final Set<Thread> users = new HashSet<>();
+  private boolean isRemoved;
+
+  /// The work of a request on the control plane.
+  @FunctionalInterface
+  interface Use {
+    Reply run() throws InterruptedException;
+  }
+
+  /// Makes the control plane listen.
+  HostedControlPlane(
+      String id, EmbeddedControlPlane plane, KubernetesRelease release, boolean isDeletable) {
+    this.id = id;
+    this.plane = plane;
+    this.release = release;
+    this.isDeletable = isDeletable;
+    this.server = plane.listen();
+  }
+
+  static ControlError notFound(String id) {
+    return ControlError.notFound("control plane \"" + id + "\" not found");
+  }
+
+  String id() {
+    return id;
+  }
+
+  EmbeddedControlPlane plane() {
+    return plane;
+  }
+
+  KubernetesRelease release() {
+    return release;
+  }
+
+  boolean isDeletable() {
+    return isDeletable;
+  }
+
+  URI server() {
+    return server;
+  }
+
+  ObjectValue summary() {
+    return ObjectValue.builder()
+        .put("id", id)
+        .put("server", server.toString())
+        .put("kubernetesVersion", release.toString())
+        .build();
+  }
+
+  /// Runs a request. If the control plane is removed in the meantime, the request is interrupted,
+  /// and any failure is reported as that removal.
+  Reply use(Use use) throws InterruptedException {
+    enter();
+    try {
+      return use.run();
+    } catch (RuntimeException | InterruptedException e) {
+      requireListed();
+      throw e;
+    } finally {
+      leave();
+    }
+  }
+
+  private synchronized void enter() {
+    requireListed();
+    users.add(Thread.currentThread());
+  }
+
+  private synchronized void leave() {
+    users.remove(Thread.currentThread());
+    if (isRemoved) {
+      // The thread still has to write the response.
+      boolean _ = Thread.interrupted();
+    }
+  }
+
+  private synchronized void requireListed() {
+    if (isRemoved) {
+      throw notFound(id);
+    }
+  }
+
+  synchronized void endRequests() {
+    isRemoved = true;
+    users.forEach(Thread::interrupt);
+  }
+
+  /// Returns the ID of the new rule.
+  String inject(Fault fault) {
+    synchronized (faults) {
+      if (faults.size() >= MAX_FAULTS) {
+        throw new ControlError(
+            507, "the control plane has had " + MAX_FAULTS + " fault rules; use a fork of it");
+      }
+      String faultId = Integer.toString(faults.size() + 1);
+      faults.put(faultId, plane.inject(fault));
+      return faultId;
+    }
+  }
+
+  FaultHandle fault(String faultId) {
+    synchronized (faults) {
+      FaultHandle handle = faults.get(faultId);
+      if (handle == null) {
+        throw ControlError.notFound("fault rule \"" + faultId + "\" not found");
+      }
+      return handle;
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.binnacle.embeddedserver.control;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.embedded.EmbeddedControlPlane;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The control planes that the [ControlApi] lists: those that it has created, and those that other
+/// parts of this process own. An ID is never used for a second control plane, apart from
+/// [#DEFAULT_ID]. Thread-safe.
+public final class HostedControlPlanes {
+  /// The ID of the cluster of `binnacle with-cluster`.
+  public static final String DEFAULT_ID = "default";
+
+  private final AtomicLong lastNumber = new AtomicLong();
+
+  // Guarded by this.
+  private final Map<String, HostedControlPlane> byId = new LinkedHashMap<>();
+  private boolean hasCreated;
+
+  /// Closing it ends the listing of a control plane and the requests to it, but not the control
+  /// plane.
+  public interface Registration extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /// Lists a control plane that the caller owns, and makes it listen. The API cannot delete it, and
+  /// responds to an [UnsupportedOperationException] of it with 409 and the exception's message.
+  public Registration register(EmbeddedControlPlane plane, KubernetesRelease release) {
+    return register(nextId(), plane, release);
+  }
+
+  /// Does the same with the ID [#DEFAULT_ID].
+  public Registration registerDefault(EmbeddedControlPlane plane, KubernetesRelease release) {
+    return register(DEFAULT_ID, plane, release);
+  }
+
+  private Registration register(String id, EmbeddedControlPlane plane, KubernetesRelease release) {
+    HostedControlPlane hosted =
+        new HostedControlPlane(id, plane, release, /* isDeletable= */ false);
+    put(hosted);
+    return () -> {
+      boolean _ = remove(hosted);
+    };
+  }
+
+  /// Lists a control plane that the API has started, and makes it listen.
+  HostedControlPlane add(EmbeddedControlPlane plane, KubernetesRelease release) {
+    HostedControlPlane hosted =
+        new HostedControlPlane(nextId(), plane, release, /* isDeletable= */ true);
+    put(hosted);
+    return hosted;
+  }
+
+  private String nextId() {
+    return "cp-" + lastNumber.incrementAndGet();
+  }
+
+  private synchronized void put(HostedControlPlane hosted) {
+    byId.put(hosted.id(), hosted);
+    hasCreated |= hosted.isDeletable();
+  }
+
+  /// Returns false if another thread was first.
+  private synchronized boolean remove(HostedControlPlane hosted) {
+    hosted.endRequests();
+    return byId.remove(hosted.id(), hosted);
+  }
+
+  synchronized HostedControlPlane get(String id) {
+    HostedControlPlane hosted = byId.get(id);
+    if (hosted == null) {
+      throw HostedControlPlane.notFound(id);
+    }
+    return hosted;
+  }
+
+  /// Returns the oldest first.
+  synchronized List<HostedControlPlane> list() {
+    return List.copyOf(byId.values());
+  }
+
+  /// Returns when the control plane has stopped.
+  void delete(String id) {
+    HostedControlPlane hosted = get(id);
+    if (!hosted.isDeletable()) {
+      throw new ControlError(
+          409, "control plane \"" + id + "\" cannot be deleted: the control API did not create it");
+    }
+    if (!remove(hosted)) {
+      throw HostedControlPlane.notFound(id);
+    }
+    hosted.plane().close();
+  }
+
+  /// Whether the API has created a control plane since the last [#reset].
+  public synchronized boolean hasCreated() {
+    return hasCreated;
+  }
+
+  /// Deletes the control planes that the API has created.
+  public void reset() {
+    for (HostedControlPlane hosted : list()) {
+      if (hosted.isDeletable() && remove(hosted)) {
+        hosted.plane().close();
+      }
+    }
+    synchronized (this) {
+      hasCreated = false;
+    }
+  }
+}
