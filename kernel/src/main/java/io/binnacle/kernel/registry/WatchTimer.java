@@ -15,9 +15,7 @@ final class WatchTimer implements AutoCloseable {
   /// @param time provides the conditions on which readers wait for events
   WatchTimer(ServerTime time) {
     this.time = time;
-    timer =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("watch-timer").factory());
+    timer = new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().name("watch-timer").factory());
     timer.setRemoveOnCancelPolicy(true);
     // Actions that are scheduled while the server stops are dropped.
     timer.setRejectedExecutionHandler((_, _) -> {});
