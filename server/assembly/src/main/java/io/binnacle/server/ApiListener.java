@@ -12,6 +12,7 @@ import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.pki.ServerCertificates;
 import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +36,18 @@ final class ApiListener implements AutoCloseable {
 
   private volatile URI address;
 
-  ApiListener(ServerOptions options, ServerNames names, ServerKeys keys, Extensions extensions) {
+  ApiListener(
+      ServerOptions options, ServerRuntime runtime, ServerKeys keys, Extensions extensions) {
     ServerCertificates certificates = keys.certificates();
-    this.names = names;
+    this.names = runtime.names();
     this.compressesWatchLists =
         FeatureGate.WATCH_LIST_COMPRESSION.isEnabledIn(options.kubernetes().features());
     this.address = names.url(options.securePort() == 0 ? DEFAULT_PORT : options.securePort());
+    // A program that opens the port on demand also knows when its clients are done.
+    HttpTimeouts timeouts =
+        runtime.environment().listensAtStart()
+            ? HttpTimeouts.defaults()
+            : HttpTimeouts.defaults().withoutLinger();
     this.settings =
         new HttpSettings(
             options.bindAddress(),
@@ -48,7 +55,7 @@ final class ApiListener implements AutoCloseable {
             certificates.serving(),
             () -> extensions.clientCas(certificates.clientAuthorities().get()),
             HttpSettings.LARGEST_BODY,
-            HttpTimeouts.defaults(),
+            timeouts,
             options.tls());
   }
 

@@ -223,7 +223,7 @@ final class Startup {
             administration::current,
             openStore::current,
             new StartupErrors(store.observed(), System::nanoTime));
-    ApiListener listener = new ApiListener(options, runtime.names(), keys, extensions);
+    ApiListener listener = new ApiListener(options, runtime, keys, extensions);
     closeAt(ShutdownStage.LISTENER, listener);
     if (options.isStoreOnly()) {
       return new Frontend(

@@ -1,38 +1,38 @@
 package io.binnacle.httpserver;
 
 import java.nio.channels.SelectableChannel;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.util.IO;
 
-/// The open sockets of a connector. When Jetty stops, it overlooks those for which it is still
-/// setting up a connection; their clients would wait for a handshake in vain. Thread-safe.
-final class AcceptedChannels implements SelectorManager.AcceptListener {
-  private final Set<SelectableChannel> open = ConcurrentHashMap.newKeySet();
-  private volatile boolean closed;
+/// The open sockets of a port, including those for which Jetty is still setting up a connection.
+/// Thread-safe.
+final class AcceptedChannels {
+  private final List<ConnectionListener> listeners;
 
-  @Override
-  public void onAccepting(SelectableChannel channel) {
-    open.add(channel);
-    if (closed) {
-      IO.close(channel);
+  /// Guarded by this.
+  private final Set<SelectableChannel> open = new HashSet<>();
+
+  AcceptedChannels(List<ConnectionListener> listeners) {
+    this.listeners = List.copyOf(listeners);
+  }
+
+  synchronized void add(SelectableChannel channel) {
+    if (open.add(channel) && open.size() == 1) {
+      listeners.forEach(ConnectionListener::firstConnectionOpened);
     }
   }
 
-  @Override
-  public void onAcceptFailed(SelectableChannel channel, Throwable cause) {
-    open.remove(channel);
+  /// Closes a socket, unless it is closed already, and forgets it.
+  synchronized void close(SelectableChannel channel) {
+    IO.close(channel);
+    if (open.remove(channel) && open.isEmpty()) {
+      listeners.forEach(ConnectionListener::lastConnectionClosed);
+    }
   }
 
-  @Override
-  public void onClosed(SelectableChannel channel) {
-    open.remove(channel);
-  }
-
-  /// Closes all sockets, also those that are accepted later.
-  void closeAll() {
-    closed = true;
-    open.forEach(IO::close);
+  synchronized void closeAll() {
+    List.copyOf(open).forEach(this::close);
   }
 }

@@ -5,25 +5,25 @@ import java.util.HashMap;
 import java.util.Map;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.NegotiatingServerConnection;
-import org.eclipse.jetty.server.ServerConnector;
 
 /// Closes connections whose TLS handshake or request headers take too long, even if they arrive
-/// byte by byte. Used by one thread.
+/// byte by byte. Thread-safe.
 final class HandshakeTimeouts {
-  private final ServerConnector connector;
+  private final Connector connector;
   private final Duration timeout;
 
   /// The connections in a handshake at the last check, and when each handshake was first seen.
   private Map<EndPoint, Long> handshakes = new HashMap<>();
 
-  HandshakeTimeouts(ServerConnector connector, Duration timeout) {
+  HandshakeTimeouts(Connector connector, Duration timeout) {
     this.connector = connector;
     this.timeout = timeout;
   }
 
   /// Closes connections that have timed out. To be called about every second.
-  void check() {
+  synchronized void check() {
     long now = System.nanoTime();
     Map<EndPoint, Long> ongoing = new HashMap<>();
     for (EndPoint endPoint : connector.getConnectedEndPoints()) {

@@ -3,22 +3,16 @@ package io.binnacle.httpserver;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.x509.AnyClientTrustManager;
-import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
-import io.javalin.http.HandlerType;
-import jakarta.servlet.DispatcherType;
-import jakarta.servlet.Filter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.KeyManager;
@@ -30,11 +24,9 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http.UriCompliance.Violation;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.io.WindowRateControl;
-import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.component.Graceful;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.ThreadPool;
@@ -43,6 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The HTTPS server of the API. Thread-safe.
+///
+/// Each server has its own port, TLS context, timeouts and handler. All platform threads belong to
+/// the [SharedJetty], so a server without clients costs only a socket and a parked virtual thread.
 public final class HttpServer implements AutoCloseable {
   /// An HTTP/2 connection is closed with all its streams when headers exceed the decoder's limit,
   /// so this limit is far above the one that [ServletAdapter] checks.
@@ -76,17 +71,9 @@ public final class HttpServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
-  /// How often client timeouts are checked.
-  private static final int TIMEOUT_CHECK_MILLIS = 500;
-
-  /// How long a stopping server leaves idle connections open, so that clients can read the last
-  /// responses: HTTP/2 clients drop what they have not read when a connection closes.
-  private static final Duration CONNECTION_LINGER = Duration.ofMillis(250);
-
   private static final Duration GRACEFUL_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
   private static final int UNLIMITED = 0;
-  private static final String CONNECT = "CONNECT";
   private static final int STREAMS_PER_CONNECTION = 1000;
 
   /// The flow-control window of an HTTP/2 stream, as in kube-apiserver: how much a client may send
@@ -97,37 +84,37 @@ public final class HttpServer implements AutoCloseable {
   /// bodies fill it, the other requests of the connection wait too.
   private static final int CONNECTION_WINDOW = 64 * STREAM_WINDOW;
 
-  private static final List<HandlerType> METHODS =
-      List.of(
-          HandlerType.GET,
-          HandlerType.POST,
-          HandlerType.PUT,
-          HandlerType.PATCH,
-          HandlerType.DELETE,
-          HandlerType.HEAD,
-          HandlerType.OPTIONS,
-          HandlerType.TRACE);
-
-  private final Javalin javalin;
+  private final SharedJetty jetty;
+  private final PortConnector connector;
   private final GracefulShutdown shutdown;
-  private final ScheduledExecutorService timeoutChecks;
   private final InetSocketAddress address;
 
+  /// Guarded by this.
+  private boolean closed;
+
   private HttpServer(
-      Javalin javalin,
+      SharedJetty jetty,
+      PortConnector connector,
       GracefulShutdown shutdown,
-      ScheduledExecutorService timeoutChecks,
       InetSocketAddress address) {
-    this.javalin = javalin;
+    this.jetty = jetty;
+    this.connector = connector;
     this.shutdown = shutdown;
-    this.timeoutChecks = timeoutChecks;
     this.address = address;
   }
 
-  /// Starts a server that listens for requests.
+  /// Starts a server that listens for requests. Their threads inherit the thread-local values of
+  /// the caller.
   ///
   /// @throws SpiException when the address cannot be bound; the message names it
   public static HttpServer start(HttpSettings settings, RequestHandler handler)
+      throws SpiException {
+    return start(settings, handler, ConnectionListener.NONE);
+  }
+
+  /// Starts a server that also reports whether it has clients.
+  public static HttpServer start(
+      HttpSettings settings, RequestHandler handler, ConnectionListener listener)
       throws SpiException {
     ClientTimeouts timeouts = new ClientTimeouts();
     GracefulShutdown shutdown = new GracefulShutdown();
@@ -138,41 +125,20 @@ public final class HttpServer implements AutoCloseable {
             new ResponseWriter(settings.timeouts(), timeouts, shutdown),
             shutdown,
             settings.timeouts().request());
-    ScheduledExecutorService timeoutChecks =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("http-timeouts").factory());
-    schedule(timeoutChecks, timeouts::check);
-    SslContextFactory.Server tls = tls(settings);
-    Javalin javalin =
-        Javalin.create(
-            config -> {
-              disableJavalinFeatures(config);
-              config.jetty.threadPool = threadPool();
-              config.jetty.addConnector(
-                  (server, http) -> {
-                    ServerConnector connector = connector(server, http, tls, settings);
-                    schedule(
-                        timeoutChecks,
-                        new HandshakeTimeouts(connector, settings.timeouts().headers())::check);
-                    return connector;
-                  });
-              config.jetty.modifyServer(
-                  server -> server.setErrorHandler(new ProtocolErrorHandler()));
-              config.jetty.modifyServletContextHandler(
-                  context -> {
-                    context.setErrorHandler(new ProtocolErrorHandler());
-                    context.addFilter(
-                        bypassJavalin(adapter), "/*", EnumSet.of(DispatcherType.REQUEST));
-                  });
-              METHODS.forEach(
-                  method ->
-                      config.routes.addHttpHandler(
-                          method, "*", context -> adapter.serve(context.req(), context.res())));
-            });
+    ConnectionFactory[] protocols = protocols(settings);
+    SharedJetty jetty = SharedJetty.acquire();
+    PortConnector connector = new PortConnector(jetty, adapter, protocols);
+    connector.setIdleTimeout(settings.timeouts().idle().toMillis());
+    connector.setShutdownIdleTimeout(settings.timeouts().linger().toMillis());
+    HandshakeTimeouts handshakes = new HandshakeTimeouts(connector, settings.timeouts().headers());
+    TimeoutChecks checks = new TimeoutChecks(timeouts::check, handshakes::check);
     try {
-      javalin.start();
-    } catch (RuntimeException e) {
-      timeoutChecks.shutdownNow();
+      int port =
+          connector.listen(settings.bindAddress(), settings.port(), List.of(checks, listener));
+      return new HttpServer(
+          jetty, connector, shutdown, new InetSocketAddress(settings.bindAddress(), port));
+    } catch (IOException | RuntimeException e) {
+      stop(connector, jetty);
       throw new SpiException(
           ErrorKind.UNAVAILABLE,
           "LISTEN",
@@ -182,11 +148,6 @@ public final class HttpServer implements AutoCloseable {
               + rootCause(e).getMessage(),
           e);
     }
-    return new HttpServer(
-        javalin,
-        shutdown,
-        timeoutChecks,
-        new InetSocketAddress(settings.bindAddress(), javalin.port()));
   }
 
   /// Logs an exception that ended a request's thread. The server keeps running, whatever the
@@ -201,54 +162,15 @@ public final class HttpServer implements AutoCloseable {
   static ThreadPool threadPool() {
     VirtualThreadPool threads = new VirtualThreadPool();
     threads.setMaxConcurrentTasks(UNLIMITED);
-    threads.setVirtualThreadsExecutor(
-        Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual()
-                .name("request-", 0)
-                .uncaughtExceptionHandler(HttpServer::logFailure)
-                .factory()));
+    threads.setVirtualThreadsExecutor(Executors.newThreadPerTaskExecutor(requestThreads()));
     return threads;
   }
 
-  private static void schedule(ScheduledExecutorService timeoutChecks, Runnable check) {
-    var _ =
-        timeoutChecks.scheduleWithFixedDelay(
-            () -> {
-              try {
-                check.run();
-              } catch (RuntimeException | Error e) {
-                // If this were thrown, the executor would silently stop all checks.
-                LOG.atError().setCause(e).log("client timeout check failed");
-              }
-            },
-            TIMEOUT_CHECK_MILLIS,
-            TIMEOUT_CHECK_MILLIS,
-            TimeUnit.MILLISECONDS);
-  }
-
-  /// Serves WebSocket requests and unknown methods without Javalin, which would answer 404 because
-  /// it has no handler for them. For the API they are requests like any other.
-  private static Filter bypassJavalin(ServletAdapter adapter) {
-    return (request, response, chain) -> {
-      if (request instanceof HttpServletRequest httpRequest
-          && response instanceof HttpServletResponse httpResponse
-          && (httpRequest.getHeader("Sec-WebSocket-Version") != null
-              || isUnknown(httpRequest.getMethod()))) {
-        adapter.serve(httpRequest, httpResponse);
-      } else if (request instanceof HttpServletRequest httpRequest
-          && response instanceof HttpServletResponse httpResponse
-          && httpRequest.getMethod().equals(CONNECT)) {
-        // CONNECT asks for a tunnel to a host, which this server does not offer.
-        httpResponse.sendError(HttpServletResponse.SC_NOT_FOUND);
-      } else {
-        chain.doFilter(request, response);
-      }
-    };
-  }
-
-  private static boolean isUnknown(String method) {
-    return !method.equals(CONNECT)
-        && METHODS.stream().noneMatch(known -> known.name().equals(method));
+  static ThreadFactory requestThreads() {
+    return Thread.ofVirtual()
+        .name("request-", 0)
+        .uncaughtExceptionHandler(HttpServer::logFailure)
+        .factory();
   }
 
   private static Throwable rootCause(Throwable failure) {
@@ -290,8 +212,9 @@ public final class HttpServer implements AutoCloseable {
     return tls;
   }
 
-  private static ServerConnector connector(
-      Server server, HttpConfiguration http, SslContextFactory.Server tls, HttpSettings settings) {
+  /// Returns the protocols of a port, beginning with the one that a connection starts with.
+  private static ConnectionFactory[] protocols(HttpSettings settings) throws SpiException {
+    HttpConfiguration http = new HttpConfiguration();
     SecureRequestCustomizer customizer = new SecureRequestCustomizer();
     customizer.setSniHostCheck(false);
     http.addCustomizer(customizer);
@@ -318,18 +241,12 @@ public final class HttpServer implements AutoCloseable {
     http2Factory.setRateControlFactory(new WindowRateControl.Factory(STREAMS_PER_CONNECTION));
     ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
     alpn.setDefaultProtocol("http/1.1");
-    ServerConnector connector =
-        new VirtualThreadConnector(
-            server,
-            new TlsConnectionFactory(tls, alpn.getProtocol()),
-            alpn,
-            http2Factory,
-            new Http1ConnectionFactory(http));
-    connector.setHost(settings.bindAddress());
-    connector.setPort(settings.port());
-    connector.setIdleTimeout(settings.timeouts().idle().toMillis());
-    connector.setShutdownIdleTimeout(CONNECTION_LINGER.toMillis());
-    return connector;
+    return new ConnectionFactory[] {
+      new TlsConnectionFactory(tls(settings), alpn.getProtocol()),
+      alpn,
+      http2Factory,
+      new Http1ConnectionFactory(http)
+    };
   }
 
   /// The address and port that the server listens on.
@@ -340,45 +257,45 @@ public final class HttpServer implements AutoCloseable {
   /// Sets the socket send buffer of connections that are accepted from now on. Tests use it so that
   /// writes to a client that does not read block early; by default the OS buffers megabytes.
   void setSendBufferSize(int bytes) {
-    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
-      if (connector instanceof VirtualThreadConnector own) {
-        own.setAcceptedSendBufferSize(bytes);
-      }
-    }
+    connector.setSendBufferSize(bytes);
   }
 
   /// Refuses new connections and requests, ends watches and other long-running ones, waits a few
   /// seconds for the rest, and stops.
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
     // First, or a client that is told to leave could come back through a load balancer, and lose
     // its new connection with a write on it.
-    stopListening();
-    shutdown.refuseRequests();
-    endHttp2Connections();
-    shutdown.drain();
-    closeConnections();
-    javalin.stop();
-    timeoutChecks.shutdownNow();
+    connector.stopListening();
+    try {
+      shutdown.refuseRequests();
+      endHttp2Connections();
+      shutdown.drain();
+      closeConnections();
+    } finally {
+      stop(connector, jetty);
+    }
   }
 
-  private void stopListening() {
-    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
-      if (connector instanceof VirtualThreadConnector own) {
-        own.close();
-      }
+  private static void stop(PortConnector connector, SharedJetty jetty) {
+    try {
+      connector.close();
+    } finally {
+      jetty.release();
     }
   }
 
   /// Tells HTTP/2 clients to send no further requests on their connections, by a GOAWAY frame.
   private void endHttp2Connections() {
-    for (Connector connector : javalin.jettyServer().server().getConnectors()) {
-      for (Graceful connections :
-          connector
-              .getConnectionFactory(HTTP2ServerConnectionFactory.class)
-              .getBeans(Graceful.class)) {
-        var _ = connections.shutdown();
-      }
+    for (Graceful connections :
+        connector
+            .getConnectionFactory(HTTP2ServerConnectionFactory.class)
+            .getBeans(Graceful.class)) {
+      var _ = connections.shutdown();
     }
   }
 
@@ -386,8 +303,7 @@ public final class HttpServer implements AutoCloseable {
   /// are closed by the stop.
   private void closeConnections() {
     try {
-      Graceful.shutdown(javalin.jettyServer().server())
-          .get(GRACEFUL_CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      Graceful.shutdown(connector).get(GRACEFUL_CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException stillOpen) {
       LOG.atDebug()
           .addKeyValue("cause", stillOpen)

@@ -9,7 +9,15 @@ import java.time.Duration;
 /// @param request how long a request may take, from its start until the client has read the
 ///   response; watches and proxied responses are exempt
 /// @param stalled how long a client may stop reading a watch or another long response
-public record HttpTimeouts(Duration headers, Duration idle, Duration request, Duration stalled) {
+/// @param linger how long a stopping server leaves idle connections open, so that clients can read
+///   the last responses: HTTP/2 clients drop what they have not read when a connection closes
+public record HttpTimeouts(
+    Duration headers, Duration idle, Duration request, Duration stalled, Duration linger) {
+
+  /// The timeouts of a server with the default linger time.
+  public HttpTimeouts(Duration headers, Duration idle, Duration request, Duration stalled) {
+    this(headers, idle, request, stalled, Duration.ofMillis(250));
+  }
 
   /// kube-apiserver's timeouts, except `stalled`: kube-apiserver never closes a watch that the
   /// client does not read.
@@ -19,5 +27,11 @@ public record HttpTimeouts(Duration headers, Duration idle, Duration request, Du
         Duration.ofSeconds(90),
         Duration.ofSeconds(60),
         Duration.ofMinutes(5));
+  }
+
+  /// Returns the same timeouts for a server that stops without waiting for idle connections.
+  public HttpTimeouts withoutLinger() {
+    // For Jetty, zero means forever.
+    return new HttpTimeouts(headers, idle, request, stalled, Duration.ofMillis(1));
   }
 }

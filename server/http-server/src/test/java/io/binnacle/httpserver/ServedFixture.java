@@ -46,6 +46,16 @@ public final class ServedFixture implements AutoCloseable {
 
   public ServedFixture(Path directory, int largestBody, HttpTimeouts times, RequestHandler handler)
       throws Exception {
+    this(directory, largestBody, times, handler, ConnectionListener.NONE);
+  }
+
+  public ServedFixture(
+      Path directory,
+      int largestBody,
+      HttpTimeouts times,
+      RequestHandler handler,
+      ConnectionListener listener)
+      throws Exception {
     this.directory = directory;
     Pki pki = Pki.open(directory, List.of(), Clock.systemUTC());
     server =
@@ -57,7 +67,8 @@ public final class ServedFixture implements AutoCloseable {
                 () -> List.of(pki.clientCa()),
                 largestBody,
                 times),
-            handler);
+            handler,
+            listener);
   }
 
   public int port() {
