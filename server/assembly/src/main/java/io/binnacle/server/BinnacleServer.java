@@ -15,6 +15,7 @@ import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.server.storage.VersionMismatchException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.net.URI;
@@ -68,6 +69,15 @@ public final class BinnacleServer implements AutoCloseable {
     return awaitStart(begin(options, plugins, environment));
   }
 
+  static BinnacleServer start(
+      ServerOptions options,
+      PluginRegistry plugins,
+      ServerEnvironment environment,
+      ServerOrigin origin)
+      throws StartException, InterruptedException {
+    return awaitStart(begin(options, plugins, environment, HostProcess.SHARED, origin));
+  }
+
   /// Waits until a server is ready, and stops it if this thread is interrupted before.
   private static BinnacleServer awaitStart(BinnacleServer server)
       throws StartException, InterruptedException {
@@ -94,26 +104,31 @@ public final class BinnacleServer implements AutoCloseable {
   public BinnacleServer fork(ServerEnvironment forkEnvironment)
       throws StartException, InterruptedException {
 
+    ServerOrigin origin = new ServerOrigin.Fork(parts.keys(), forkStore(forkEnvironment.time()));
+    return start(parts.options(), plugins, forkEnvironment, origin);
+  }
+
+  /// Returns a template for more clusters like this one. This must be a new cluster that is ready,
+  /// and that neither manifests nor clients have written to.
+  ///
+  /// @throws SpiException when the store cannot be copied
+  public ServerTemplate template() throws SpiException {
+    return ServerTemplate.of(parts.options(), plugins, forkStore(System::nanoTime));
+  }
+
+  private StorageBackend forkStore(Ticker ticker) throws StartException {
     if (parts.lifecycle().isStopRequested()) {
       throw StartException.stopped();
     }
-    StorageBackend copy =
-        parts
-            .store()
-            .backend()
-            .fork(forkEnvironment.time())
-            .orElseThrow(
-                () ->
-                    new StartException(
-                        ErrorKind.CALLER,
-                        "the store \"" + parts.options().storage().name() + "\" cannot be forked"));
-    return awaitStart(
-        begin(
-            parts.options(),
-            plugins,
-            forkEnvironment,
-            HostProcess.SHARED,
-            new ServerOrigin.Fork(parts.keys(), copy)));
+    String name = parts.options().storage().name();
+    return parts
+        .store()
+        .backend()
+        .fork(ticker)
+        .orElseThrow(
+            () ->
+                new StartException(
+                    ErrorKind.CALLER, "the store \"" + name + "\" cannot be forked"));
   }
 
   /// Begins to start a server and returns when it listens and answers health checks. It is ready

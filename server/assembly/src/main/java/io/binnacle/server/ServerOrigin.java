@@ -5,6 +5,7 @@ import io.binnacle.options.ServerOptions;
 import io.binnacle.server.bootstrap.ServerBootstrap;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.pki.CertificateRenewalTask;
+import io.binnacle.server.pki.IssuedKeys;
 import io.binnacle.server.pki.ServerCertificates;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.pki.ServerRotation;
@@ -13,8 +14,8 @@ import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PeerTls;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Where a server gets its keys and its store, and the steps of startup that depend on this.
 sealed interface ServerOrigin {
@@ -39,15 +40,30 @@ sealed interface ServerOrigin {
   Optional<ServerRotation> createRotation(
       ServerOptions options, ServerRuntime runtime, StorageBackend store);
 
-  /// A server that owns the keys in its data directory, and the store that its options configure.
-  record Configured() implements ServerOrigin {
+  /// A server that owns the keys in its data directory.
+  sealed interface KeyOwner extends ServerOrigin {
+    @Override
+    default AutoCloseable maintainCertificates(
+        ServerOptions options, ServerRuntime runtime, ServerKeys keys, Optional<PeerTls> peers)
+        throws SpiException {
+      ServerCertificates.reloadOnChange(
+          keys.outboundTls(), keys.frontProxy(), peers, runtime.fileWatcher());
+      return CertificateRenewalTask.start(options, runtime.metrics().meters("certificate"));
+    }
+
+    @Override
+    default Optional<ServerRotation> createRotation(
+        ServerOptions options, ServerRuntime runtime, StorageBackend store) {
+      return Optional.of(new ServerRotation(store, options.dataDirectory(), runtime.clock()));
+    }
+  }
+
+  /// A server with the store that its options configure.
+  record Configured() implements KeyOwner {
     @Override
     public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException {
-      List<String> names =
-          options.isStoreOnly()
-              ? runtime.names().certificateNames()
-              : runtime.names().certificateNames(options.serviceRanges().getFirst().firstAddress());
-      return ServerKeys.open(options, names, runtime.clock(), runtime.fileWatcher());
+      return ServerKeys.open(
+          options, IssuedKeys.open(options, runtime.clock()), runtime.fileWatcher());
     }
 
     @Override
@@ -69,22 +85,36 @@ sealed interface ServerOrigin {
     @Override
     public void createSystemObjects(ServerBootstrap bootstrap)
         throws SpiException, InterruptedException {
-      bootstrap.createSystemObjects();
+      bootstrap.createSystemObjects(Set.of());
+    }
+  }
+
+  /// A new cluster that a [ServerTemplate] starts.
+  ///
+  /// @param store a copy of the template's store
+  /// @param storedKinds the kinds whose system objects that store already has
+  record FromTemplate(IssuedKeys keys, StorageBackend store, Set<String> storedKinds)
+      implements KeyOwner {
+    @Override
+    public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException {
+      return ServerKeys.open(options, keys, runtime.fileWatcher());
     }
 
     @Override
-    public AutoCloseable maintainCertificates(
-        ServerOptions options, ServerRuntime runtime, ServerKeys keys, Optional<PeerTls> peers)
-        throws SpiException {
-      ServerCertificates.reloadOnChange(
-          keys.outboundTls(), keys.frontProxy(), peers, runtime.fileWatcher());
-      return CertificateRenewalTask.start(options, runtime.metrics().meters("certificate"));
+    public Optional<EtcdEndpointLifecycle> openEtcdEndpoint(
+        ServerOptions options, ServerRuntime runtime) {
+      return Optional.empty();
     }
 
     @Override
-    public Optional<ServerRotation> createRotation(
-        ServerOptions options, ServerRuntime runtime, StorageBackend store) {
-      return Optional.of(new ServerRotation(store, options.dataDirectory(), runtime.clock()));
+    public StorageBackend createStore(ServerOptions options, Extensions extensions) {
+      return store;
+    }
+
+    @Override
+    public void createSystemObjects(ServerBootstrap bootstrap)
+        throws SpiException, InterruptedException {
+      bootstrap.createSystemObjects(storedKinds);
     }
   }
 

@@ -10,6 +10,7 @@ import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embedded.WebhookCertificate;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.server.BinnacleServer;
+import io.binnacle.server.ServerTemplate;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.LoopbackCertificate;
 import java.net.URI;
@@ -44,7 +45,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
 
   /// Starts a server for this program.
   @FunctionalInterface
-  private interface Starter {
+  interface Starter {
     BinnacleServer start(EmbeddedSettings settings, ServerEnvironment environment)
         throws SpiException, InterruptedException;
   }
@@ -52,9 +53,16 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   /// Starts a control plane, which closes the settings when it stops.
   static EmbeddedServer start(EmbeddedSettings settings) throws SpiException, InterruptedException {
     return start(
+        settings,
+        (own, environment) -> BinnacleServer.start(own.options(), own.plugins(), environment));
+  }
+
+  static EmbeddedServer start(EmbeddedSettings settings, Starter starter)
+      throws SpiException, InterruptedException {
+    return start(
         new SharedSettings(settings),
         new TestInstrumentation(settings.options().kubernetes().completeCatalog()),
-        (own, environment) -> BinnacleServer.start(own.options(), own.plugins(), environment));
+        starter);
   }
 
   private static EmbeddedServer start(
@@ -72,6 +80,11 @@ final class EmbeddedServer implements EmbeddedControlPlane {
         settings.release();
       }
     }
+  }
+
+  /// Must be called before the program has used the control plane.
+  ServerTemplate template() throws SpiException {
+    return server.template();
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.EtcdSettings;
 import io.binnacle.settings.server.KubernetesSettings;
+import io.binnacle.settings.server.KubernetesVersionFlag;
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.ErrorKind;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,10 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
   /// their own.
   private static final String QUIET = "error";
 
+  /// The kinds of the settings whose values are files, or may contain some.
+  private static final Set<Setting.Kind> FILE_KINDS =
+      Set.of(Setting.Kind.PATH, Setting.Kind.REPEATED);
+
   /// Reads the flags.
   ///
   /// @param jarFolder the directory of the jar, which may contain the directory `plugins`
@@ -52,17 +58,42 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
   /// @throws SpiException with the message that the command line would print
   public static EmbeddedSettings of(List<String> flags, Path jarFolder, Path data)
       throws SpiException {
-    PrintStream nowhere =
-        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    CommandEnvironment environment = new CommandEnvironment(nowhere, nowhere, DEFAULTS, jarFolder);
+    Configuration configuration = parse(flags);
+    applyLogLevel(configuration);
+    return of(configuration, jarFolder, data);
+  }
+
+  static Configuration parse(List<String> flags) throws SpiException {
     Configuration configuration = SettingFlags.parse("binnacle dev", flags).configuration(DEFAULTS);
     checkKeepsNoData(configuration);
     checkServesNoEtcd(configuration);
+    return configuration;
+  }
+
+  static void applyLogLevel(Configuration configuration) throws SpiException {
     if (configuration.isSet(Setting.LOG_LEVEL)) {
       ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
     } else {
       ErrorStreamLogging.setDefaultLevel(QUIET);
     }
+  }
+
+  /// Whether the same flags may give another result later, because a file has changed.
+  static boolean dependsOnFiles(List<String> flags, Configuration configuration, Path jarFolder) {
+    // The parser replaces @FILE with the flags in that file.
+    return flags.stream().anyMatch(flag -> flag.startsWith("@"))
+        || !configuration.fileName().isEmpty()
+        || KubernetesVersionFlag.readsFile(configuration.text(Setting.KUBERNETES_VERSION))
+        || Setting.values().stream()
+            .anyMatch(each -> FILE_KINDS.contains(each.kind()) && configuration.isSet(each))
+        || PluginFolder.besideJar(jarFolder).isPresent();
+  }
+
+  static EmbeddedSettings of(Configuration configuration, Path jarFolder, Path data)
+      throws SpiException {
+    PrintStream nowhere =
+        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    CommandEnvironment environment = new CommandEnvironment(nowhere, nowhere, DEFAULTS, jarFolder);
     KubernetesSettings.check(
         configuration,
         warning ->

@@ -5,11 +5,19 @@ import io.binnacle.spi.SpiException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 
 /// Calls the server on a new thread for each call. On a thread of the program, libraries would
 /// leave thread-local values that keep the server's classes in memory.
 final class SeparateThread {
   private SeparateThread() {}
+
+  /// Returns at once. The supplier waits for the result, and fails as [#call] does.
+  static <T> Supplier<T> start(Callable<T> task) {
+    FutureTask<T> result = new FutureTask<>(task);
+    Thread thread = start(result, /* isInterrupted= */ false);
+    return () -> await(result, thread, Thread.interrupted());
+  }
 
   /// Waits for the result. An interrupt is passed on to the call.
   ///
@@ -17,19 +25,25 @@ final class SeparateThread {
   static <T> T call(Callable<T> task) {
     FutureTask<T> result = new FutureTask<>(task);
     boolean interruptedBefore = Thread.interrupted();
-    Thread thread =
-        Thread.ofVirtual()
-            .name("control-plane")
-            .start(
-                () -> {
-                  // If the caller passed it on, the call might have ended by then.
-                  if (interruptedBefore) {
-                    Thread.currentThread().interrupt();
-                  }
-                  try (ContextClassLoader _ = ContextClassLoader.enter()) {
-                    result.run();
-                  }
-                });
+    return await(result, start(result, interruptedBefore), interruptedBefore);
+  }
+
+  private static Thread start(FutureTask<?> task, boolean isInterrupted) {
+    return Thread.ofVirtual()
+        .name("control-plane")
+        .start(
+            () -> {
+              // If the caller passed it on, the call might have ended by then.
+              if (isInterrupted) {
+                Thread.currentThread().interrupt();
+              }
+              try (ContextClassLoader _ = ContextClassLoader.enter()) {
+                task.run();
+              }
+            });
+  }
+
+  private static <T> T await(FutureTask<T> result, Thread thread, boolean interruptedBefore) {
     boolean interrupted = interruptedBefore;
     try {
       while (true) {

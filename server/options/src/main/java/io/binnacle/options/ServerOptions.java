@@ -149,7 +149,11 @@ public record ServerOptions(
 
   /// Returns these options for another Kubernetes version or other features.
   public ServerOptions withKubernetes(KubernetesApi other) {
-    return with(KubernetesSelection.of(KubernetesRelease.of(other.features())), other, manifests);
+    return with(
+        dataDirectory,
+        KubernetesSelection.of(KubernetesRelease.of(other.features())),
+        other,
+        manifests);
   }
 
   /// Returns these options for a store of another Kubernetes version than the expected one.
@@ -162,13 +166,22 @@ public record ServerOptions(
       RealNodeVersions.require(release, controllers.realNodesSource().get());
     }
     KubernetesApi other = BuiltInApis.of(selection.resolve(release, warnings));
-    return with(selection, other, manifests.checkedFor(other));
+    return with(dataDirectory, selection, other, manifests.checkedFor(other));
+  }
+
+  /// Returns these options for another data directory. They must not have scheduled backups, which
+  /// would keep the earlier one.
+  public ServerOptions withDataDirectory(Path other) {
+    return with(other, selection, kubernetes, manifests);
   }
 
   private ServerOptions with(
-      KubernetesSelection newSelection, KubernetesApi newApi, StartupManifests newManifests) {
+      Path newDirectory,
+      KubernetesSelection newSelection,
+      KubernetesApi newApi,
+      StartupManifests newManifests) {
     return new ServerOptions(
-        dataDirectory,
+        newDirectory,
         ephemeral,
         bindAddress,
         securePort,

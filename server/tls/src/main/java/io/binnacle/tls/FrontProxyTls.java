@@ -64,7 +64,11 @@ public final class FrontProxyTls {
   ///
   /// @throws SpiException if the files are incomplete, for example during a renewal
   public void reload() throws SpiException {
-    credentials = credentials(files.readMatching());
+    // Checking that the key matches takes far longer than this comparison.
+    if (!credentials.equals(
+        new Credentials(Pem.read(files.certificate()), Pem.read(files.key())))) {
+      credentials = credentials(files.readMatching());
+    }
   }
 
   /// Returns the certificate and its key.

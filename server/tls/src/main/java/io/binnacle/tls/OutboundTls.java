@@ -17,6 +17,9 @@ public final class OutboundTls {
   private volatile TlsClient kubelets;
   private volatile TlsClient unverified;
 
+  /// The client certificate of [#unverified]. Guarded by this.
+  private Credentials credentials;
+
   /// @param ca the file with the CA certificates that verify kubelets; if empty, kubelets are not
   ///   verified
   /// @param certificate the file with the client certificate for kubelets
@@ -36,7 +39,7 @@ public final class OutboundTls {
   private OutboundTls(Settings settings) throws SpiException {
     this.settings = settings;
     this.workloads = TlsClient.unverified(Optional.empty());
-    Credentials credentials = readCredentials();
+    this.credentials = readCredentials();
     this.unverified = unverifiedClient(credentials);
     this.kubelets = kubeletClient(credentials, unverified);
   }
@@ -56,11 +59,12 @@ public final class OutboundTls {
   /// Reloads the client certificate and the CA from their files, for new connections.
   ///
   /// @throws SpiException if the files are incomplete, for example during a renewal
-  public void reload() throws SpiException {
-    Credentials credentials = readCredentials();
-    TlsClient newUnverified = unverifiedClient(credentials);
-    kubelets = kubeletClient(credentials, newUnverified);
+  public synchronized void reload() throws SpiException {
+    Credentials read = readCredentials();
+    TlsClient newUnverified = read.equals(credentials) ? unverified : unverifiedClient(read);
+    kubelets = kubeletClient(read, newUnverified);
     unverified = newUnverified;
+    credentials = read;
   }
 
   public TlsClient client(Backend backend) {

@@ -27,7 +27,10 @@ import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.OpenStore;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// The steps of a start that follow the opening of the store: creates the system objects, and
@@ -84,12 +87,14 @@ public final class ServerBootstrap {
     return clientCas;
   }
 
-  public void createSystemObjects() throws SpiException, InterruptedException {
+  /// @param storedKinds the kinds whose system objects the store is known to have
+  public void createSystemObjects(Set<String> storedKinds)
+      throws SpiException, InterruptedException {
     PostStartHooks hooks = runtime.hooks();
     try (StartProgress progress =
         new StartProgress("creating the system objects", storage.leadership()::quorumFailure)) {
       reconciler.reconcile(addresses);
-      reconciler.reconcile(systemObjects);
+      reconciler.reconcile(new WithoutKinds(systemObjects, storedKinds));
       hooks.markFinished(
           PostStartHook.SYSTEM_NAMESPACES,
           PostStartHook.PRIORITY_CLASSES,
@@ -98,7 +103,8 @@ public final class ServerBootstrap {
       hooks.markFinished(PostStartHook.CLUSTER_AUTHENTICATION);
       reconciler.reconcile(new LegacyTokenTracking(runtime.clock()));
       hooks.markFinished(PostStartHook.LEGACY_TOKEN_TRACKING);
-      reconciler.reconcile(new BuiltInApiServices(api.builtIn().enabled()));
+      reconciler.reconcile(
+          new WithoutKinds(new BuiltInApiServices(api.builtIn().enabled()), storedKinds));
       hooks.markFinished(PostStartHook.LOCAL_REGISTRATION_COMPLETE);
       if (options.controllers().includes(ServerAddresses.READER)) {
         reconciler.reconcile(
@@ -107,9 +113,23 @@ public final class ServerBootstrap {
       }
       for (BootstrapObjects wanted : extensions.bootstrapObjects()) {
         progress.enter("creating the objects of plugins");
-        reconciler.reconcile(wanted);
+        reconciler.reconcile(new WithoutKinds(wanted, storedKinds));
       }
       hooks.markFinished(PostStartHook.ROLES);
+    }
+  }
+
+  private record WithoutKinds(BootstrapObjects all, Set<String> kinds) implements BootstrapObjects {
+    @Override
+    public List<ObjectValue> bootstrapObjects() {
+      return all.bootstrapObjects().stream()
+          .filter(object -> !kinds.contains(object.text("kind").orElse("")))
+          .toList();
+    }
+
+    @Override
+    public ObjectValue reconcile(ObjectValue wanted, ObjectValue existing) {
+      return all.reconcile(wanted, existing);
     }
   }
 

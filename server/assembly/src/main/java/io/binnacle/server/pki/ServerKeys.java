@@ -10,9 +10,7 @@ import io.binnacle.tls.OutboundTls;
 import io.binnacle.tls.PeerTls;
 import io.binnacle.tls.Pki;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Collection;
 import java.util.Optional;
 
 /// The certificates and keys of a server, except for its connections to other members. A server and
@@ -24,23 +22,19 @@ public record ServerKeys(
     OutboundTls outboundTls,
     FrontProxyTls frontProxy) {
 
-  /// Loads the certificates and keys and creates missing ones.
+  /// Loads the files that the administrator names, and watches them and the issued ones.
   ///
-  /// @param names the names and addresses for the serving certificate, besides the usual ones
-  /// @throws SpiException naming the file that cannot be read or written
-  public static ServerKeys open(
-      ServerOptions options, Collection<String> names, Clock clock, FileWatcher watcher)
+  /// @throws SpiException naming the file that cannot be read
+  public static ServerKeys open(ServerOptions options, IssuedKeys issued, FileWatcher watcher)
       throws SpiException {
-    Path directory = options.dataDirectory().resolve("pki");
-    Pki pki = Pki.open(directory, names, clock);
     ServerCertificates certificates =
-        ServerCertificates.open(options.certificates(), directory, pki, watcher);
+        ServerCertificates.open(options.certificates(), issued.directory(), issued.pki(), watcher);
     return new ServerKeys(
-        pki,
+        issued.pki(),
         certificates,
         new TokenSigner(certificates.tokenKeys()),
-        OutboundTls.open(options.kubelets().tlsSettings(pki, directory.resolve("ca.crt"))),
-        FrontProxyTls.open(directory, clock));
+        issued.outboundTls(),
+        issued.frontProxy());
   }
 
   /// Loads or creates the certificates for the connections to other members.

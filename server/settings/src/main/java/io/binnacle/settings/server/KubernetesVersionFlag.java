@@ -49,6 +49,11 @@ public final class KubernetesVersionFlag {
     return KubernetesRelease.ALL.stream().map(Object::toString).collect(Collectors.joining(", "));
   }
 
+  /// Whether [#parse] looks for a file.
+  public static boolean readsFile(String text) {
+    return text.contains(GoModFile.NAME);
+  }
+
   private static String withoutComponent(String item) throws SpiException {
     String[] parts = item.split("=", 2);
     if (parts.length == 2 && !parts[0].strip().equals(COMPONENT)) {

@@ -31,11 +31,7 @@ public final class PluginFolder {
               + configured.get()
               + ": is not a directory");
     }
-    Optional<Path> folder =
-        configured.or(
-            () ->
-                Optional.of(environment.jarFolder().resolve(DEFAULT_FOLDER))
-                    .filter(Files::isDirectory));
+    Optional<Path> folder = configured.or(() -> besideJar(environment.jarFolder()));
     Optional<String> weakness = folder.flatMap(PluginFolder::findWeakness);
     if (weakness.isPresent()) {
       String risk = folder.get() + ": other users can add or replace plugins: " + weakness.get();
@@ -47,6 +43,11 @@ public final class PluginFolder {
       environment.warn(configuration.sourceOf(Setting.PLUGINS_DIR) + " " + risk);
     }
     return PluginRegistry.load(PluginFolder.class.getClassLoader(), folder);
+  }
+
+  /// Returns the directory from which plugins are loaded by default, if it exists.
+  public static Optional<Path> besideJar(Path jarFolder) {
+    return Optional.of(jarFolder.resolve(DEFAULT_FOLDER)).filter(Files::isDirectory);
   }
 
   private static Optional<String> findWeakness(Path folder) {
