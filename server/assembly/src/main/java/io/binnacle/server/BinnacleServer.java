@@ -255,6 +255,11 @@ public final class BinnacleServer implements AutoCloseable {
         .isPresent();
   }
 
+  /// The Kubernetes version of a ready server, which may be that of its store.
+  public KubernetesRelease kubernetesRelease() {
+    return KubernetesRelease.of(parts.options().kubernetes().features());
+  }
+
   /// The URL of the server.
   public URI address() {
     return parts.frontend().address();

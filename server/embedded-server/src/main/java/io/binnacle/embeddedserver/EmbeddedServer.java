@@ -34,8 +34,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   private final AtomicBoolean closed = new AtomicBoolean();
   private Optional<WebhookCertificate> webhookCertificate = Optional.empty();
 
-  private EmbeddedServer(
-      SharedSettings settings, BinnacleServer server, TestInstrumentation instruments) {
+  EmbeddedServer(SharedSettings settings, BinnacleServer server, TestInstrumentation instruments) {
     this.settings = settings;
     this.server = server;
     this.instruments = instruments;

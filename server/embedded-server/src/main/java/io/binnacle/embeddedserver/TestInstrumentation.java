@@ -47,13 +47,13 @@ final class TestInstrumentation implements RequestInterceptor {
   private final ResourceCatalog builtIn;
 
   TestInstrumentation(ResourceCatalog builtIn) {
-    this(builtIn, Duration.ZERO);
+    this(builtIn, new ControlledTime(Duration.ZERO));
   }
 
-  private TestInstrumentation(ResourceCatalog builtIn, Duration advanced) {
+  TestInstrumentation(ResourceCatalog builtIn, ControlledTime time) {
     this.builtIn = builtIn;
     this.statuses = new StatusRendering(builtIn.schemas());
-    this.time = new ControlledTime(advanced);
+    this.time = time;
   }
 
   /// The parts of the server that this program replaces.
@@ -197,7 +197,7 @@ final class TestInstrumentation implements RequestInterceptor {
   /// Returns the instrumentation for a fork of the control plane. Its clock continues from the
   /// present time, and it has no faults and no history.
   TestInstrumentation fork() {
-    return new TestInstrumentation(builtIn, time.advanced());
+    return new TestInstrumentation(builtIn, new ControlledTime(time.advanced()));
   }
 
   void advance(Duration duration) {

@@ -40,6 +40,12 @@ public record ServerEnvironment(
         time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController);
   }
 
+  /// Returns the same environment for a server that opens its port at startup.
+  public ServerEnvironment withListening() {
+    return new ServerEnvironment(
+        time, requests, webhooks, storage, /* listensAtStart= */ true, runsNamespaceController);
+  }
+
   /// Returns the same environment for a server that opens no port at startup.
   public ServerEnvironment withoutListening() {
     return new ServerEnvironment(

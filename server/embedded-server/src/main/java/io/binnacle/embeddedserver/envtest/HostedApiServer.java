@@ -1,7 +1,13 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.embedded.ControlPlaneException;
+import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embeddedserver.EmbeddedSettings;
 import io.binnacle.embeddedserver.MemoryDirectory;
+import io.binnacle.embeddedserver.ServerInstrumentation;
+import io.binnacle.embeddedserver.control.HostedControlPlanes.Registration;
+import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.options.ServerEnvironment;
@@ -12,46 +18,66 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Runs the API server of a program `kube-apiserver` in this process.
+/// Runs the API servers of programs `kube-apiserver` in this process. Thread-safe.
 public final class HostedApiServer {
-  private HostedApiServer() {}
+  private static final long WAIT_BEFORE_HEALTH_CHECK_SECONDS = 1;
+  private static final long WAIT_AFTER_HEALTH_CHECK_SECONDS = 10;
 
-  /// Runs a server until it fails or is told to stop.
-  ///
-  /// @param flags flags of `binnacle dev`
-  /// @param stop completes when the server should stop
-  /// @return the exit status of `kube-apiserver`
-  static int run(
-      List<String> flags, Path jarFolder, SharedMemoryStore objects, CompletableFuture<?> stop) {
-    return run(flags, jarFolder, objects, stop, new CompletableFuture<>());
+  private final Path jarFolder;
+  private final Registry registry;
+
+  /// Makes a ready server available to tests, until the result is closed.
+  @FunctionalInterface
+  interface Registry {
+    /// For a process without the control API.
+    Registry NONE = (_, _) -> () -> {};
+
+    Registration register(EmbeddedControlPlane plane, KubernetesRelease release);
+  }
+
+  HostedApiServer(Path jarFolder, Registry registry) {
+    this.jarFolder = jarFolder;
+    this.registry = registry;
   }
 
   /// Starts and stops a server, so that the classes are loaded before a test needs them.
   public static void warmUp(Path jarFolder) {
     CompletableFuture<Void> started = new CompletableFuture<>();
     try (SharedMemoryStore objects = new SharedMemoryStore()) {
-      int _ = run(List.of("--authorization-mode=RBAC"), jarFolder, objects, started, started);
+      int _ =
+          new HostedApiServer(jarFolder, Registry.NONE)
+              .run(List.of("--authorization-mode=RBAC"), objects, started, started);
     }
   }
 
-  /// @param started completed by this method when the server is ready or has failed
-  private static int run(
+  /// Runs a server until it fails or is told to stop.
+  ///
+  /// @param flags flags of `binnacle dev`
+  /// @param stop completes when the server should stop
+  /// @return the exit status of `kube-apiserver`
+  int run(List<String> flags, SharedMemoryStore objects, CompletableFuture<?> stop) {
+    return run(flags, objects, stop, new CompletableFuture<>());
+  }
+
+  /// @param started completed by this method when the server is registered or has failed
+  private int run(
       List<String> flags,
-      Path jarFolder,
       SharedMemoryStore objects,
       CompletableFuture<?> stop,
       CompletableFuture<Void> started) {
     try (EmbeddedSettings settings =
         EmbeddedSettings.of(flags, jarFolder, MemoryDirectory.create())) {
       PluginRegistry plugins = settings.plugins().withStorage(objects);
-      try (BinnacleServer server =
-          BinnacleServer.begin(settings.options(), plugins, environment(settings, started))) {
+      ServerInstrumentation instruments = new ServerInstrumentation(settings, objects.time());
+      ServerEnvironment environment = adapt(instruments.environment(), settings, started);
+      try (BinnacleServer server = BinnacleServer.begin(settings.options(), plugins, environment)) {
         // The thread is created here so that it logs to this server's output.
         Thread stopping = Thread.ofVirtual().name("stop").unstarted(server::close);
         var _ = stop.thenRun(stopping::start);
-        boolean _ = server.awaitReady();
-        started.complete(null);
-        return server.awaitStop() ? 0 : ProgramErrors.FAILURE;
+        try (Registration _ = registerWhenReady(server, instruments)) {
+          started.complete(null);
+          return server.awaitStop() ? 0 : ProgramErrors.FAILURE;
+        }
       }
     } catch (SpiException e) {
       return ProgramErrors.ofApiServer(e);
@@ -63,24 +89,49 @@ public final class HostedApiServer {
     }
   }
 
+  /// Registers nothing if the server stops first.
+  private Registration registerWhenReady(BinnacleServer server, ServerInstrumentation instruments)
+      throws SpiException, InterruptedException {
+    try {
+      if (server.awaitReady()) {
+        return registry.register(instruments.controlPlane(server), server.kubernetesRelease());
+      }
+    } catch (ControlPlaneException stopped) {
+      // The registry needs the address, which a server that is stopping does not have.
+    }
+    return () -> {};
+  }
+
   /// Leaves out the namespace controller unless controllers were asked for: envtest has none, so
   /// its tests finalize namespaces themselves.
-  private static ServerEnvironment environment(
-      EmbeddedSettings settings, CompletableFuture<Void> started) {
-    ServerEnvironment usual = ServerEnvironment.ofProcess().withRequests(delayHealthCheck(started));
+  private static ServerEnvironment adapt(
+      ServerEnvironment instrumented, EmbeddedSettings settings, CompletableFuture<Void> started) {
+    ServerEnvironment usual =
+        instrumented.withRequests(delayHealthCheck(instrumented.requests(), started));
     return settings.options().controllers().enabled().isEmpty()
         ? usual.withoutNamespaceController()
         : usual;
   }
 
   /// Makes `/healthz` wait for the end of the startup, since envtest would sleep 100 ms after a
-  /// failure. The wait is limited because a server that stops waits for its requests.
-  private static RequestInterceptor delayHealthCheck(CompletableFuture<Void> started) {
-    return (_, _, request, next) -> {
-      if (!started.isDone() && request.path().equals("/healthz")) {
-        started.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+  /// failure, and since a test may look for the server in the registry after a success. The waits
+  /// are limited because a server that stops waits for its requests.
+  private static RequestInterceptor delayHealthCheck(
+      RequestInterceptor others, CompletableFuture<Void> started) {
+    return (user, info, request, next) -> {
+      if (started.isDone() || !request.path().equals("/healthz")) {
+        return others.intercept(user, info, request, next);
       }
-      return next.get();
+      await(started, WAIT_BEFORE_HEALTH_CHECK_SECONDS);
+      Response response = next.get();
+      if (response.status() == 200) {
+        await(started, WAIT_AFTER_HEALTH_CHECK_SECONDS);
+      }
+      return response;
     };
+  }
+
+  private static void await(CompletableFuture<Void> started, long seconds) {
+    started.copy().completeOnTimeout(null, seconds, TimeUnit.SECONDS).join();
   }
 }

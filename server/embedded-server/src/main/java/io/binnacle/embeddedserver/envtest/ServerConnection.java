@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.embeddedserver.envtest.HostedApiServer.Registry;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class ServerConnection {
     // Ends when the channel is closed. An interrupt would close it before the status is sent.
     Thread.ofVirtual().name("kube-apiserver").start(() -> awaitEnd(stop));
     ServerOutput.redirectErrors(new Log());
-    return HostedApiServer.run(flags, jarFolder, objects, stop);
+    return new HostedApiServer(jarFolder, Registry.NONE).run(flags, objects, stop);
   }
 
   /// Waits for [ConnectionProtocol#STOP] or the end of the process.

@@ -31,6 +31,7 @@ public final class SharedHost {
   private static final long STOP_TIMEOUT_SECONDS = 30;
 
   private final Path jarFolder = JarLocation.folder();
+  private final HostedApiServer servers;
   private final Map<String, HostedEtcd> etcds = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> preloaded = new CompletableFuture<>();
   private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
@@ -45,8 +46,10 @@ public final class SharedHost {
   /// @param stopped completes when the program `etcd` has ended
   private record HostedEtcd(SharedMemoryStore objects, CompletableFuture<?> stopped) {}
 
-  /// @param planes the control planes of the control API
-  public SharedHost(HostedControlPlanes planes) {}
+  /// @param planes lists each API server while it is ready
+  public SharedHost(HostedControlPlanes planes) {
+    this.servers = new HostedApiServer(jarFolder, planes::register);
+  }
 
   /// Starts to serve the scripts, and continues until the process ends. Can be called again with
   /// another queue.
@@ -177,7 +180,7 @@ public final class SharedHost {
     }
     ProgramErrors.warnOfOtherEtcd(translation.etcd());
     try (SharedMemoryStore objects = new SharedMemoryStore()) {
-      return HostedApiServer.run(translation.arguments(), jarFolder, objects, stop);
+      return servers.run(translation.arguments(), objects, stop);
     }
   }
 
@@ -188,9 +191,7 @@ public final class SharedHost {
   }
 
   private int runApiServer(List<String> flags, HostedEtcd etcd, CompletableFuture<?> stop) {
-    int status =
-        HostedApiServer.run(
-            flags, jarFolder, etcd.objects(), CompletableFuture.anyOf(stop, etcd.stopped()));
+    int status = servers.run(flags, etcd.objects(), CompletableFuture.anyOf(stop, etcd.stopped()));
     return etcd.stopped().isDone() && !stop.isDone() ? ProgramErrors.ofStoppedEtcd() : status;
   }
 }

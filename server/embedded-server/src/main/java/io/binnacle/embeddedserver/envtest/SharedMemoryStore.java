@@ -1,7 +1,9 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
@@ -14,19 +16,25 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/// A store in memory that several servers use, one after another or at once. Its objects stay when
-/// a server stops. Thread-safe.
+/// A store in memory that several servers use, one after another or at once. Its objects and its
+/// time stay when a server stops. Thread-safe.
 final class SharedMemoryStore
     implements StorageFactory<SharedMemoryStore.NoSettings>, AutoCloseable {
   private static final Duration HISTORY = Duration.ofMinutes(5);
 
-  private final MemoryBackend store = new MemoryBackend(System::nanoTime, HISTORY);
+  private final ControlledTime time = new ControlledTime(Duration.ZERO);
+  private final MemoryBackend store = new MemoryBackend(time, HISTORY);
 
   SharedMemoryStore() {
     store.start();
   }
 
   record NoSettings() {}
+
+  /// The time of the store and of all its servers, so that none finds a timestamp from the future.
+  ControlledTime time() {
+    return time;
+  }
 
   @Override
   public String name() {
@@ -55,6 +63,14 @@ final class SharedMemoryStore
 
     @Override
     public void close() {}
+
+    /// A fork would get its parent's port, and certificate files that envtest removes.
+    @Override
+    public Optional<StorageBackend> fork(Ticker ticker) {
+      throw new UnsupportedOperationException(
+          "a control plane of envtest cannot be forked; create one with the control API, and fork"
+              + " that");
+    }
 
     @Override
     public Store store() {
