@@ -23,7 +23,7 @@ class EnvtestIT {
   /// Libraries come from the cache that the other programs in Go are built from. The server makes
   /// no AOT cache: the process for that would outlive the test, and write to the user's cache
   /// folder.
-  private static final Map<String, String> VARIABLES =
+  static final Map<String, String> VARIABLES =
       Map.of("GOFLAGS", "-trimpath -vet=off", "BINNACLE_FAST_START", "false");
 
   @TempDir static Path folder;

@@ -1,0 +1,222 @@
+package binnacletest
+
+import (
+	"crypto/tls"
+	"encoding/json"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+const settingsPath = "/api/v1/namespaces/default/configmaps/settings"
+
+var _ T = testing.TB(nil)
+
+func configMap(color string) string {
+	return "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {color: " + color + "}}"
+}
+
+func TestForksStartFromTheTemplateAndAreIndependent(t *testing.T) {
+	directory := t.TempDir()
+	write(t, filepath.Join(directory, "settings.yaml"), configMap("red"))
+	write(t, filepath.Join(directory, "README.md"), "not: [a manifest")
+	template := NewTemplate(Manifests(directory), Flags("--kubernetes-version=1.35"))
+	first, second := template.Fork(t), template.Fork(t)
+	if err := template.Close(); err != nil {
+		t.Fatal(err)
+	}
+
+	first.ApplyYAML(configMap("blue"))
+	before := first.Now()
+	first.Advance(time.Hour)
+	first.AwaitQuiescence()
+
+	changes := first.History(settingsPath)
+	if len(changes) != 1 || changes[0].Verb != "apply" {
+		t.Fatalf("got the changes %+v, want one apply to the template's object", changes)
+	}
+	contains(t, string(changes[0].Object), `"color":"blue"`)
+	contains(t, first.Timeline(), settingsPath)
+	contains(t, first.KubernetesVersion(), "1.35")
+	if changes := second.History(settingsPath); len(changes) != 0 {
+		t.Errorf("the other fork has the changes %+v", changes)
+	}
+	if advanced := first.Fork(t).Now().Sub(before); advanced < time.Hour {
+		t.Errorf("the clock of a fork is %v ahead, want its parent's hour", advanced)
+	}
+	kubeconfig, err := os.ReadFile(second.KubeconfigPath())
+	if err != nil {
+		t.Fatal(err)
+	}
+	contains(t, string(kubeconfig), second.Server())
+}
+
+func TestAFailedTestLogsItsRequestsAndLosesItsControlPlane(t *testing.T) {
+	var server string
+	output := record(t, func(t T) {
+		plane := New(t)
+		server = plane.Server()
+		plane.Inject(Fault{Verb: "patch", Resource: "configmaps", Times: 1, Effect: Refuse(409)})
+		plane.ApplyYAML(configMap("red"))
+	})
+
+	contains(t, output, "error: binnacletest: cannot apply the manifests", "409 patch", "(fault: Refuse")
+	h, _ := findHost()
+	if _, err := find(h, server); err == nil {
+		t.Errorf("%s is still listed", server)
+	}
+}
+
+func TestAttachedTestsReportAndRemoveTheirOwnRules(t *testing.T) {
+	plane := New(t)
+	t.Setenv(urlVariable, plane.host.url)
+	t.Setenv(tokenVariable, plane.host.token)
+
+	output := record(t, func(t T) {
+		attached := Attach(t, plane.Server()+"/")
+		attached.Inject(Fault{Verb: "patch", Resource: "configmaps", Effect: FailAfterCommit(500)})
+		attached.Inject(Fault{Verb: "get", Resource: "secrets", Effect: Delay(time.Millisecond)}).Remove()
+	})
+	contains(t, output, "error: binnacletest: no request matched", `"patch" on "configmaps"`, `"get" on "secrets"`)
+
+	output = record(t, func(t T) {
+		attached := Attach(t, plane.Server())
+		attached.ApplyYAML(configMap("red"))
+		for _, effect := range []Effect{DelayEvents(time.Second), DropWatch(0), ExpireWatch(1)} {
+			fault := Fault{Verb: "watch", Resource: "pods", Namespace: "a", Name: "b", User: "c", Effect: effect}
+			if matched := attached.Inject(fault).Matched(); matched != 0 {
+				t.Errorf("%v matched %d requests", effect, matched)
+			}
+		}
+	})
+	if output != "" {
+		t.Errorf("a test that read its rules reported: %s", output)
+	}
+
+	contains(t, record(t, func(t T) { Attach(t, plane.host.url) }), "runs no control plane there")
+	contains(t, record(t, func(t T) { Attach(t, "") }), "is empty")
+	t.Setenv(urlVariable, "")
+	contains(t, record(t, func(t T) { Attach(t, plane.Server()) }), "binnacle envtest -- go test")
+}
+
+func TestWebhooksAreRedirected(t *testing.T) {
+	plane := New(t)
+	directory := plane.WebhookCertDir()
+	certificate, err := tls.LoadX509KeyPair(filepath.Join(directory, "tls.crt"), filepath.Join(directory, "tls.key"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		var review struct{ Request struct{ UID string } }
+		if err := json.NewDecoder(r.Body).Decode(&review); err != nil {
+			t.Error(err)
+		}
+		w.Header().Set("Content-Type", "application/json")
+		fmt.Fprintf(w, `{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
+			"response": {"uid": %q, "allowed": false, "status": {"message": "no colors"}}}`, review.Request.UID)
+	}))
+	server.TLS = &tls.Config{Certificates: []tls.Certificate{certificate}}
+	server.StartTLS()
+	defer server.Close()
+	plane.ApplyYAML(`
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: colors}
+webhooks:
+- name: colors.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig: {service: {namespace: system, name: webhooks}}
+  rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]
+`)
+
+	plane.RedirectWebhooks(server.Listener.Addr().(*net.TCPAddr).Port)
+
+	contains(t, record(t, func(t T) { plane.Fork(t).ApplyYAML(configMap("red")) }), "no colors")
+}
+
+func TestBadOptionsEndTheTest(t *testing.T) {
+	directory := t.TempDir()
+	contains(t, record(t, func(t T) { New(t, Manifests(directory)) }), "has no .yaml")
+	file := filepath.Join(directory, "latin1.yaml")
+	contains(t, record(t, func(t T) { New(t, Manifests(file)) }), "no such file")
+	write(t, file, configMap("gr\xfcn"))
+	contains(t, record(t, func(t T) { New(t, Manifests(file)) }), "latin1.yaml is not UTF-8")
+	contains(t, record(t, func(t T) { New(t, Flags("--no-such-flag")) }), "--no-such-flag")
+}
+
+func TestAHostThatCannotStartIsExplained(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "binnacle")
+	t.Setenv("BINNACLE", program)
+	_, err := startHost()
+	contains(t, fmt.Sprint(err), program, "install Binnacle")
+
+	write(t, program, "#!/bin/sh\necho 'no Java' >&2; exit 3")
+	_, err = startHost()
+	contains(t, fmt.Sprint(err), "exit status 3\nno Java")
+}
+
+// recorder is a test whose failures are recorded instead of reported.
+type recorder struct {
+	*testing.T
+	output   strings.Builder
+	failed   bool
+	cleanups []func()
+}
+
+// record runs a test with its cleanups, and returns its output.
+func record(t *testing.T, test func(T)) string {
+	r := &recorder{T: t}
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		defer func() {
+			for _, cleanup := range slices.Backward(r.cleanups) {
+				cleanup()
+			}
+		}()
+		test(r)
+	}()
+	<-done
+	return r.output.String()
+}
+
+func (r *recorder) Cleanup(cleanup func()) { r.cleanups = append(r.cleanups, cleanup) }
+
+func (r *recorder) Failed() bool { return r.failed }
+
+func (r *recorder) Logf(format string, args ...any) { fmt.Fprintf(&r.output, format+"\n", args...) }
+
+func (r *recorder) Errorf(format string, args ...any) {
+	r.failed = true
+	r.Logf("error: "+format, args...)
+}
+
+func (r *recorder) Fatalf(format string, args ...any) {
+	r.Errorf(format, args...)
+	runtime.Goexit()
+}
+
+func contains(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("%q is missing in:\n%s", part, text)
+		}
+	}
+}
+
+func write(t *testing.T, file, content string) {
+	t.Helper()
+	if err := os.WriteFile(file, []byte(content), 0o700); err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,3 @@
+module binnacle.io/binnacletest
+
+go 1.24

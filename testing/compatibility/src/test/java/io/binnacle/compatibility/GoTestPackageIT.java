@@ -1,0 +1,74 @@
+package io.binnacle.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
+import io.binnacle.testing.Tier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the tests of the Go package `binnacletest` and of its example.
+@Tag(Tier.FULL)
+class GoTestPackageIT {
+  private static final Path PACKAGE = Checkout.resolve("testing/clients/go");
+  private static final List<String> GO_TEST = List.of("go", "test", "-count=1", "-v");
+
+  @TempDir private Path directory;
+
+  @Test
+  void plainGoTestStartsAHostThatEndsWithIt() throws Exception {
+    Path pid = directory.resolve("pid");
+    Path program = directory.resolve("binnacle");
+    Files.writeString(
+        program,
+        "#!/bin/sh\necho $$ > '%s'\nexec '%s' \"$@\"\n"
+            .formatted(pid, String.join("' '", JarServer.command())));
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+
+    String output = run(PACKAGE, GO_TEST, Map.of("BINNACLE", program.toString()));
+
+    assertThat(output).contains("--- PASS: TestForks");
+    long host = Long.parseLong(Files.readString(pid).strip());
+    // A zombie has no command.
+    Polling.eventually(() -> ProcessHandle.of(host).flatMap(h -> h.info().command()).isEmpty());
+  }
+
+  @Test
+  void theExamplePassesUnderEnvtest() throws Exception {
+    List<String> command = new ArrayList<>(JarServer.command());
+    command.addAll(List.of("envtest", "--"));
+    command.addAll(GO_TEST);
+
+    String output =
+        run(
+            PACKAGE.resolve("example"),
+            command,
+            Map.of("KUBEBUILDER_CONTROLPLANE_START_TIMEOUT", "2m"));
+
+    assertThat(output)
+        .contains("--- PASS: TestStatus", "--- PASS: TestBackup", "--- PASS: TestEnvtest");
+  }
+
+  private static String run(Path module, List<String> command, Map<String, String> variables)
+      throws Exception {
+    GoProgram.require();
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.putAll(EnvtestIT.VARIABLES);
+    ProcessResult ended =
+        ProcessResult.of(command, module, environment, "", Duration.ofMinutes(15));
+    assertThat(ended.status()).as("%s%s", ended.out(), ended.err()).isZero();
+    return ended.out();
+  }
+}
