@@ -1,6 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.CooperativeYield;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// [#get] and [#list] fail with `NOT_READY`. Thread-safe.
 public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CachedObjectReader.class);
-  private static final long POLL_SECONDS = 60;
+  private static final long DECRYPTION_RETRY_SECONDS = 60;
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 10_000;
   private static final long MAX_DELIVERY_SECONDS = 5;
@@ -40,8 +41,8 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private final ServerTime time;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Signalled when the store or the served resources change, and when a watch is closed.
-  private final Condition changed;
+  /// Signalled when a watch is closed, to end its pause after a failure.
+  private final Condition pauseEnd;
 
   /// Signalled when an observer of `awaited` has received changes, and when any observer has
   /// received all existing objects.
@@ -50,8 +51,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   /// The watches whose observers receive a write before its response is sent.
   private final List<RestartingWatch> awaited = new CopyOnWriteArrayList<>();
 
-  /// The watches whose observers have not received all existing objects yet.
-  private final List<RestartingWatch> starting = new CopyOnWriteArrayList<>();
+  private final List<RestartingWatch> watches = new CopyOnWriteArrayList<>();
 
   private volatile @Nullable ObjectStore store;
   private volatile boolean closed;
@@ -66,7 +66,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       Supplier<ResourceCatalog> catalog, CompletionStage<ObjectStore> loaded, ServerTime time) {
     this.catalog = catalog;
     this.time = time;
-    this.changed = time.idleCondition(lock);
+    this.pauseEnd = time.idleCondition(lock);
     var _ = loaded.thenAccept(this::onLoaded);
   }
 
@@ -79,10 +79,13 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   /// Wakes the watches that wait. Must be called when the served resources have changed, since a
   /// watch may wait for its resource to be served.
   public void wakeWatches() {
+    watches.forEach(RestartingWatch::wake);
+  }
+
+  private void signalAll(Condition condition) {
     lock.lock();
     try {
-      changed.signalAll();
-      delivered.signalAll();
+      condition.signalAll();
     } finally {
       lock.unlock();
     }
@@ -177,14 +180,14 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   /// requests find authorizers and the like complete.
   public void awaitSynced() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_DELIVERY_SECONDS);
-    for (RestartingWatch watch : starting) {
+    for (RestartingWatch watch : watches) {
       watch.await(delivered, watch::synced, end - System.nanoTime());
     }
   }
 
   private RestartingWatch start(RestartingWatch watch) {
-    starting.add(watch);
-    Thread.ofVirtual().name("follow-" + watch.resource.resource()).start(time.asWork(watch::run));
+    watches.add(watch);
+    watch.wake();
     return watch;
   }
 
@@ -200,14 +203,16 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    wakeWatches();
+    watches.forEach(RestartingWatch::close);
   }
 
   /// Reports the objects of one resource and their changes to an observer, and starts again after
-  /// each interruption. While the resource is not served, it has no objects.
+  /// each interruption. While the resource is not served, it has no objects. Has a thread of its
+  /// own while there is something to report, so that a slow observer delays no other.
   private final class RestartingWatch implements Following {
     private final GroupVersionResource resource;
     private final Observer observer;
+    private final OnDemandThreads thread;
     private volatile boolean synced;
     private volatile boolean ended;
 
@@ -216,88 +221,109 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
 
     private volatile @Nullable Watcher current;
 
+    private boolean isRestart;
+
+    /// Whether the observer was last told that the resource, which is not served, has no objects.
+    private boolean isAwaitingResource;
+
+    private int failures;
+
     RestartingWatch(GroupVersionResource resource, Observer observer) {
       this.resource = resource;
       this.observer = observer;
+      this.thread =
+          new OnDemandThreads("follow-" + resource.resource(), 1, time::asWork, this::report);
     }
 
-    void run() {
-      boolean restarting = false;
-      int failures = 0;
+    /// Tries to start, unless there is a watcher: that ends by itself if its resource changes.
+    void wake() {
+      if (current == null && store != null) {
+        thread.signal();
+      }
+    }
+
+    private void report() {
+      ObjectStore loaded = store;
+      if (loaded == null || !loaded.isReady() || isEnded()) {
+        return;
+      }
       try {
-        while (awaitStore()) {
-          if (restarting) {
-            observer.restarted();
-          }
-          restarting = true;
-          Optional<ResourceDefinition> definition = findDefinition(resource);
-          if (definition.isEmpty()) {
-            reportSynced();
-            awaitResource();
-            continue;
-          }
-          try (Watcher watcher = watch(definition.get())) {
-            current = watcher;
-            failures = 0;
-            follow(definition.get(), watcher);
-          } catch (ApiException unavailable) {
-            failures++;
-            pause(failures);
-          } catch (RuntimeException defect) {
-            // Starts again: otherwise the observer would get no further changes.
-            LOG.atError()
-                .setCause(defect)
-                .addKeyValue("resource", resource.qualifiedResource())
-                .log("an object observer failed; resending all objects to it");
-            failures++;
-            pause(failures);
-          }
+        Watcher watcher = current;
+        if (watcher == null) {
+          start(loaded);
+        } else {
+          deliver(loaded, watcher, /* first= */ false);
         }
+      } catch (ApiException unavailable) {
+        restartAfterPause();
+      } catch (RuntimeException defect) {
+        // Starts again: otherwise the observer would get no further changes.
+        LOG.atError()
+            .setCause(defect)
+            .addKeyValue("resource", resource.qualifiedResource())
+            .log("an object observer failed; resending all objects to it");
+        restartAfterPause();
+      } catch (Error fatal) {
+        // The observer has missed events, so it must not get later ones.
+        close();
+        throw fatal;
+      }
+    }
+
+    private void start(ObjectStore loaded) {
+      Optional<ResourceDefinition> served = findDefinition(resource);
+      if (served.isEmpty() && isAwaitingResource) {
+        return;
+      }
+      isAwaitingResource = false;
+      if (isRestart) {
+        observer.restarted();
+      }
+      isRestart = true;
+      if (served.isEmpty()) {
+        reportSynced();
+        isAwaitingResource = true;
+        return;
+      }
+      Watcher watcher = watch(loaded, served.get());
+      current = watcher;
+      failures = 0;
+      // After `current` is set, so that either this thread or `close` ends the watcher.
+      if (isEnded()) {
+        watcher.close();
+        return;
+      }
+      watcher.onMore(thread::signal);
+      deliver(loaded, watcher, /* first= */ true);
+    }
+
+    private static Watcher watch(ObjectStore loaded, ResourceDefinition definition) {
+      return loaded.watch(
+          definition,
+          ObjectStore.ALL_NAMESPACES,
+          definition.storage().observedInPart() ? ObjectFilter.READABLE : _ -> true,
+          new ObjectStore.WatchStart.Everything(new ListVersion.Latest()),
+          Deadline.usual());
+    }
+
+    private void restart() {
+      Watcher watcher = current;
+      current = null;
+      if (watcher != null) {
+        watcher.close();
+      }
+      thread.signal();
+    }
+
+    private void restartAfterPause() {
+      // The next run begins only when this one has ended.
+      restart();
+      long millis = Math.min(FIRST_PAUSE_MILLIS << Math.min(failures++, 10), LONGEST_PAUSE_MILLIS);
+      try {
+        await(pauseEnd, () -> false, TimeUnit.MILLISECONDS.toNanos(millis));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-    }
-
-    private Watcher watch(ResourceDefinition definition) {
-      return loadedStore()
-          .watch(
-              definition,
-              ObjectStore.ALL_NAMESPACES,
-              definition.storage().observedInPart() ? ObjectFilter.READABLE : _ -> true,
-              new ObjectStore.WatchStart.Everything(new ListVersion.Latest()),
-              Deadline.usual());
-    }
-
-    private ObjectStore loadedStore() {
-      ObjectStore loaded = store;
-      if (loaded == null) {
-        throw StorageErrors.notLoaded();
-      }
-      return loaded;
-    }
-
-    /// Waits until the store can be read.
-    ///
-    /// @return false when this watch has ended
-    private boolean awaitStore() throws InterruptedException {
-      await(
-          changed,
-          () -> {
-            ObjectStore loaded = store;
-            return loaded != null && loaded.isReady();
-          },
-          Long.MAX_VALUE);
-      return !isEnded();
-    }
-
-    private void awaitResource() throws InterruptedException {
-      await(changed, () -> findDefinition(resource).isPresent(), Long.MAX_VALUE);
-    }
-
-    private void pause(int failures) throws InterruptedException {
-      long millis =
-          Math.min(FIRST_PAUSE_MILLIS << Math.min(failures - 1, 10), LONGEST_PAUSE_MILLIS);
-      await(changed, () -> false, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     /// Waits until the condition holds, the time has passed or this watch has ended.
@@ -318,22 +344,9 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       return ended || closed;
     }
 
-    private void follow(ResourceDefinition definition, Watcher watcher)
-        throws InterruptedException {
-      boolean first = true;
-      while (!isEnded()
-          && deliver(watcher.poll(first ? 0 : POLL_SECONDS, TimeUnit.SECONDS), first)) {
-        first = false;
-        // Without this, a key that is back is noticed only when a client reads the resource.
-        loadedStore().retryUnreadable(definition);
-      }
-    }
-
-    /// Passes events on to the observer. This is a separate method so that the thread does not keep
-    /// the events in memory while it waits for the next ones: the first batch has all objects.
-    ///
-    /// @return false when the watch has ended
-    private boolean deliver(Watcher.Batch batch, boolean first) {
+    /// Passes all events that wait on to the observer.
+    private void deliver(ObjectStore loaded, Watcher watcher, boolean first) {
+      Watcher.Batch batch = watcher.take(Integer.MAX_VALUE);
       for (int i = 0; i < batch.events().size(); i++) {
         CooperativeYield.giveWayAt(i);
         notifyObserver(batch.events().get(i));
@@ -343,19 +356,15 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       }
       if (batch.revision() > deliveredRevision) {
         deliveredRevision = batch.revision();
-        signalDelivery();
-      }
-      return !batch.ended();
-    }
-
-    private void signalDelivery() {
-      if (awaited.contains(this)) {
-        lock.lock();
-        try {
-          delivered.signalAll();
-        } finally {
-          lock.unlock();
+        if (awaited.contains(this)) {
+          signalAll(delivered);
         }
+      }
+      if (batch.ended()) {
+        restart();
+      } else if (findDefinition(resource).filter(loaded::retryUnreadable).isPresent()) {
+        // Without this, a key that is back is noticed only when a client reads the resource.
+        watcher.callListenerAfter(TimeUnit.SECONDS.toNanos(DECRYPTION_RETRY_SECONDS));
       }
     }
 
@@ -386,14 +395,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     private void reportSynced() {
       observer.synced();
       synced = true;
-      if (starting.remove(this)) {
-        lock.lock();
-        try {
-          delivered.signalAll();
-        } finally {
-          lock.unlock();
-        }
-      }
+      signalAll(delivered);
     }
 
     private void notifyObserver(WatchEvent event) {
@@ -416,12 +418,14 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     public void close() {
       ended = true;
       awaited.remove(this);
-      starting.remove(this);
+      watches.remove(this);
+      thread.close();
       Watcher watcher = current;
       if (watcher != null) {
         watcher.close();
       }
-      wakeWatches();
+      signalAll(pauseEnd);
+      signalAll(delivered);
     }
   }
 }

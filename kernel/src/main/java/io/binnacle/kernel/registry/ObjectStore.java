@@ -492,9 +492,13 @@ public final class ObjectStore implements AutoCloseable {
 
   /// Loads the objects of a resource again if one that could not be decrypted can be decrypted now.
   /// Every read does this too.
-  void retryUnreadable(ResourceDefinition resource) {
+  ///
+  /// @return whether some objects still cannot be decrypted
+  boolean retryUnreadable(ResourceDefinition resource) {
     try {
-      cache.retryUnreadable(resource, cache.cacheOf(resource));
+      ResourceCache objects = cache.cacheOf(resource);
+      cache.retryUnreadable(resource, objects);
+      return !objects.unreadable().isEmpty();
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -294,11 +293,10 @@ final class ResourceCache {
     }
   }
 
-  /// Records that a commit has written an object that cannot be decrypted, and ends the watches
-  /// that would miss that change.
+  /// Records that a commit has written an object that cannot be decrypted.
   void markUnreadable(ObjectKey key, String reason) {
     unreadable.add(key, reason);
-    endWatches(watcher -> watcher.maySelect(key));
+    forEachWatcher(watcher -> watcher.noticeUnreadable(key));
   }
 
   /// Returns the change in the served version; empty if the object cannot be converted, which then
@@ -474,13 +472,13 @@ final class ResourceCache {
   }
 
   void endWatches() {
-    endWatches(_ -> true);
+    forEachWatcher(Watcher::close);
   }
 
-  private void endWatches(Predicate<Watcher> affected) {
+  private void forEachWatcher(Consumer<Watcher> action) {
     lock.lock();
     try {
-      watchers.all().stream().filter(affected).forEach(Watcher::close);
+      watchers.all().forEach(action);
     } finally {
       lock.unlock();
     }

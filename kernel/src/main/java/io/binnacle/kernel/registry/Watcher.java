@@ -76,9 +76,14 @@ public final class Watcher implements AutoCloseable {
     return filter.indexedField();
   }
 
-  /// See [ObjectFilter#maySelect].
-  boolean maySelect(ObjectKey key) {
-    return (namespace.isEmpty() || namespace.equals(key.namespace())) && filter.maySelect(key);
+  /// Ends the watch if it [may select][ObjectFilter#maySelect] an object that cannot be decrypted.
+  /// Otherwise calls the listener, whose owner may want to retry the object later.
+  void noticeUnreadable(ObjectKey key) {
+    if ((namespace.isEmpty() || namespace.equals(key.namespace())) && filter.maySelect(key)) {
+      close();
+    } else {
+      listener.run();
+    }
   }
 
   /// Adds the initial events: the existing objects, or the changes since the revision from which

@@ -2,28 +2,146 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.catalog.MadeUpResource;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.TestRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(60)
 class CachedObjectReaderTest {
+  private static final GroupVersionResource GIZMOS = RegistryFixture.GIZMOS.address();
+
+  /// Records its calls, and the thread of the last one.
+  private static class Recorder implements ObjectReader.Observer {
+    final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+    volatile Thread thread = Thread.currentThread();
+
+    private void record(String call) {
+      thread = Thread.currentThread();
+      calls.add(call);
+    }
+
+    @Override
+    public void changed(ObjectKey key, ObjectValue object) {
+      record(key.name() + "=" + object.text("data", "text").orElseThrow());
+    }
+
+    @Override
+    public void removed(ObjectKey key) {
+      record("removed " + key.name());
+    }
+
+    @Override
+    public void synced() {
+      record("synced");
+    }
+
+    @Override
+    public void restarted() {
+      record("restarted");
+    }
+
+    void expect(String... expected) throws InterruptedException {
+      for (String call : expected) {
+        assertThat(calls.take()).isEqualTo(call);
+      }
+    }
+  }
+
+  private static CachedObjectReader readerOf(
+      RegistryFixture registry, Supplier<ResourceCatalog> catalog) {
+    return new CachedObjectReader(
+        catalog, CompletableFuture.completedStage(registry.store), ServerTime.system());
+  }
+
+  @Test
+  void anObserverGetsEveryChangeInOrderAndHasNoThreadInBetween() throws Exception {
+    Random random = new Random(TestRun.current().seed(CachedObjectReaderTest.class));
+    Recorder observer = new Recorder();
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG);
+        ObjectReader.Following _ = objects.follow(GIZMOS, observer)) {
+      observer.expect("synced");
+      for (int round = 0; round < 100; round++) {
+        List<String> expected = new ArrayList<>();
+        for (int i = random.nextInt(1, 6); i > 0; i--) {
+          registry.put("ns/a", true, round + "." + i);
+          expected.add("a=" + round + "." + i);
+        }
+        observer.expect(expected.toArray(String[]::new));
+        if (random.nextBoolean()) {
+          observer.thread.join();
+        }
+      }
+    }
+  }
+
+  @Test
+  void anObserverThatFailsGetsAllObjectsAgain() throws Exception {
+    Recorder observer =
+        new Recorder() {
+          @Override
+          public void removed(ObjectKey key) {
+            throw new IllegalStateException("broken");
+          }
+        };
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
+      registry.create("ns/a", "1");
+      registry.create("ns/b", "2");
+      var _ = objects.follow(GIZMOS, observer);
+      observer.expect("a=1", "b=2", "synced");
+
+      registry.delete("ns/a");
+
+      observer.expect("restarted", "b=2", "synced");
+    }
+  }
+
+  @Test
+  void aResourceHasNoObjectsUntilItIsServed() throws Exception {
+    Recorder observer = new Recorder();
+    AtomicReference<ResourceCatalog> catalog =
+        new AtomicReference<>(
+            ResourceCatalog.of(
+                KubernetesRelease.DEFAULT.defaults(), List.of(), MadeUpResource.CATALOG.schemas()));
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, catalog::get);
+        ObjectReader.Following _ = objects.followWhenServed(GIZMOS, observer)) {
+      registry.create("ns/a", "1");
+      observer.expect("synced");
+      objects.wakeWatches();
+
+      catalog.set(MadeUpResource.CATALOG);
+      objects.wakeWatches();
+
+      observer.expect("restarted", "a=1", "synced");
+    }
+  }
+
   @Test
   void aNameWithASlashDoesNotReachIntoANamespace() throws Exception {
-    GroupVersionResource gizmos = RegistryFixture.GIZMOS.address();
     try (RegistryFixture registry = new RegistryFixture();
-        CachedObjectReader objects =
-            new CachedObjectReader(
-                () -> MadeUpResource.CATALOG,
-                CompletableFuture.completedStage(registry.store),
-                ServerTime.system())) {
-
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
       registry.create("ns/map", "text");
-      assertThat(objects.get(gizmos, new ObjectKey("ns", "map"))).isPresent();
-      assertThat(objects.get(gizmos, new ObjectKey("", "ns/map"))).isEmpty();
-      assertThat(objects.getCached(gizmos, new ObjectKey("", "ns/map"))).isEmpty();
+      assertThat(objects.get(GIZMOS, new ObjectKey("ns", "map"))).isPresent();
+      assertThat(objects.get(GIZMOS, new ObjectKey("", "ns/map"))).isEmpty();
+      assertThat(objects.getCached(GIZMOS, new ObjectKey("", "ns/map"))).isEmpty();
     }
   }
 }

@@ -100,7 +100,6 @@ public final class ControllerManager {
   /// Runs the controllers of each Lease whenever this server holds it, until interrupted.
   public void run() throws InterruptedException {
     List<Thread> threads = new ArrayList<>();
-    events.writers().forEach(writer -> threads.add(startThread("event-writer", writer::run)));
     leases.forEach(
         (name, lease) ->
             threads.add(
@@ -112,13 +111,15 @@ public final class ControllerManager {
         dependencies.time().join(thread);
       }
     } finally {
-      stopThreads(threads.reversed());
+      threads.forEach(Thread::interrupt);
+      threads.add(startThread("event-writer", () -> events.stop(STOP_TIMEOUT)));
+      awaitThreads(threads);
     }
   }
 
   private void runElection(ControllerLease lease, List<EnabledController> controllers)
       throws InterruptedException {
-    List<Thread> running = new ArrayList<>();
+    Map<ControllerRunner, Thread> starts = new LinkedHashMap<>();
     new LeaderElection(
             lease,
             TermKey.ofLease(lease.name(), candidate),
@@ -129,18 +130,37 @@ public final class ControllerManager {
                 ControllerRunner instance =
                     new ControllerRunner(controller, dependencies, informers, events, term);
                 runnersByName.put(controller.name(), instance);
-                running.add(startThread(controller.name(), instance::run));
+                starts.put(instance, startThread(controller.name(), instance::start));
               }
             },
             () -> {
-              stopThreads(running);
-              running.clear();
+              stopControllers(starts);
+              starts.clear();
               controllers.forEach(controller -> runnersByName.remove(controller.name()));
               informers.release();
             },
             dependencies.metrics(),
             dependencies.time())
         .run();
+  }
+
+  /// Stops all controllers in parallel, since each may take seconds.
+  ///
+  /// @param starts the thread that starts or has started each controller
+  private void stopControllers(Map<ControllerRunner, Thread> starts) {
+    List<Thread> stops = new ArrayList<>();
+    starts.forEach(
+        (runner, start) -> {
+          start.interrupt();
+          stops.add(
+              startThread(
+                  start.getName(),
+                  () -> {
+                    start.join();
+                    runner.stop();
+                  }));
+        });
+    awaitThreads(stops);
   }
 
   @FunctionalInterface
@@ -164,9 +184,8 @@ public final class ControllerManager {
                     }));
   }
 
-  private static void stopThreads(List<Thread> threads) {
+  private static void awaitThreads(List<Thread> threads) {
     boolean interrupted = Thread.interrupted();
-    threads.forEach(Thread::interrupt);
     long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
     for (Thread thread : threads) {
       try {

@@ -5,6 +5,7 @@ import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -82,8 +83,11 @@ final class EventRecorder {
     return writers.get(Math.floorMod(hash, WRITERS));
   }
 
-  /// Returns the writers, each of which needs a thread of its own.
-  List<EventWriter> writers() {
-    return writers;
+  /// Drops the Events that are not written yet, and waits for the writes in progress.
+  void stop(Duration timeout) throws InterruptedException {
+    writers.forEach(EventWriter::close);
+    for (EventWriter writer : writers) {
+      writer.awaitEnd(timeout);
+    }
   }
 }

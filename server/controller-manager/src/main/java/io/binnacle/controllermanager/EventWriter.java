@@ -1,6 +1,7 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.controllermanager.EventRecorder.Occurrence;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
@@ -13,14 +14,15 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +57,7 @@ final class EventWriter {
 
   private final Clock clock;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition added;
+  private final OnDemandThreads thread;
 
   /// The Events that wait to be written. Guarded by the lock.
   private final Queue<QueuedWrite> pending = new ArrayDeque<>();
@@ -100,7 +102,7 @@ final class EventWriter {
   EventWriter(ServerTime time, String server) {
     this.series = new EventSeriesWriter(server, names);
     this.clock = time.clock();
-    this.added = time.idleCondition(lock);
+    this.thread = new OnDemandThreads("event-writer", 1, time::asWork, this::writeNext);
   }
 
   /// Queues an Event; drops it if the queue is full.
@@ -130,41 +132,48 @@ final class EventWriter {
         return;
       }
       pending.add(write);
-      added.signal();
+      thread.signal();
     } finally {
       lock.unlock();
     }
   }
 
-  /// Writes Events until interrupted.
-  void run() throws InterruptedException {
-    while (true) {
-      QueuedWrite next = take();
-      try {
-        next.write().run();
-      } catch (SpiException | RuntimeException e) {
-        LOG.atDebug()
-            .addKeyValue("component", next.component())
-            .addKeyValue("reason", next.reason())
-            .addKeyValue("cause", e.toString())
-            .log("cannot write an Event");
-      }
+  private void writeNext() {
+    QueuedWrite next = poll();
+    if (next == null) {
+      return;
     }
-  }
-
-  private QueuedWrite take() throws InterruptedException {
-    lock.lockInterruptibly();
     try {
-      while (true) {
-        QueuedWrite next = pending.poll();
-        if (next != null) {
-          return next;
-        }
-        added.await();
+      next.write().run();
+    } catch (SpiException | RuntimeException e) {
+      LOG.atDebug()
+          .addKeyValue("component", next.component())
+          .addKeyValue("reason", next.reason())
+          .addKeyValue("cause", e.toString())
+          .log("cannot write an Event");
+    }
+  }
+
+  private @Nullable QueuedWrite poll() {
+    lock.lock();
+    try {
+      if (pending.size() > 1) {
+        thread.signal();
       }
+      return pending.poll();
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Begins no further write, and interrupts the one in progress.
+  void close() {
+    thread.close();
+    thread.interrupt();
+  }
+
+  void awaitEnd(Duration timeout) throws InterruptedException {
+    var _ = thread.awaitEnd(timeout);
   }
 
   private void write(PendingEvent event) throws SpiException {

@@ -1,6 +1,7 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.kernel.time.VirtualThreadScope;
@@ -25,9 +26,12 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
         threads -> {
           WorkQueue queue = new WorkQueue(metrics.recorder(name), time);
           metrics.register(name, queue::state);
+          OnDemandThreads dispatcher =
+              new OnDemandThreads(
+                  name, 1, time::asWork, () -> dispatch(name, controller, queue, threads));
           try {
             controller.subscribe(queue);
-            threads.start(() -> dispatch(name, controller, queue, threads));
+            queue.onReady(dispatcher::signal);
             while (true) {
               // Not a delayed key: advancing a test's clock by a day would stop at every resync.
               time.pause(controller.resync(queue));
@@ -36,6 +40,7 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
             throw new IllegalStateException("cannot start the controller " + name, e);
           } finally {
             queue.close();
+            dispatcher.close();
             metrics.unregister(name);
           }
         });
@@ -45,12 +50,9 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
   private static void dispatch(
       String name, ServerController controller, WorkQueue queue, TaskScope.TaskStarter threads) {
     try {
-      while (true) {
-        ObjectKey key = queue.take();
-        threads.start(() -> reconcile(name, controller, queue, key));
-      }
-    } catch (InterruptedException | RejectedExecutionException stopped) {
-      Thread.currentThread().interrupt();
+      queue.poll().ifPresent(key -> threads.start(() -> reconcile(name, controller, queue, key)));
+    } catch (RejectedExecutionException stopped) {
+      // The scope has ended since the key was taken.
     }
   }
 
@@ -65,9 +67,9 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
       // Not a bug, so it is logged only if it persists.
       SpiException failure =
           new SpiException(ErrorKind.UNAVAILABLE, "API", rejected.status().message(), rejected);
-      ControllerRunner.logFailure(name, key, failure, queue.retry(key));
+      ControllerWorkers.logFailure(name, key, failure, queue.retry(key));
     } catch (SpiException | RuntimeException | LinkageError | StackOverflowError e) {
-      ControllerRunner.logFailure(name, key, e, queue.retry(key));
+      ControllerWorkers.logFailure(name, key, e, queue.retry(key));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }

@@ -11,19 +11,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// The queue of keys that a controller must reconcile, like client-go's rate-limited work queue. It
-/// has each key at most once, and no two workers get the same key at a time. Thread-safe.
+/// has each key at most once, and no two workers get the same key at a time. No thread waits for
+/// keys: the queue signals when one is ready. Thread-safe.
 final class WorkQueue implements ReconcileQueue, TimedWork {
   private static final Duration FIRST_RETRY = Duration.ofMillis(5);
 
@@ -31,17 +29,8 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   /// causes no change that it watches.
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
-  /// Some controllers ask for delays of thousands of years, more nanoseconds than a `long` can
-  /// hold. A key that is reconciled too early is simply delayed again.
-  private static final Duration LONGEST_DELAY = Duration.ofDays(365);
-
-  /// Keys with shorter delays, such as after a first failure, count as work that is under way.
-  private static final Duration BRIEF_DELAY = Duration.ofSeconds(1);
-
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed;
   private final ServerTime time;
-  private final List<Runnable> registrations;
   private final Recorder metrics;
 
   /// The keys that wait for a worker, with the time at which they were added.
@@ -58,36 +47,12 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   /// The keys that were added while a worker had them.
   private final Set<ObjectKey> addedWhileRunning = new HashSet<>();
 
-  /// The keys that are due later, in the order of their times.
-  private final TreeSet<Delayed> delayed = new TreeSet<>();
-
-  /// The entry of each key in `delayed`.
-  private final Map<ObjectKey, Delayed> delayedByKey = new HashMap<>();
-
+  private final DelayedKeys delayed;
   private final Map<ObjectKey, Integer> failures = new HashMap<>();
   private long takenKeys;
   private boolean closed;
 
-  /// The worker that waits until the first delayed key is due, so that the others sleep meanwhile;
-  /// null when there is none.
-  private @Nullable Thread timekeeper;
-
-  /// @param brief whether the delay was shorter than [#BRIEF_DELAY]
-  /// @param periodic whether the key was only added by [#addPeriodic]
-  private record Delayed(ObjectKey key, long due, boolean brief, boolean periodic)
-      implements Comparable<Delayed> {
-    /// Combines two entries of a key: the earlier time applies, and a deadline stays one.
-    Delayed merge(Delayed other) {
-      Delayed first = compareTo(other) <= 0 ? this : other;
-      return new Delayed(key, first.due, first.brief, periodic && other.periodic);
-    }
-
-    @Override
-    public int compareTo(Delayed other) {
-      int byTime = Long.signum(due - other.due);
-      return byTime != 0 ? byTime : key.compareTo(other.key);
-    }
-  }
+  private Runnable signal = () -> {};
 
   /// A queue without urgent keys.
   WorkQueue(Recorder metrics, ServerTime time) {
@@ -100,19 +65,26 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     this.isUrgent = isUrgent;
     this.metrics = metrics;
     this.time = time;
-    this.changed = time.idleCondition(lock);
-    this.registrations = List.of(time.register(this), time.registerPeriodic(new PeriodicWork()));
+    this.delayed = new DelayedKeys(time, this);
   }
 
-  private final class PeriodicWork implements TimedWork {
-    @Override
-    public OptionalLong nextDue() {
-      return firstDue(/* periodic= */ true);
+  /// Sets what is called when a key is ready, also for the keys that are ready now. Each call must
+  /// lead to a call of [#poll], but one poll may serve several calls.
+  ///
+  /// @param signal is called with the lock of the queue, so it must not block
+  void onReady(Runnable signal) {
+    lock.lock();
+    try {
+      this.signal = signal;
+      signalIfReady();
+    } finally {
+      lock.unlock();
     }
+  }
 
-    @Override
-    public void runDue() {
-      WorkQueue.this.runDue();
+  private void signalIfReady() {
+    if (!waiting.isEmpty()) {
+      signal.run();
     }
   }
 
@@ -127,7 +99,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   }
 
   private void addLocked(ObjectKey key) {
-    removeDelayed(key);
+    delayed.remove(key);
     if (closed || waiting.containsKey(key)) {
       return;
     }
@@ -146,14 +118,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     if (isUrgent.test(key)) {
       urgent.add(key);
     }
-    changed.signal();
-  }
-
-  private void removeDelayed(ObjectKey key) {
-    Delayed existing = delayedByKey.remove(key);
-    if (existing != null) {
-      delayed.remove(existing);
-    }
+    signal.run();
   }
 
   @Override
@@ -161,7 +126,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     addDelayed(key, delay, /* periodic= */ false);
   }
 
-  /// Like [#addAfter], for a heartbeat or a poll: see [ServerTime#registerPeriodic].
+  /// Like [#addAfter], for a heartbeat or a poll: see [ServerTime#schedulePeriodic].
   void addPeriodic(ObjectKey key, Duration delay) {
     addDelayed(key, delay, /* periodic= */ true);
   }
@@ -171,102 +136,44 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     try {
       if (!delay.isPositive()) {
         addLocked(key);
-        return;
-      }
-      if (closed || waiting.containsKey(key)) {
-        return;
-      }
-      Duration limited = delay.compareTo(LONGEST_DELAY) < 0 ? delay : LONGEST_DELAY;
-      Delayed added =
-          new Delayed(
-              key,
-              time.nanoTime() + limited.toNanos(),
-              limited.compareTo(BRIEF_DELAY) < 0,
-              periodic);
-      Delayed existing = delayedByKey.get(key);
-      Delayed next = existing == null ? added : existing.merge(added);
-      if (!next.equals(existing)) {
-        removeDelayed(key);
-        delayedByKey.put(key, next);
-        delayed.add(next);
-        if (delayed.first().equals(next)) {
-          // The thread that wakes up waits for this key. The present timekeeper would wake up too
-          // late.
-          timekeeper = null;
-          changed.signal();
-        }
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /// Waits for a key. The caller must pass it to [#finish] or [#retry] afterwards.
-  ///
-  /// @throws InterruptedException also when the queue is closed
-  ObjectKey take() throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      while (true) {
-        if (closed) {
-          throw new InterruptedException("the queue is closed");
-        }
+      } else if (!closed && !waiting.containsKey(key)) {
         long now = time.nanoTime();
-        addDue(now);
-        if (!waiting.isEmpty()) {
-          ObjectKey first = urgent.isEmpty() ? waiting.firstEntry().getKey() : urgent.removeFirst();
-          long added = Objects.requireNonNull(waiting.remove(first));
-          running.put(first, now);
-          takenKeys++;
-          metrics.recordWait(Duration.ofNanos(now - added));
-          if (!waiting.isEmpty() || (timekeeper == null && !delayed.isEmpty())) {
-            changed.signal();
-          }
-          return first;
-        }
-        if (delayed.isEmpty() || timekeeper != null) {
-          changed.await();
-        } else {
-          Thread self = Thread.currentThread();
-          timekeeper = self;
-          try {
-            var _ = changed.awaitNanos(delayed.first().due() - now);
-          } finally {
-            if (self.equals(timekeeper)) {
-              timekeeper = null;
-            }
-          }
-        }
+        delayed.add(key, now, delay, periodic);
+        delayed.update(now, this::addLocked);
       }
-    } catch (InterruptedException e) {
-      // Another worker must wait for delayed keys now.
-      changed.signal();
-      throw e;
     } finally {
       lock.unlock();
     }
   }
 
-  private void addDue(long now) {
-    while (!delayed.isEmpty() && delayed.first().due() - now <= 0) {
-      addLocked(delayed.first().key());
+  /// Takes the next key that is ready, and signals again if another one is. The caller must pass
+  /// the key to [#finish] or [#retry] afterwards.
+  Optional<ObjectKey> poll() {
+    lock.lock();
+    try {
+      long now = time.nanoTime();
+      // Under load, the thread of a timer may get its turn long after the workers.
+      delayed.update(now, this::addLocked);
+      if (waiting.isEmpty()) {
+        return Optional.empty();
+      }
+      ObjectKey first = urgent.isEmpty() ? waiting.firstEntry().getKey() : urgent.removeFirst();
+      long added = Objects.requireNonNull(waiting.remove(first));
+      running.put(first, now);
+      takenKeys++;
+      metrics.recordWait(Duration.ofNanos(now - added));
+      signalIfReady();
+      return Optional.of(first);
+    } finally {
+      lock.unlock();
     }
   }
 
   @Override
   public OptionalLong nextDue() {
-    return firstDue(/* periodic= */ false);
-  }
-
-  private OptionalLong firstDue(boolean periodic) {
     lock.lock();
     try {
-      for (Delayed entry : delayed) {
-        if (entry.periodic() == periodic) {
-          return OptionalLong.of(entry.due());
-        }
-      }
-      return OptionalLong.empty();
+      return delayed.nextDeadline();
     } finally {
       lock.unlock();
     }
@@ -276,7 +183,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   public void runDue() {
     lock.lock();
     try {
-      addDue(time.nanoTime());
+      delayed.update(time.nanoTime(), this::addLocked);
     } finally {
       lock.unlock();
     }
@@ -286,8 +193,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   public boolean isUnderWay() {
     lock.lock();
     try {
-      long end = time.nanoTime() + BRIEF_DELAY.toNanos();
-      return delayed.stream().takeWhile(entry -> entry.due() - end < 0).anyMatch(Delayed::brief);
+      return delayed.hasBriefDelay();
     } finally {
       lock.unlock();
     }
@@ -297,7 +203,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   OptionalLong takenKeysIfIdle() {
     lock.lock();
     try {
-      return waiting.isEmpty() && running.isEmpty() && !isUnderWay()
+      return waiting.isEmpty() && running.isEmpty() && !delayed.hasBriefDelay()
           ? OptionalLong.of(takenKeys)
           : OptionalLong.empty();
     } finally {
@@ -366,17 +272,14 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     }
   }
 
-  /// Ends all calls of [#take].
+  /// Drops the keys that no worker has, and all that are added later.
   void close() {
-    registrations.forEach(Runnable::run);
     lock.lock();
     try {
       closed = true;
       waiting.clear();
       urgent.clear();
       delayed.clear();
-      delayedByKey.clear();
-      changed.signalAll();
     } finally {
       lock.unlock();
     }

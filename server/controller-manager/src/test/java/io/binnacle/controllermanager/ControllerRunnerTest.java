@@ -1,10 +1,12 @@
 package io.binnacle.controllermanager;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.SpiException;
@@ -18,9 +20,11 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -82,16 +86,10 @@ class ControllerRunnerTest {
     }
   }
 
-  private static Thread run(ControllerRunner running) {
-    return Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                running.run();
-              } catch (InterruptedException ended) {
-                Thread.currentThread().interrupt();
-              }
-            });
+  private ControllerRunner started(Controller controller) throws InterruptedException {
+    ControllerRunner runner = runnerOf(controller);
+    runner.start();
+    return runner;
   }
 
   /// Ignores interrupts until it is released, and then writes.
@@ -130,13 +128,13 @@ class ControllerRunnerTest {
     StubbornController controller = new StubbornController();
     ControllerRunner runner = runnerOf(controller);
     assertThat(runner.isIdle()).isFalse();
-    Thread thread = run(runner);
+    runner.start();
     controller.started.await();
     assertThat(runner.isIdle()).isFalse();
     controller.released.countDown();
     awaitIdle(runner);
     assertThat(controller.failure).isCompletedWithValue("none");
-    thread.interrupt();
+    runner.stop();
   }
 
   @Test
@@ -144,13 +142,12 @@ class ControllerRunnerTest {
     isPaused.set(true);
     StubbornController controller = new StubbornController();
     controller.released.countDown();
-    ControllerRunner runner = runnerOf(controller);
-    Thread thread = run(runner);
+    ControllerRunner runner = started(controller);
     awaitIdle(runner);
     assertThat(controller.started.getCount()).isOne();
     isPaused.set(false);
     assertThat(controller.failure.get()).isEqualTo("none");
-    thread.interrupt();
+    runner.stop();
   }
 
   @Test
@@ -183,20 +180,75 @@ class ControllerRunnerTest {
         closed.countDown();
       }
     }
-    Thread thread = run(runnerOf(new Deposed()));
+    ControllerRunner runner = started(new Deposed());
+    eventually(term::hasEnded);
 
-    closed.await();
+    runner.stop();
+
+    assertThat(closed.getCount()).isZero();
     assertThat(attempts).hasValue(1);
-    thread.interrupt();
+    assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8))
+        .contains("workqueue_retries_total{name=\"test\"} 0.0");
+  }
+
+  @Test
+  void workersStartUpToTheLimitAndEndWithTheLastKey() throws Exception {
+    BlockingQueue<Thread> workers = new LinkedBlockingQueue<>();
+    CountDownLatch released = new CountDownLatch(1);
+    class Busy implements Controller {
+      @Override
+      public void setQueue(ReconcileQueue queue) {
+        for (int i = 0; i < 20; i++) {
+          queue.add(new ObjectKey("", "k" + i));
+        }
+      }
+
+      @Override
+      public Result reconcile(ObjectKey key, ControllerClient client) throws InterruptedException {
+        workers.add(Thread.currentThread());
+        released.await();
+        return new Result.Done();
+      }
+    }
+    ControllerRunner runner = started(new Busy());
+    eventually(() -> workers.size() == 5);
+    assertThat(queueMetrics.summaries().getFirst().state().depth()).isEqualTo(15);
+
+    released.countDown();
+
+    eventually(() -> workers.size() == 20 && workers.stream().noneMatch(Thread::isAlive));
+    runner.stop();
+  }
+
+  @Test
+  void aKeyWhoseReconciliationInterruptsItselfIsRetried() throws Exception {
+    CountDownLatch attempts = new CountDownLatch(2);
+    class Interrupting implements Controller {
+      @Override
+      public void setQueue(ReconcileQueue queue) {
+        queue.add(new ObjectKey("default", "a"));
+      }
+
+      @Override
+      public Result reconcile(ObjectKey key, ControllerClient client) throws InterruptedException {
+        attempts.countDown();
+        throw new InterruptedException();
+      }
+    }
+    ControllerRunner runner = started(new Interrupting());
+
+    assertThat(attempts.await(20, TimeUnit.SECONDS)).isTrue();
+    runner.stop();
   }
 
   @Test
   void nobodyWaitsForAControllerThatCannotStart() throws Exception {
     ControllerRunner runner = runnerOf(new BrokenController());
-    Thread thread = run(runner);
-    awaitIdle(runner);
-    assertThat(client.writes).isEmpty();
-    thread.interrupt();
+    try (BackgroundTasks tasks = new BackgroundTasks()) {
+      tasks.start("test", runner::start);
+      awaitIdle(runner);
+      assertThat(client.writes).isEmpty();
+    }
   }
 
   private static final class BrokenController implements Controller {
@@ -221,10 +273,9 @@ class ControllerRunnerTest {
   @Test
   void aControllerThatDoesNotEndIsLeftBehindAndWritesNothingMore() throws Exception {
     StubbornController controller = new StubbornController();
-    Thread thread = run(runnerOf(controller));
+    ControllerRunner runner = started(controller);
     controller.started.await();
-    thread.interrupt();
-    assertThat(thread.join(Duration.ofSeconds(60))).isTrue();
+    runner.stop();
     controller.released.countDown();
     assertThat(controller.failure.get(60, TimeUnit.SECONDS))
         .contains("no longer runs on this server");

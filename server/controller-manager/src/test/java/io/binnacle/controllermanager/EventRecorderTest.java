@@ -8,8 +8,6 @@ import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -53,20 +51,6 @@ class EventRecorderTest {
     WrittenObjects client = new WrittenObjects();
     EventRecorder recorder = new EventRecorder(ServerTime.system(), "here");
     recorder.record(client, "test", new Occurrence(POD, "", EventType.WARNING, "Failed", message));
-    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    try {
-      recorder.writers().forEach(writer -> threads.execute(() -> run(writer)));
-      return Optional.ofNullable(client.writes.poll(10, TimeUnit.SECONDS)).orElseThrow();
-    } finally {
-      threads.shutdownNow();
-    }
-  }
-
-  private static void run(EventWriter writer) {
-    try {
-      writer.run();
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
-    }
+    return Optional.ofNullable(client.writes.poll(10, TimeUnit.SECONDS)).orElseThrow();
   }
 }

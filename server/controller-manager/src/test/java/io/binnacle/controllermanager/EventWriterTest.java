@@ -13,31 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class EventWriterTest {
   private final WrittenObjects client = new WrittenObjects();
   private final EventWriter writer = new EventWriter(ServerTime.system(), "here");
-  private Thread thread;
-
-  @BeforeEach
-  void start() {
-    thread =
-        Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    writer.run();
-                  } catch (InterruptedException ended) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
-  }
 
   @AfterEach
   void stop() {
-    thread.interrupt();
+    writer.close();
   }
 
   private void add(String object, String message) {
@@ -59,13 +43,12 @@ class EventWriterTest {
 
   @Test
   void aWarningGetsThroughAFloodOfNormalEvents() throws Exception {
-    stop();
-    thread.join();
-    for (int i = 0; i < 2000; i++) {
-      add("web", "flood");
+    synchronized (client) {
+      for (int i = 0; i < 2000; i++) {
+        add("web", "flood");
+      }
+      add("web", EventType.WARNING, "broken");
     }
-    add("web", EventType.WARNING, "broken");
-    start();
     for (int i = 0; i < 25; i++) {
       assertThat(next().text("message")).contains("flood");
     }

@@ -1,8 +1,8 @@
 package io.binnacle.controllermanager;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.time.ServerTime;
@@ -11,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,11 +39,11 @@ class WorkQueueTest {
         new WorkQueue(queueMetrics.recorder("urgent"), ServerTime.system(), B::equals);
     preferringB.add(A);
     preferringB.add(B);
-    assertThat(preferringB.take()).isEqualTo(B);
+    assertThat(take(preferringB)).isEqualTo(B);
     preferringB.add(B);
     preferringB.finish(B);
-    assertThat(preferringB.take()).isEqualTo(B);
-    assertThat(preferringB.take()).isEqualTo(A);
+    assertThat(take(preferringB)).isEqualTo(B);
+    assertThat(take(preferringB)).isEqualTo(A);
     preferringB.close();
   }
 
@@ -50,21 +52,21 @@ class WorkQueueTest {
     queue.add(A);
     queue.add(B);
     queue.add(A);
-    assertThat(queue.take()).isEqualTo(A);
-    assertThat(queue.take()).isEqualTo(B);
+    assertThat(take(queue)).isEqualTo(A);
+    assertThat(take(queue)).isEqualTo(B);
     assertThat(queue.state().depth()).isZero();
   }
 
   @Test
   void noOtherWorkerGetsAKeyThatIsBeingReconciled() throws Exception {
     queue.add(A);
-    assertThat(queue.take()).isEqualTo(A);
+    assertThat(take(queue)).isEqualTo(A);
     queue.add(A);
     queue.add(B);
-    assertThat(queue.take()).isEqualTo(B);
+    assertThat(take(queue)).isEqualTo(B);
     assertThat(queue.state().depth()).isZero();
     queue.finish(A);
-    assertThat(queue.take()).as("the change while it was reconciled").isEqualTo(A);
+    assertThat(take(queue)).as("the change while it was reconciled").isEqualTo(A);
     queue.finish(A);
     assertThat(queue.state().depth()).isZero();
   }
@@ -77,33 +79,23 @@ class WorkQueueTest {
     timed.addAfter(A, Duration.ofHours(2));
     timed.addAfter(B, Duration.ofHours(1));
     time.advance(Duration.ofHours(2));
-    assertThat(timed.take()).isEqualTo(B);
-    assertThat(timed.take()).isEqualTo(A);
+    assertThat(take(timed)).isEqualTo(B);
+    assertThat(take(timed)).isEqualTo(A);
     timed.finish(A);
     timed.addAfter(A, Duration.ofHours(1));
     timed.add(A);
-    assertThat(timed.take()).as("a change does not wait for the delay").isEqualTo(A);
+    assertThat(take(timed)).as("a change does not wait for the delay").isEqualTo(A);
   }
 
-  /// Only one of the workers waits for delayed keys. None must be forgotten for that.
+  /// One timer stands for all delayed keys. None must be forgotten for that.
   @Test
   void everyDelayedKeyFindsAWorkerInTime() throws Exception {
     int keys = 200;
     BlockingQueue<ObjectKey> taken = new LinkedBlockingQueue<>();
-    for (int worker = 0; worker < 5; worker++) {
-      Thread.startVirtualThread(
-          () -> {
-            try {
-              while (true) {
-                ObjectKey key = queue.take();
-                taken.add(key);
-                queue.finish(key);
-              }
-            } catch (InterruptedException closed) {
-              // The test has ended.
-            }
-          });
-    }
+    queue.onReady(
+        new OnDemandThreads(
+                "test", 5, UnaryOperator.identity(), () -> queue.poll().ifPresent(taken::add))
+            ::signal);
     queue.addAfter(A, Duration.ofHours(1));
     for (int i = keys; i > 0; i--) {
       queue.addAfter(new ObjectKey("", "k" + i), Duration.ofMillis(i));
@@ -117,13 +109,13 @@ class WorkQueueTest {
   void failuresAreCountedUntilASuccess() throws Exception {
     queue.add(A);
     for (int i = 1; i <= 3; i++) {
-      assertThat(queue.take()).isEqualTo(A);
+      assertThat(take(queue)).isEqualTo(A);
       assertThat(queue.retry(A)).isEqualTo(i);
     }
-    assertThat(queue.take()).isEqualTo(A);
+    assertThat(take(queue)).isEqualTo(A);
     queue.finish(A);
     queue.add(A);
-    assertThat(queue.take()).isEqualTo(A);
+    assertThat(take(queue)).isEqualTo(A);
     assertThat(queue.retry(A)).isEqualTo(1);
     assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8))
         .contains("workqueue_retries_total{name=\"test\"} 4.0")
@@ -131,9 +123,26 @@ class WorkQueueTest {
   }
 
   @Test
-  void closingEndsTheWorkers() {
-    queue.add(A);
-    queue.close();
-    assertThatThrownBy(queue::take).isInstanceOf(InterruptedException.class);
+  void closingDropsTheKeysAndTheirTimers() {
+    ControlledTime time = new ControlledTime(Duration.ZERO);
+    WorkQueue timed = new WorkQueue(queueMetrics.recorder("timed"), time);
+    timed.add(A);
+    timed.addAfter(B, Duration.ofHours(1));
+    timed.addPeriodic(ServerController.ALL, Duration.ofHours(1));
+    assertThat(time.nextDue()).isPresent();
+
+    timed.close();
+
+    timed.add(B);
+    assertThat(timed.poll()).isEmpty();
+    assertThat(time.nextDue()).isEmpty();
+  }
+
+  /// Waits for a key.
+  private static ObjectKey take(WorkQueue from) throws InterruptedException {
+    Semaphore ready = new Semaphore(0);
+    from.onReady(ready::release);
+    ready.acquire();
+    return from.poll().orElseThrow();
   }
 }

@@ -14,8 +14,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 final class WrittenObjects implements ControllerClient {
   final BlockingQueue<ObjectValue> writes = new LinkedBlockingQueue<>();
 
+  /// Synchronized, so that a test can hold up the writer.
   @Override
-  public ObjectValue create(GroupVersionResource resource, String namespace, ObjectValue object) {
+  public synchronized ObjectValue create(
+      GroupVersionResource resource, String namespace, ObjectValue object) {
     writes.add(object);
     return object;
   }

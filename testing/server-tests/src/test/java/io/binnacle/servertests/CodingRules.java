@@ -127,6 +127,7 @@ final class CodingRules {
                               "io.binnacle.grpcclient..",
                               "io.binnacle.kernel.registry..",
                               "io.binnacle.kernel.time..",
+                              "io.binnacle.apimachinery.thread..",
                               "io.binnacle.controllermanager..",
                               "io.binnacle.audit..",
                               "io.binnacle.controllers.hollownode.https..",
