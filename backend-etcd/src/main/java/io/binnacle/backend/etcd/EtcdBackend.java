@@ -56,7 +56,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
     this.directory = new ServerDirectory(context.dataDirectory());
     this.maintenance = new EtcdMaintenance(this, directory);
     this.compaction =
-        new HistoryCompaction(this, new HistoryLimits(config.compactionInterval(), 0), () -> 0);
+        new HistoryCompaction(this, new HistoryLimits(config.compactionInterval(), 0));
   }
 
   @Override

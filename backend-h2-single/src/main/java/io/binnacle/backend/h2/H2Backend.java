@@ -46,7 +46,7 @@ final class H2Backend implements StorageBackend {
     this.whenFailed = whenFailed;
     this.maintenance = new H2Maintenance(this, directory, commitLatencies);
     // Older history is in the tables, not in memory.
-    this.compaction = new HistoryCompaction(this, history, () -> 0);
+    this.compaction = new HistoryCompaction(this, history);
   }
 
   @Override

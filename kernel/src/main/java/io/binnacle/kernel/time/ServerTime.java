@@ -11,6 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
 /// the system's time. In an embedded control plane a test can advance the time, and wait until the
 /// server has no work left: a thread counts as idle while it waits in one of these methods.
 ///
+/// An embedded control plane that nobody [uses][#beginUse] stands by: periodic work, polls, and the
+/// timeouts of pauses and idle conditions wait until the next use or [deadline][#schedule].
+///
 /// Waits in the middle of some work, and timeouts of requests and connections, use
 /// `System.nanoTime` and ordinary conditions.
 public interface ServerTime extends Ticker {
@@ -47,6 +50,23 @@ public interface ServerTime extends Ticker {
 
   /// Pauses a thread that polls for work. May return early.
   void pause(Duration longest) throws InterruptedException;
+
+  /// Like [#pause], but never returns early.
+  ///
+  /// @return whether the server stood by meanwhile
+  default boolean rest(Duration duration) throws InterruptedException {
+    long end = nanoTime() + duration.toNanos();
+    for (long left = duration.toNanos(); left > 0; left = end - nanoTime()) {
+      pause(Duration.ofNanos(left));
+    }
+    return false;
+  }
+
+  /// Keeps the server from standing by until the result is closed. After a standby, waits until the
+  /// heartbeats and polls have caught up, so a request calls this before [#beginWork].
+  default Work beginUse() {
+    return () -> {};
+  }
 
   /// Waits for the end of another thread that waits for work by these methods.
   void join(Thread thread) throws InterruptedException;

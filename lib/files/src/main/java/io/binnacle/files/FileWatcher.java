@@ -4,9 +4,9 @@ import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Loads values from files, and loads them again when the files change. If a changed file cannot be
@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 /// network file systems, and behind the symbolic links by which Kubernetes updates mounted
 /// ConfigMaps and Secrets.
 public final class FileWatcher {
-  private static final long PERIOD_SECONDS = 1;
+  /// The time between two calls of [#reloadChanged].
+  public static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final Meters meters;
   private final List<WatchedFiles<?>> watched = new CopyOnWriteArrayList<>();
@@ -74,14 +75,6 @@ public final class FileWatcher {
       }
     }
     return true;
-  }
-
-  /// Checks the files every second, and reloads those that have changed, until interrupted.
-  public void run() throws InterruptedException {
-    while (true) {
-      TimeUnit.SECONDS.sleep(PERIOD_SECONDS);
-      reloadChanged();
-    }
   }
 
   /// Reloads the files that have changed, but not since the last call, so that no half-written file

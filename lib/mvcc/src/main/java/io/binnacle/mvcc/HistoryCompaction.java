@@ -5,6 +5,7 @@ import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -17,7 +18,7 @@ public final class HistoryCompaction {
 
   private final StorageBackend backend;
   private final HistoryLimits limits;
-  private final LongSupplier memoryLimit;
+  private final Optional<LongSupplier> memoryLimit;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /// The newest revision at the time `measuredAt`. It and all earlier ones were committed by then.
@@ -25,8 +26,18 @@ public final class HistoryCompaction {
 
   private long measuredAt = System.nanoTime();
 
+  /// For a store that does not limit the memory of its history.
+  public HistoryCompaction(StorageBackend backend, HistoryLimits limits) {
+    this(backend, limits, Optional.empty());
+  }
+
   /// @param memoryLimit returns the oldest revision for which there is memory; 0 for all
   public HistoryCompaction(StorageBackend backend, HistoryLimits limits, LongSupplier memoryLimit) {
+    this(backend, limits, Optional.of(memoryLimit));
+  }
+
+  private HistoryCompaction(
+      StorageBackend backend, HistoryLimits limits, Optional<LongSupplier> memoryLimit) {
     this.memoryLimit = memoryLimit;
     this.backend = backend;
     this.limits = limits;
@@ -46,13 +57,16 @@ public final class HistoryCompaction {
     try {
       do {
         compactIfDue();
-      } while (!closed.await(checkInterval().toMillis(), TimeUnit.MILLISECONDS));
+      } while (!closed.await(checkInterval().toNanos(), TimeUnit.NANOSECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   private Duration checkInterval() {
+    if (limits.revisions() == 0 && memoryLimit.isEmpty()) {
+      return limits.age();
+    }
     return limits.age().isZero() || limits.age().compareTo(CHECK_INTERVAL) > 0
         ? CHECK_INTERVAL
         : limits.age();
@@ -63,7 +77,7 @@ public final class HistoryCompaction {
       long newest = backend.store().revision(Consistency.LOCAL);
       long target =
           Math.max(
-              memoryLimit.getAsLong(),
+              memoryLimit.map(LongSupplier::getAsLong).orElse(0L),
               Math.max(newestBeyondAge(newest), newestBeyondCount(newest)));
       if (target > backend.maintenance().compactedRevision() && isLeaderOrStandalone()) {
         backend.maintenance().compact(target);

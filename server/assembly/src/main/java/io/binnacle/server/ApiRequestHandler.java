@@ -4,6 +4,7 @@ import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.RequestPipeline;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.UserInfo;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,8 +13,9 @@ import java.util.function.Supplier;
 /// controllers. Thread-safe.
 ///
 /// @param controllers returns the manager of the controllers; empty while none runs
+/// @param time does not stand by during a request
 record ApiRequestHandler(
-    RequestPipeline pipeline, Supplier<Optional<ControllerManager>> controllers)
+    RequestPipeline pipeline, Supplier<Optional<ControllerManager>> controllers, ServerTime time)
     implements Frontend.Requests {
 
   /// The user for requests of the program that runs the server.
@@ -22,12 +24,16 @@ record ApiRequestHandler(
 
   @Override
   public Response handle(RawRequest request) {
-    return reportRead(request, pipeline.handle(request));
+    try (ServerTime.Work _ = time.beginUse()) {
+      return reportRead(request, pipeline.handle(request));
+    }
   }
 
   @Override
   public Response handleAsAdmin(RawRequest request) {
-    return reportRead(request, pipeline.handleFromProgram(ADMIN, request));
+    try (ServerTime.Work _ = time.beginUse()) {
+      return reportRead(request, pipeline.handleFromProgram(ADMIN, request));
+    }
   }
 
   private Response reportRead(RawRequest request, Response response) {

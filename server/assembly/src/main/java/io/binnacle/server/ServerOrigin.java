@@ -48,13 +48,14 @@ sealed interface ServerOrigin {
         throws SpiException {
       ServerCertificates.reloadOnChange(
           keys.outboundTls(), keys.frontProxy(), peers, runtime.fileWatcher());
-      return CertificateRenewalTask.start(options, runtime.metrics().meters("certificate"));
+      return CertificateRenewalTask.start(
+          options, runtime.metrics().meters("certificate"), runtime.time());
     }
 
     @Override
     default Optional<ServerRotation> createRotation(
         ServerOptions options, ServerRuntime runtime, StorageBackend store) {
-      return Optional.of(new ServerRotation(store, options.dataDirectory(), runtime.clock()));
+      return Optional.of(new ServerRotation(store, options.dataDirectory(), runtime.time()));
     }
   }
 

@@ -108,7 +108,7 @@ final class Startup {
     if (!options.isStoreOnly()) {
       new ControllerChecks(options.controllers(), extensions).atStartup();
     }
-    runtime.background().start("file-watcher", runtime.fileWatcher()::run);
+    runtime.background().start("file-watcher", runtime::watchFiles);
     StorageComponents store = createStore(extensions);
 
     runtime.lifecycle().finishInBackground(() -> finish(api, keys, extensions, store));
@@ -234,7 +234,7 @@ final class Startup {
             .create(listener::address, usage);
     return new Frontend(
         listener,
-        new ApiRequestHandler(components.pipeline(), controllers::current),
+        new ApiRequestHandler(components.pipeline(), controllers::current, runtime.time()),
         Optional.of(components));
   }
 

@@ -4,7 +4,7 @@ import io.binnacle.spi.model.ObjectKey;
 import java.time.Duration;
 
 /// Tells the heartbeats and polls of the built-in controllers from their deadlines. It matters only
-/// when a test advances the clock, which stops at every deadline but may skip periodic work.
+/// in an embedded control plane, which keeps every deadline but may skip periodic work.
 final class PeriodicKeys {
   /// Shorter delays of the controllers that resync are checks after a change.
   private static final Duration SHORTEST_RESYNC = Duration.ofMinutes(5);

@@ -8,6 +8,7 @@ import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embedded.WebhookCertificate;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.ServerTemplate;
@@ -64,7 +65,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
         starter);
   }
 
-  private static EmbeddedServer start(
+  static EmbeddedServer start(
       SharedSettings settings, TestInstrumentation instruments, Starter starter)
       throws SpiException, InterruptedException {
     EmbeddedSettings own = settings.retain();
@@ -117,7 +118,13 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   @Override
   public EmbeddedControlPlane fork() {
     return SeparateThread.call(
-        () -> start(settings, instruments.fork(), (_, environment) -> server.fork(environment)));
+        () -> {
+          // The fork gets fresh Leases.
+          try (ServerTime.Work _ = instruments.beginUse()) {
+            return start(
+                settings, instruments.fork(), (_, environment) -> server.fork(environment));
+          }
+        });
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInterceptor;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Change;
@@ -159,16 +160,23 @@ final class TestInstrumentation implements RequestInterceptor {
 
   private Response controlled(
       Response response, Optional<Effect> effect, Subject subject, RawRequest request) {
+    if (!(response instanceof Response.Watch watch)) {
+      return response;
+    }
     // Without a network connection it is unknown when the program reads the events of a watch.
     boolean countsAsWork = !(request.client() instanceof ProgramConnection);
-    return response instanceof Response.Watch watch
-        ? new Response.Watch(
-            watch.status(),
-            watch.contentType(),
-            watch.headers(),
-            new ControlledWatch(
-                watch.body(), time, effect, countsAsWork, faults.noteWatch(watch.body(), subject)))
-        : response;
+    ServerTime.Work use = request.client().isInternal() ? () -> {} : time.beginUse();
+    Runnable forget = faults.noteWatch(watch.body(), subject);
+    Runnable onClose =
+        () -> {
+          forget.run();
+          use.close();
+        };
+    return new Response.Watch(
+        watch.status(),
+        watch.contentType(),
+        watch.headers(),
+        new ControlledWatch(watch.body(), time, effect, countsAsWork, onClose));
   }
 
   private void record(Commit commit, CommitResult.Committed result) {
@@ -197,7 +205,12 @@ final class TestInstrumentation implements RequestInterceptor {
   /// Returns the instrumentation for a fork of the control plane. Its clock continues from the
   /// present time, and it has no faults and no history.
   TestInstrumentation fork() {
-    return new TestInstrumentation(builtIn, new ControlledTime(time.advanced()));
+    return new TestInstrumentation(builtIn, time.fork());
+  }
+
+  /// Keeps the heartbeats running until the result is closed.
+  ServerTime.Work beginUse() {
+    return time.beginUse();
   }
 
   void advance(Duration duration) {

@@ -6,6 +6,7 @@ import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.nodelifecycle.ZoneEvictions.Finding;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -201,11 +202,18 @@ public final class NodeLifecycleController implements TypedController {
     Duration untilNextPass =
         next.filter(delay -> delay.compareTo(settings.nodeMonitorPeriod()) < 0)
             .orElse(settings.nodeMonitorPeriod());
-    if (next.isPresent() || heartbeats.isAnyOverdue()) {
-      // Makes the next pass a deadline. A test that advances the clock may skip routine passes.
+    if (next.isPresent()
+        || heartbeats.isAnyOverdue()
+        || all.stream().anyMatch(this::mayFallSilent)) {
+      // Makes the next pass a deadline. An embedded control plane may skip routine passes.
       queue.ifPresent(keys -> keys.addAfter(ALL_NODES, untilNextPass));
     }
     return new Result.Again(untilNextPass);
+  }
+
+  /// Hollow nodes skip their heartbeats only together with the routine passes.
+  private boolean mayFallSilent(Node node) {
+    return !HollowNodes.isHollow(node.json()) && !heartbeats.isSilent(node.name());
   }
 
   private Finding find(Node node) {

@@ -40,7 +40,7 @@ public final class MemoryBackend implements StorageBackend {
     this.leases = new MemoryLeases(state, ticker);
     this.store = new MemoryStore(state, leases, commitLatencies);
     this.maintenance = new MemoryMaintenance(state, commitLatencies);
-    this.compaction = new HistoryCompaction(this, limits, () -> 0);
+    this.compaction = new HistoryCompaction(this, limits);
     // The registration is never closed, since the clock is not used after the server has stopped.
     var _ = ticker.register(leases);
   }

@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /// The leases of a [MemoryBackend]. Thread-safe: the monitor of the state guards all fields.
 final class MemoryLeases implements Leases, TimedWork {
 
-  /// The time between two checks for expired leases. Short, since tests can advance the clock.
-  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+  /// The longest wait for the next expiry, which comes sooner than expected if a test advances the
+  /// clock part of the way.
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
   private record ActiveLease(Duration ttl, long deadline) {}
 
@@ -124,8 +126,13 @@ final class MemoryLeases implements Leases, TimedWork {
       try {
         while (state.isOpen()) {
           runDue();
-          state.wait(
-              leases.all().isEmpty() ? 0 : CHECK_INTERVAL.toMillis()); // 0 waits for a grant.
+          OptionalLong due = nextDue();
+          if (due.isPresent()) {
+            long remaining = due.getAsLong() - ticker.nanoTime();
+            TimeUnit.NANOSECONDS.timedWait(state, Math.min(remaining, LONGEST_WAIT.toNanos()));
+          } else {
+            state.wait();
+          }
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

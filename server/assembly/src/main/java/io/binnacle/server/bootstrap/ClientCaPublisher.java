@@ -3,6 +3,7 @@ package io.binnacle.server.bootstrap;
 import io.binnacle.apis.bootstrap.ExtensionApiserverAuthentication;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
 import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -56,10 +57,10 @@ public final class ClientCaPublisher {
   }
 
   /// Keeps this server's entries in the ConfigMap until the thread is interrupted.
-  void run() throws InterruptedException {
+  void run(ServerTime time) throws InterruptedException {
     Optional<String> failure = Optional.empty();
     while (true) {
-      Thread.sleep(failure.isEmpty() ? PERIOD : PERIOD_AFTER_FAILURE);
+      time.rest(failure.isEmpty() ? PERIOD : PERIOD_AFTER_FAILURE);
       boolean failedBefore = failure.isPresent();
       failure = restore();
       if (failure.isPresent() && !failedBefore) {

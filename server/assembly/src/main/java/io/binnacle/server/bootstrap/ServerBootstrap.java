@@ -149,7 +149,7 @@ public final class ServerBootstrap {
 
   /// Starts the tasks that every server has, whichever plugins it runs.
   public void startKernelControllers() {
-    runtime.background().start("client-authorities", clientCas::run);
+    runtime.background().start("client-authorities", () -> clientCas.run(runtime.time()));
     PostStartTasks tasks =
         new PostStartTasks(
             runtime.background(),

@@ -86,7 +86,11 @@ public final class ConfiguredEncryption {
                 runtime.clock(),
                 "encryption",
                 runtime.names().serverId()));
-    runtime.background().start("key-services", new KeyServiceChecks(encryption)::run);
+    if (keyProvider.isPresent()
+        || options.encryption().configurationFile().isPresent()
+        || Files.exists(options.dataDirectory().resolve("pki").resolve(SecretsKeyFile.NAME))) {
+      runtime.background().start("key-services", new KeyServiceChecks(encryption)::run);
+    }
     return encryption;
   }
 

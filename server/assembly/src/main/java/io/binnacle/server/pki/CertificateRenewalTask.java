@@ -7,18 +7,19 @@ import io.binnacle.tls.CertificateExpiry;
 import io.binnacle.tls.CertificateRenewal;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// Renews certificates that are about to expire: checks every few seconds until it is closed.
 public final class CertificateRenewalTask implements AutoCloseable {
-  private static final long PERIOD_SECONDS = 3;
+  private static final Duration PERIOD = Duration.ofSeconds(3);
 
   private final Thread thread;
 
   /// Starts the task. The metrics of the certificates exist when this returns.
-  public static CertificateRenewalTask start(ServerOptions options, Meters meters) {
+  public static CertificateRenewalTask start(
+      ServerOptions options, Meters meters, ServerTime time) {
     List<Path> configuredFiles = new ArrayList<>(options.certificates().certificateFiles());
     options.kubelets().certificateFiles().forEach(configuredFiles::add);
     // Clients verify the server's certificates by their own time, even if this server's is ahead.
@@ -27,10 +28,10 @@ public final class CertificateRenewalTask implements AutoCloseable {
     CertificateExpiry expiry =
         new CertificateExpiry(data.resolve("pki"), configuredFiles, system, meters);
     expiry.updateMetrics();
-    return new CertificateRenewalTask(new CertificateRenewal(data, system, expiry));
+    return new CertificateRenewalTask(new CertificateRenewal(data, system, expiry), time);
   }
 
-  private CertificateRenewalTask(CertificateRenewal renewal) {
+  private CertificateRenewalTask(CertificateRenewal renewal, ServerTime time) {
     thread =
         Thread.ofVirtual()
             .name("certificates")
@@ -38,7 +39,7 @@ public final class CertificateRenewalTask implements AutoCloseable {
                 () -> {
                   try {
                     while (true) {
-                      TimeUnit.SECONDS.sleep(PERIOD_SECONDS);
+                      time.rest(PERIOD);
                       renewal.renewIfDue();
                     }
                   } catch (InterruptedException e) {

@@ -9,6 +9,7 @@ import io.binnacle.files.FileWatcher;
 import io.binnacle.files.HostName;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PkiRotation;
 import java.nio.file.Path;
@@ -23,15 +24,17 @@ public final class ServerRotation {
   private final RotationStore store;
   private final PkiRotation pki;
   private final OldCaClients oldClients;
+  private final ServerTime time;
   private final Clock clock;
 
   /// @param storage need not be started yet
-  public ServerRotation(StorageBackend storage, Path data, Clock clock) {
+  public ServerRotation(StorageBackend storage, Path data, ServerTime time) {
     this.storage = storage;
+    this.time = time;
+    this.clock = time.clock();
     this.store = new RotationStore(storage, HostName::get);
     this.pki = new PkiRotation(data, clock);
     this.oldClients = new OldCaClients(clock);
-    this.clock = clock;
   }
 
   /// Notes the verified client certificate of a request.
@@ -50,8 +53,8 @@ public final class ServerRotation {
   /// a phase changes that file too.
   public void start(
       BackgroundTasks background, FileWatcher watcher, RotationParticipant.Publisher publisher) {
-    background.start(
-        "rotation",
-        new RotationParticipant(store, pki, watcher, oldClients, publisher, clock)::run);
+    RotationParticipant participant =
+        new RotationParticipant(store, pki, watcher, oldClients, publisher, clock);
+    background.start("rotation", () -> participant.run(time));
   }
 }

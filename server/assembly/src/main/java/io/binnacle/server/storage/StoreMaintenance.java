@@ -25,6 +25,7 @@ import io.binnacle.kernel.registry.StaleStoredValues;
 import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.storage.Leadership;
@@ -45,6 +46,7 @@ public final class StoreMaintenance {
   private final StorageBackend storage;
   private final MaintenanceOptions options;
   private final StorageQuota quota;
+  private final ServerTime time;
   private final Clock clock;
   private final Metrics metrics;
   private final HistoryPurge historyPurge;
@@ -63,14 +65,15 @@ public final class StoreMaintenance {
       Optional<EtcdQuota> etcd,
       Supplier<Encryption> encryption,
       ServerIdentity identity,
-      Clock clock,
+      ServerTime time,
       RandomGenerator random,
       Metrics metrics) {
     this.storage = storage;
     this.options = server.maintenance();
     this.backupIdentity = new BackupIdentity(server.dataDirectory());
     this.quota = new StorageQuota(storage, options.quota(), etcd);
-    this.clock = clock;
+    this.time = time;
+    this.clock = time.clock();
     this.metrics = metrics;
     this.identity = identity;
     this.historyPurge = new HistoryPurge(storage, identity.name());
@@ -134,8 +137,8 @@ public final class StoreMaintenance {
   public AutoCloseable start() throws StorageException {
     BackgroundTasks tasks = new BackgroundTasks();
     quota.applyAndCheck();
-    tasks.start("storage-quota", quota::run);
-    tasks.start("history-purge", historyPurge::run);
+    tasks.start("storage-quota", () -> quota.run(time));
+    tasks.start("history-purge", () -> historyPurge.run(time));
     if (storage.leadership().isPresent()) {
       tasks.start("write-keys", writeKeys::run);
     }

@@ -56,7 +56,7 @@ public record StoreServices(
             etcd,
             store.encryption(),
             identity,
-            runtime.clock(),
+            runtime.time(),
             runtime.random(),
             runtime.metrics());
     ServerDoctor doctor =

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Consistency;
@@ -71,16 +72,16 @@ public final class HistoryPurge {
   }
 
   /// Does what is requested, until interrupted.
-  public void run() throws InterruptedException {
+  public void run(ServerTime time) throws InterruptedException {
     while (true) {
       try {
         purgeIfRequested();
-        Thread.sleep(POLL_INTERVAL);
+        time.rest(POLL_INTERVAL);
       } catch (StorageException | RuntimeException e) {
         LOG.atWarn()
             .addKeyValue("cause", e.getMessage())
             .log("cannot remove the history from the store's files; retrying");
-        Thread.sleep(RETRY_DELAY);
+        time.rest(RETRY_DELAY);
       }
     }
   }

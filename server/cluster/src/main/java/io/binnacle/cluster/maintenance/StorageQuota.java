@@ -1,5 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
@@ -91,9 +92,9 @@ public final class StorageQuota {
   }
 
   /// Checks the quota until interrupted.
-  public void run() throws InterruptedException {
+  public void run(ServerTime time) throws InterruptedException {
     while (true) {
-      Thread.sleep(INTERVAL);
+      time.rest(INTERVAL);
       try {
         applyAndCheck();
       } catch (StorageException e) {

@@ -33,12 +33,7 @@ final class RenewalLoop {
     try {
       while (true) {
         lastCause = runLoggingErrors(renew, message, lastCause);
-        long next = time.nanoTime() + interval.toNanos();
-        long remaining = interval.toNanos();
-        while (remaining > 0) {
-          time.pause(Duration.ofNanos(remaining));
-          remaining = next - time.nanoTime();
-        }
+        time.rest(interval);
       }
     } finally {
       // The interrupt that ends the loop must not interrupt the release.

@@ -1,6 +1,7 @@
 package io.binnacle.cluster.rotation;
 
 import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
@@ -74,7 +75,7 @@ public final class RotationParticipant {
   }
 
   /// Follows the store until interrupted.
-  public void run() throws InterruptedException {
+  public void run(ServerTime time) throws InterruptedException {
     while (true) {
       try {
         step();
@@ -90,7 +91,7 @@ public final class RotationParticipant {
         }
         loggedFailure = failure;
       }
-      Thread.sleep(POLL_INTERVAL);
+      time.rest(POLL_INTERVAL);
     }
   }
 

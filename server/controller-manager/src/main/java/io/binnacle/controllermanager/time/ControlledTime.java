@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// A time that passes like the system's, and that a test can advance. It tracks which work the
 /// server is doing. While it is advanced, everything that falls due is done at its own moment, and
 /// in the right order. Thread-safe.
+///
+/// A [Standby] looks to the server like one long step of an advance: each heartbeat and poll runs
+/// late, and once for all the times that it has missed.
 public final class ControlledTime implements ServerTime {
   /// How long [#advance] waits for the end of the current work before it continues anyway. Some
   /// work may never end, such as a request whose webhook does not answer.
@@ -51,15 +55,20 @@ public final class ControlledTime implements ServerTime {
   private final List<TimedWork> timed = new CopyOnWriteArrayList<>();
   private final List<TimedWork> periodic = new CopyOnWriteArrayList<>();
   private final List<StoreProgress> stores = new CopyOnWriteArrayList<>();
-  private final Timers deadlines = new Timers(this::nanoTime, work);
-  private final Timers rounds = new Timers(this::nanoTime, work);
-  private final Timers polls = new Timers(this::nanoTime, work);
+  private final ServerTime system;
+  private final Standby standby;
+  private final Timers deadlines;
+  private final Timers rounds;
+  private final Timers polls;
   private final ReentrantLock pauseLock = new ReentrantLock();
 
   /// The condition of [#pause], which nothing signals.
-  private final Condition pauseEnd = idleCondition(pauseLock);
+  private final Condition pauseEnd;
 
-  private final Clock clock = new AdvancedClock(Clock.systemUTC(), this::advanced);
+  private final Clock clock;
+
+  /// Held while a use begins, so that no client overtakes the one that waits after a standby.
+  private final ReentrantLock entrance = new ReentrantLock();
 
   /// Held by the thread that advances the time or waits for the end of all work.
   private final ReentrantLock control = new ReentrantLock();
@@ -68,7 +77,19 @@ public final class ControlledTime implements ServerTime {
 
   /// @param advanced by how much this time is ahead of the system's at the beginning
   public ControlledTime(Duration advanced) {
+    this(advanced, ServerTime.system());
+  }
+
+  /// @param system the time with which this one passes
+  public ControlledTime(Duration advanced, ServerTime system) {
     this.advancedNanos = advanced.toNanos();
+    this.system = system;
+    this.clock = new AdvancedClock(system.clock(), this::advanced);
+    this.standby = new Standby(system, work);
+    this.deadlines = new Timers(this::nanoTime, system, work, () -> false);
+    this.rounds = new Timers(this::nanoTime, system, work, standby::holdsBack);
+    this.polls = new Timers(this::nanoTime, system, work, standby::holdsBack);
+    this.pauseEnd = new IdleCondition(pauseLock, work, polls);
     timed.add(deadlines);
     periodic.add(rounds);
   }
@@ -98,6 +119,11 @@ public final class ControlledTime implements ServerTime {
     }
   }
 
+  /// Returns a time for another server, which continues from the present moment.
+  public ControlledTime fork() {
+    return new ControlledTime(advanced(), system);
+  }
+
   /// By how much this time is ahead of the system's.
   public Duration advanced() {
     return Duration.ofNanos(advancedNanos);
@@ -110,7 +136,7 @@ public final class ControlledTime implements ServerTime {
 
   @Override
   public long nanoTime() {
-    return System.nanoTime() + advancedNanos;
+    return system.nanoTime() + advancedNanos;
   }
 
   @Override
@@ -127,7 +153,17 @@ public final class ControlledTime implements ServerTime {
 
   @Override
   public Runnable schedule(Duration delay, Runnable action) {
-    return deadlines.add(TimeUnit.NANOSECONDS.convert(delay), action);
+    return deadlines.add(
+        TimeUnit.NANOSECONDS.convert(delay),
+        () -> {
+          // What the action causes may need fresh heartbeats, and polls.
+          wake();
+          try {
+            action.run();
+          } finally {
+            standby.endUse();
+          }
+        });
   }
 
   @Override
@@ -153,6 +189,46 @@ public final class ControlledTime implements ServerTime {
       var _ = pauseEnd.awaitNanos(longest.toNanos());
     } finally {
       pauseLock.unlock();
+    }
+  }
+
+  @Override
+  public boolean rest(Duration duration) throws InterruptedException {
+    long standbys = standby.ended();
+    var _ = ServerTime.super.rest(duration);
+    return standby.ended() != standbys;
+  }
+
+  /// Lets the server stand by from now on, whenever nobody has used it for a few seconds.
+  public void allowStandby() {
+    standby.allow();
+  }
+
+  @Override
+  public Work beginUse() {
+    entrance.lock();
+    try {
+      wake();
+      standby.takeCatchUpTime().ifPresent(this::awaitIdleInTurn);
+    } finally {
+      entrance.unlock();
+    }
+    AtomicBoolean isOpen = new AtomicBoolean(true);
+    return () -> {
+      if (isOpen.getAndSet(false)) {
+        standby.endUse();
+      }
+    };
+  }
+
+  /// Begins a use, and starts the work that a standby has held back.
+  private void wake() {
+    // As work, so that a client that arrives at the same moment waits for all of it.
+    try (Work _ = beginWork()) {
+      if (standby.beginUse()) {
+        rounds.catchUp();
+        polls.catchUp();
+      }
     }
   }
 
@@ -375,6 +451,12 @@ public final class ControlledTime implements ServerTime {
       throw new IllegalArgumentException(
           "cannot advance the time by " + duration + ": must be between 0 and 200 years in total");
     }
+    try (Work _ = beginUse()) {
+      advanceInSteps(duration);
+    }
+  }
+
+  private void advanceInSteps(Duration duration) {
     control.lock();
     try {
       boolean isIdle = awaitIdle(MAX_WAIT_FOR_WORK.toNanos(), /* includesPostponed= */ false) > 0;
@@ -391,7 +473,7 @@ public final class ControlledTime implements ServerTime {
       }
       advanceTo(target);
       polls.runShort(SHORT_POLL);
-      List.of(deadlines, rounds, polls).forEach(Timers::resetAlarm);
+      List.of(deadlines, rounds, polls).forEach(Timers::catchUp);
     } finally {
       control.unlock();
     }
@@ -446,6 +528,12 @@ public final class ControlledTime implements ServerTime {
   ///
   /// @return false if work was left at the timeout
   public boolean awaitQuiescence(Duration timeout) throws InterruptedException {
+    try (Work _ = beginUse()) {
+      return pollUntilQuiet(timeout);
+    }
+  }
+
+  private boolean pollUntilQuiet(Duration timeout) throws InterruptedException {
     long remaining = timeout.toNanos();
     long start = System.nanoTime();
     if (!control.tryLock(remaining, TimeUnit.NANOSECONDS)) {
@@ -481,12 +569,23 @@ public final class ControlledTime implements ServerTime {
   ///
   /// @return false if work was left at the timeout
   public boolean awaitIdle(Duration timeout) {
+    try (Work _ = beginUse()) {
+      return awaitIdleInTurn(timeout.toNanos());
+    }
+  }
+
+  private boolean awaitIdleInTurn(long nanos) {
     control.lock();
     try {
-      return awaitIdle(timeout.toNanos(), /* includesPostponed= */ false) > 0;
+      return awaitIdle(nanos, /* includesPostponed= */ false) > 0;
     } finally {
       control.unlock();
     }
+  }
+
+  /// Whether [#awaitIdle] would return at once. Does not end a standby.
+  public boolean isIdle() {
+    return work.isIdle(this::areCachesCaughtUp);
   }
 
   private long revision() {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The pending timers of one kind in a [ControlledTime]. One timer of the system, the alarm, stands
@@ -18,7 +18,9 @@ final class Timers implements TimedWork {
   private static final long LONGEST_DELAY_NANOS = Duration.ofDays(50 * 365).toNanos();
 
   private final LongSupplier nanoTime;
+  private final ServerTime system;
   private final WorkCount work;
+  private final BooleanSupplier mustWait;
   private final TreeSet<Timer> pending = new TreeSet<>();
   private long added;
   private @Nullable Alarm alarm;
@@ -34,10 +36,14 @@ final class Timers implements TimedWork {
 
   private record Alarm(long due, Runnable cancel) {}
 
+  /// @param system sets the alarm
   /// @param work counts the actions while they run
-  Timers(LongSupplier nanoTime, WorkCount work) {
+  /// @param mustWait asked when the alarm rings; if true, no timer runs until [#catchUp]
+  Timers(LongSupplier nanoTime, ServerTime system, WorkCount work, BooleanSupplier mustWait) {
     this.nanoTime = nanoTime;
+    this.system = system;
     this.work = work;
+    this.mustWait = mustWait;
   }
 
   /// @return cancels the timer
@@ -58,8 +64,7 @@ final class Timers implements TimedWork {
     }
   }
 
-  /// Sets the alarm for the first timer. To be called when the time has been advanced.
-  synchronized void resetAlarm() {
+  private synchronized void resetAlarm() {
     if (alarm != null) {
       alarm.cancel().run();
       alarm = null;
@@ -67,16 +72,21 @@ final class Timers implements TimedWork {
     if (!pending.isEmpty()) {
       long due = pending.first().due();
       Duration delay = Duration.ofNanos(due - nanoTime.getAsLong());
-      alarm = new Alarm(due, ServerTime.system().schedule(delay, this::ring));
+      alarm = new Alarm(due, system.schedule(delay, this::ring));
     }
   }
 
   private void ring() {
-    try {
-      runDue();
-    } finally {
-      resetAlarm();
+    if (!mustWait.getAsBoolean()) {
+      catchUp();
     }
+  }
+
+  /// Runs the timers that are due, and sets the alarm for the others. To be called after the timers
+  /// had to wait, and when the time has been advanced.
+  void catchUp() {
+    runDue();
+    resetAlarm();
   }
 
   @Override
@@ -98,10 +108,9 @@ final class Timers implements TimedWork {
 
   /// Runs the timers that were set for at most this delay, even if they are not due.
   void runShort(Duration longest) {
-    Predicate<Timer> isShort = timer -> timer.delay() <= longest.toNanos();
     List<Timer> selected;
     synchronized (this) {
-      selected = pending.stream().filter(isShort).toList();
+      selected = pending.stream().filter(timer -> timer.delay() <= longest.toNanos()).toList();
       selected.forEach(this::take);
     }
     selected.forEach(this::run);

@@ -195,4 +195,24 @@ class ControlledTimeTest {
     time.advance(Duration.ofMinutes(61));
     assertThat(log).containsExactly("a20", "b25", "a40", "b50", "a60");
   }
+
+  @Test
+  void timersRunInTheirOrderUnlessTheyAreCanceled() {
+    List<String> log = new CopyOnWriteArrayList<>();
+    var _ = time.schedule(Duration.ofHours(3), () -> log.add("third"));
+    var _ = time.schedulePeriodic(Duration.ofHours(1), () -> log.add("first"));
+    time.schedule(Duration.ofHours(2), () -> log.add("canceled")).run();
+    Runnable late = time.schedule(Duration.ofSeconds(Long.MAX_VALUE), () -> log.add("never"));
+    time.advance(Duration.ofHours(4));
+    late.run();
+    assertThat(log).containsExactly("first", "third");
+  }
+
+  @Test
+  void aTimerRunsWhenTheRestOfItsDelayHasPassedAfterAnAdvance() throws Exception {
+    CountDownLatch done = new CountDownLatch(1);
+    var _ = time.schedule(Duration.ofHours(1).plusMillis(50), done::countDown);
+    time.advance(Duration.ofHours(1));
+    assertThat(done.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
 }

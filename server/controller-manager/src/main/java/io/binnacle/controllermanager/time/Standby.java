@@ -1,0 +1,81 @@
+package io.binnacle.controllermanager.time;
+
+import io.binnacle.spi.Ticker;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/// Decides when a server that nobody uses stands by: its heartbeats and polls then wait until it is
+/// used again. Thread-safe.
+///
+/// It needs no timer of its own: the standby begins when a heartbeat or poll falls due and asks.
+final class Standby {
+  /// For this long after its last use, a server does not stand by.
+  private static final Duration DELAY = Duration.ofSeconds(3);
+
+  /// How long after the end of a standby clients wait at most for the work that it has held back.
+  private static final Duration MAX_CATCH_UP = Duration.ofSeconds(5);
+
+  private final Ticker system;
+  private final WorkCount work;
+
+  private boolean isAllowed;
+  private int users;
+  private long lastUse;
+  private boolean isOn;
+
+  /// How many standbys have ended.
+  private long ended;
+
+  /// When the last one ended, unless a client has waited for its work since.
+  private OptionalLong catchUpStart = OptionalLong.empty();
+
+  Standby(Ticker system, WorkCount work) {
+    this.system = system;
+    this.work = work;
+  }
+
+  synchronized void allow() {
+    isAllowed = true;
+    lastUse = system.nanoTime();
+  }
+
+  /// Whether heartbeats and polls must wait. Work that is running keeps the standby from beginning,
+  /// so that the next client does not have to wait for that work.
+  synchronized boolean holdsBack() {
+    if (!isOn && isAllowed && users == 0 && system.nanoTime() - lastUse >= DELAY.toNanos()) {
+      isOn = work.isIdle(() -> true);
+    }
+    return isOn;
+  }
+
+  /// @return whether this has ended a standby
+  synchronized boolean beginUse() {
+    users++;
+    if (!isOn) {
+      return false;
+    }
+    isOn = false;
+    ended++;
+    catchUpStart = OptionalLong.of(system.nanoTime());
+    return true;
+  }
+
+  /// Returns how many nanoseconds the caller should wait for the work that the last standby has
+  /// held back. Only the first caller after a standby gets a result.
+  synchronized OptionalLong takeCatchUpTime() {
+    OptionalLong start = catchUpStart;
+    catchUpStart = OptionalLong.empty();
+    return start.isEmpty()
+        ? start
+        : OptionalLong.of(start.getAsLong() + MAX_CATCH_UP.toNanos() - system.nanoTime());
+  }
+
+  synchronized void endUse() {
+    users--;
+    lastUse = system.nanoTime();
+  }
+
+  synchronized long ended() {
+    return ended;
+  }
+}
