@@ -1,14 +1,15 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.hollownode.https.HttpsServer;
+import io.binnacle.controllers.hollownode.https.HttpsServer.TlsSource;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.tls.ServingTls;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import javax.net.ssl.SSLContext;
 
 /// The ports of the kubelet of all hollow nodes. Requests for a node's metrics do not name the
 /// node, so each of the first nodes has a port of its own. Thread-safe.
@@ -32,7 +33,9 @@ final class KubeletPorts implements AutoCloseable {
   /// Begins to listen.
   static KubeletPorts open(HollowNodesSettings settings, RequestHandler kubelet, Clock clock)
       throws SpiException {
-    SSLContext tls = ServingTls.create(settings.address(), clock);
+    // Not the time of the first connection, by which a test may have advanced the clock.
+    Instant started = clock.instant();
+    TlsSource tls = () -> ServingTls.create(settings.address(), started);
     int count = settings.port() == 0 ? Math.clamp(settings.count(), 1, MAX_PORTS) : 1;
     List<Integer> ports = Collections.nCopies(count, settings.port());
     return new KubeletPorts(

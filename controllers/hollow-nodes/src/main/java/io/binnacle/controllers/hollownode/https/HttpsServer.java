@@ -1,59 +1,49 @@
 package io.binnacle.controllers.hollownode.https;
 
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
-import org.eclipse.jetty.server.Handler;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.component.LifeCycle;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
-import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.eclipse.jetty.util.IO;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A Jetty server that listens on several ports and handles each request on a virtual thread. The
-/// number of its threads does not depend on the number of ports. Thread-safe.
+/// An HTTPS server that listens on several ports. Most servers never get a client, so the first
+/// connection creates the TLS context and starts Jetty. Until then, a port costs a socket and a
+/// parked virtual thread. Thread-safe.
 public final class HttpsServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HttpsServer.class);
-  private static final String THREAD_NAME = "hollow-kubelet";
+  private static final int BACKLOG = 128;
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-  /// The platform threads only select, decrypt and parse; they never wait for a client.
-  private static final int MAX_PLATFORM_THREADS = 4;
+  private final TlsSource tls;
+  private final RequestHandler handler;
+  private final int maxConnections;
+  private final List<ServerSocketChannel> sockets = new CopyOnWriteArrayList<>();
+  private final List<CompletableFuture<Void>> acceptors = new CopyOnWriteArrayList<>();
 
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
+  /// Guarded by this.
+  private @Nullable HttpsConnections connections;
 
-  private final Server server;
-  private final MultiPortConnector connector;
-  private final ExecutorService requests =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(THREAD_NAME).factory());
+  /// Creates the TLS context of a server.
+  @FunctionalInterface
+  public interface TlsSource {
+    SSLContext create() throws SpiException;
+  }
 
-  private HttpsServer(SSLContext tls, RequestHandler handler, int maxConnections) {
-    QueuedThreadPool threads = new QueuedThreadPool(MAX_PLATFORM_THREADS, 1);
-    threads.setName(THREAD_NAME);
-    threads.setDaemon(true);
-    threads.setReservedThreads(0);
-    server = new Server(threads, new ScheduledExecutorScheduler(THREAD_NAME, true), null);
-    connector = new MultiPortConnector(server, tls, maxConnections);
-    server.addConnector(connector);
-    server.setHandler(
-        new Handler.Abstract.NonBlocking() {
-          @Override
-          public boolean handle(Request request, Response response, Callback callback) {
-            // Jetty upgrades a connection to WebSocket only after this method has returned.
-            HttpExchange exchange = new HttpExchange(request, response, callback);
-            requests.execute(() -> serve(handler, exchange));
-            return true;
-          }
-        });
+  private HttpsServer(TlsSource tls, RequestHandler handler, int maxConnections) {
+    this.tls = tls;
+    this.handler = handler;
+    this.maxConnections = maxConnections;
   }
 
   /// Starts a server.
@@ -64,65 +54,70 @@ public final class HttpsServer implements AutoCloseable {
   public static HttpsServer start(
       String address,
       List<Integer> ports,
-      SSLContext tls,
+      TlsSource tls,
       RequestHandler handler,
       int maxConnections)
       throws SpiException {
     HttpsServer https = new HttpsServer(tls, handler, maxConnections);
-    try {
-      for (int port : ports) {
-        https.connector.bind(address, port);
+    for (int port : ports) {
+      try {
+        https.listen(address, port);
+      } catch (IOException e) {
+        https.close();
+        throw SpiException.misconfigured(
+            "hollow nodes cannot listen on " + address + ":" + port + ": " + e.getMessage());
       }
-      https.server.start();
-      return https;
-    } catch (SpiException e) {
-      https.close();
-      throw e;
-    } catch (Exception e) {
-      https.close();
-      throw new SpiException(
-          ErrorKind.INTERNAL, "LISTEN", "cannot start the kubelet API for hollow nodes", e);
     }
+    return https;
+  }
+
+  private void listen(String address, int port) throws IOException {
+    ServerSocketChannel socket = ServerSocketChannel.open();
+    sockets.add(socket);
+    socket.bind(new InetSocketAddress(InetAddress.getByName(address), port), BACKLOG);
+    acceptors.add(
+        CompletableFuture.runAsync(
+            () -> acceptWhileOpen(socket), Thread.ofVirtual().name("hollow-kubelet-port")::start));
   }
 
   /// Returns the ports that the server listens on, in the requested order.
   public List<Integer> ports() {
-    return connector.ports();
+    return sockets.stream().map(socket -> socket.socket().getLocalPort()).toList();
   }
 
-  private static void serve(RequestHandler handler, HttpExchange exchange) {
-    try {
-      handler.handle(exchange);
-      exchange.complete();
-    } catch (IOException | InterruptedException e) {
-      LOG.atDebug()
-          .addKeyValue("cause", e.getMessage())
-          .log("hollow kubelet: the connection to a client failed");
-      exchange.abort(e);
-    } catch (RuntimeException defect) {
-      LOG.atError()
-          .setCause(defect)
-          .addKeyValue("path", exchange.request().path())
-          .log("hollow kubelet: internal error while handling a request; report this as a bug");
-      exchange.abort(defect);
+  private void acceptWhileOpen(ServerSocketChannel socket) {
+    while (socket.isOpen()) {
+      SocketChannel channel = null;
+      try {
+        channel = socket.accept();
+        connections().add(channel);
+      } catch (IOException | SpiException | RuntimeException e) {
+        IO.close(channel);
+        if (socket.isOpen()) {
+          LOG.atWarn().setCause(e).log("hollow kubelet: cannot accept a connection; retrying");
+          LockSupport.parkNanos(RETRY_DELAY.toNanos());
+        }
+      }
     }
+  }
+
+  private synchronized HttpsConnections connections() throws SpiException {
+    if (connections == null) {
+      connections = HttpsConnections.start(tls.create(), handler, maxConnections);
+    }
+    return connections;
   }
 
   /// Closes all ports and connections, and waits for the threads.
   @Override
   public void close() {
-    // On an interrupted thread, Jetty would fail before it has stopped its threads.
-    boolean isInterrupted = Thread.interrupted();
-    LifeCycle.stop(server);
-    connector.close(); // Jetty does not close the ports of a server that has not started.
-    requests.shutdownNow();
-    try {
-      var _ = requests.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      isInterrupted = true;
-    }
-    if (isInterrupted) {
-      Thread.currentThread().interrupt();
+    sockets.forEach(IO::close);
+    // The JDK closes a socket only when the thread that waits on it has woken up.
+    acceptors.forEach(CompletableFuture::join);
+    synchronized (this) {
+      if (connections != null) {
+        connections.close();
+      }
     }
   }
 }

@@ -13,7 +13,6 @@ import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -44,7 +43,7 @@ public final class ServingTls {
 
   /// Creates a key, a certificate for an address, and the context to serve with them. Accepts any
   /// client certificate, which [ClientCertificateAuthenticator] verifies for each request.
-  public static SSLContext create(String address, Clock clock) throws SpiException {
+  public static SSLContext create(String address, Instant now) throws SpiException {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -56,7 +55,7 @@ public final class ServingTls {
           "kubelet",
           pair.getPrivate(),
           NO_PASSWORD,
-          new Certificate[] {certificate(address, pair, clock.instant())});
+          new Certificate[] {certificate(address, pair, now)});
       KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
       keys.init(store, NO_PASSWORD);
       SSLContext context = SSLContext.getInstance("TLS");

@@ -17,7 +17,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
 class HttpsServerTest {
@@ -27,8 +29,11 @@ class HttpsServerTest {
 
   private static HttpsServer start(List<Integer> ports, RequestHandler handler, int maxConnections)
       throws SpiException {
-    return HttpsServer.start(
-        ADDRESS, ports, ServingTls.create(ADDRESS, Clock.systemUTC()), handler, maxConnections);
+    return HttpsServer.start(ADDRESS, ports, HttpsServerTest::tls, handler, maxConnections);
+  }
+
+  private static SSLContext tls() throws SpiException {
+    return ServingTls.create(ADDRESS, Clock.systemUTC().instant());
   }
 
   private static Set<Thread> threadsExcept(Set<Thread> others) {
@@ -54,6 +59,27 @@ class HttpsServerTest {
   }
 
   @Test
+  void onlyTheFirstConnectionCreatesTheCertificateAndThreads() throws Exception {
+    Set<Thread> before = threadsExcept(Set.of());
+    AtomicInteger certificates = new AtomicInteger();
+    HttpsServer.TlsSource counted =
+        () -> {
+          certificates.incrementAndGet();
+          return tls();
+        };
+    try (HttpsServer server = HttpsServer.start(ADDRESS, List.of(0, 0), counted, ECHO_PORT, 10)) {
+      assertThat(certificates).hasValue(0);
+      assertThat(threadsExcept(before)).isEmpty();
+      for (int port : server.ports()) {
+        try (KubeletClient client = KubeletClient.anonymous(port)) {
+          assertThat(client.get("/").body()).isEqualTo(Integer.toString(port));
+        }
+      }
+      assertThat(certificates).hasValue(1);
+    }
+  }
+
+  @Test
   void connectionsBeyondTheLimitAreClosed() throws Exception {
     try (HttpsServer server = start(List.of(0, 0), ECHO_PORT, 1);
         KubeletClient first = KubeletClient.anonymous(server.ports().getFirst())) {
@@ -70,6 +96,9 @@ class HttpsServerTest {
   void anInterruptedThreadCanCloseTheServer() throws Exception {
     Set<Thread> before = threadsExcept(Set.of());
     HttpsServer server = start(List.of(0), ECHO_PORT, 1);
+    try (KubeletClient client = KubeletClient.anonymous(server.ports().getFirst())) {
+      assertThat(client.get("/").statusCode()).isEqualTo(200);
+    }
     Thread.currentThread().interrupt();
     server.close();
     assertThat(Thread.interrupted()).isTrue();

@@ -1,30 +1,30 @@
 package io.binnacle.controllers.hollownode.https;
 
-import io.binnacle.spi.SpiException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SelectorManager;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
-import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.jspecify.annotations.Nullable;
 
-/// Accepts HTTPS connections on several ports with one selector. A connector for each port would
-/// need a thread for each.
-final class MultiPortConnector extends ServerConnector {
-  private static final int BACKLOG = 128;
+/// Serves HTTPS on sockets that others have accepted, with one selector.
+final class TlsConnector extends AbstractConnector {
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
 
@@ -34,12 +34,14 @@ final class MultiPortConnector extends ServerConnector {
   /// The cipher suite that an `SSLEngine` reports until its handshake is complete.
   private static final String NO_CIPHER_SUITE = "SSL_NULL_WITH_NULL_NULL";
 
-  private final List<ServerSocketChannel> channels = new CopyOnWriteArrayList<>();
+  private final SelectorManager selector;
   private final int maxConnections;
 
-  MultiPortConnector(Server server, SSLContext tls, int maxConnections) {
-    super(server, /* acceptors= */ 0, /* selectors= */ 1, tls(tls), http());
+  TlsConnector(Server server, SSLContext tls, int maxConnections) {
+    super(server, null, null, null, /* acceptors= */ 0, tls(tls), http());
+    this.selector = new SocketSelector();
     this.maxConnections = maxConnections;
+    addBean(selector);
     setIdleTimeout(IDLE_TIMEOUT.toMillis());
   }
 
@@ -60,33 +62,19 @@ final class MultiPortConnector extends ServerConnector {
     return new HttpConnectionFactory(http);
   }
 
-  /// Adds a port. Must be called before the connector starts.
-  void bind(String address, int port) throws SpiException {
-    try {
-      ServerSocketChannel channel = ServerSocketChannel.open();
-      channels.add(channel);
-      channel.bind(new InetSocketAddress(InetAddress.getByName(address), port), BACKLOG);
-    } catch (IOException e) {
-      throw SpiException.misconfigured(
-          "hollow nodes cannot listen on " + address + ":" + port + ": " + e.getMessage());
-    }
+  /// Takes over an accepted socket.
+  void serve(SocketChannel channel) throws IOException {
+    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    selector.accept(channel.configureBlocking(false));
   }
 
-  List<Integer> ports() {
-    return channels.stream().map(channel -> channel.socket().getLocalPort()).toList();
-  }
+  /// Never called, since Jetty runs no acceptor for this connector.
+  @Override
+  protected void accept(int acceptor) {}
 
   @Override
-  protected ServerSocketChannel openAcceptChannel() {
-    return channels.getFirst();
-  }
-
-  @Override
-  protected void doStart() throws Exception {
-    super.doStart();
-    for (ServerSocketChannel channel : channels.subList(1, channels.size())) {
-      var _ = getSelectorManager().acceptor(channel.configureBlocking(false));
-    }
+  public @Nullable Object getTransport() {
+    return null;
   }
 
   @Override
@@ -107,9 +95,33 @@ final class MultiPortConnector extends ServerConnector {
     }
   }
 
-  @Override
-  public void close() {
-    super.close();
-    channels.forEach(IO::close);
+  private final class SocketSelector extends SelectorManager {
+    SocketSelector() {
+      super(TlsConnector.this.getExecutor(), TlsConnector.this.getScheduler(), /* selectors= */ 1);
+    }
+
+    @Override
+    protected EndPoint newEndPoint(
+        SelectableChannel channel, ManagedSelector managed, SelectionKey key) {
+      EndPoint endPoint =
+          new SocketChannelEndPoint((SocketChannel) channel, managed, key, this.getScheduler());
+      endPoint.setIdleTimeout(getIdleTimeout());
+      return endPoint;
+    }
+
+    @Override
+    public Connection newConnection(SelectableChannel channel, EndPoint endPoint, Object unused) {
+      return getDefaultConnectionFactory().newConnection(TlsConnector.this, endPoint);
+    }
+
+    @Override
+    protected void endPointOpened(EndPoint endPoint) {
+      onEndPointOpened(endPoint);
+    }
+
+    @Override
+    protected void endPointClosed(EndPoint endPoint) {
+      onEndPointClosed(endPoint);
+    }
   }
 }
