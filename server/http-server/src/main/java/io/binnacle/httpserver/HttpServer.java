@@ -220,6 +220,8 @@ public final class HttpServer implements AutoCloseable {
     http.addCustomizer(customizer);
     http.setSendServerVersion(false);
     http.setSendDateHeader(true);
+    // Jetty's cache of parsed headers would take 100 KiB for each HTTP/1.1 connection.
+    http.setHeaderCacheSize(0);
     http.setRequestHeaderSize(ServletAdapter.LARGEST_HEADERS);
     int defaultHeaderSize = http.getMaxResponseHeaderSize();
     http.setMaxResponseHeaderSize(LargeHeaderCustomizer.LARGEST);
