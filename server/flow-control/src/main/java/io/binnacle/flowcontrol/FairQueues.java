@@ -6,8 +6,11 @@ import io.binnacle.flowcontrol.PriorityLevelSpec.Queuing;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The queues of a priority level, which share its seats as in fair queuing of packets.
 ///
@@ -22,7 +25,9 @@ final class FairQueues {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final Queuing ONE_QUEUE = new Queuing(1, 0, 1);
 
-  private final List<FairQueue> queues = new ArrayList<>();
+  /// Null for a queue that no request has used yet, as most are in a small cluster.
+  private final List<@Nullable FairQueue> queues = new ArrayList<>();
+
   private Optional<Queuing> queuing = Optional.empty();
 
   /// The work to which each busy queue has been entitled since the beginning, in seat-seconds.
@@ -41,34 +46,50 @@ final class FairQueues {
   void configure(Optional<Queuing> wanted) {
     queuing = wanted;
     grow(wanted.map(Queuing::queues).orElse(0));
-    for (FairQueue queue : List.copyOf(queues).reversed()) {
-      removeIfExcess(queue);
+    for (int index = queues.size() - 1; index >= 0; index--) {
+      removeIfExcess(index);
     }
   }
 
   private void grow(int size) {
     while (queues.size() < size) {
-      queues.add(new FairQueue(queues.size()));
+      queues.add(null);
     }
   }
 
-  private void removeIfExcess(FairQueue queue) {
-    if (queues.size() <= queuing.map(Queuing::queues).orElse(0)
-        || !queue.isIdle()
-        || queue.seatsInUse > 0) {
+  private void removeIfExcess(int index) {
+    if (queues.size() <= queuing.map(Queuing::queues).orElse(0)) {
       return;
     }
-    queues.remove(queue.index);
-    for (int i = queue.index; i < queues.size(); i++) {
-      queues.get(i).index = i;
+    FairQueue queue = queues.get(index);
+    if (queue != null && (!queue.isIdle() || queue.seatsInUse > 0)) {
+      return;
     }
-    if (lastServed >= queue.index) {
+    queues.remove(index);
+    for (int i = index; i < queues.size(); i++) {
+      FairQueue later = queues.get(i);
+      if (later != null) {
+        later.index = i;
+      }
+    }
+    if (lastServed >= index) {
       lastServed--;
     }
   }
 
+  /// Returns all queues, with a temporary one for each that is unused.
   List<FairQueue> all() {
-    return queues;
+    return IntStream.range(0, queues.size()).mapToObj(this::existingOrNew).toList();
+  }
+
+  private FairQueue existingOrNew(int index) {
+    FairQueue queue = queues.get(index);
+    return queue == null ? new FairQueue(index) : queue;
+  }
+
+  private double waitingWork(int index) {
+    FairQueue queue = queues.get(index);
+    return queue == null ? 0 : queue.waitingWork();
   }
 
   double progress() {
@@ -76,7 +97,11 @@ final class FairQueues {
   }
 
   Turns turns() {
-    List<FairQueue> waiting = queues.stream().filter(queue -> !queue.waiting().isEmpty()).toList();
+    List<FairQueue> waiting =
+        queues.stream()
+            .filter(Objects::nonNull)
+            .filter(queue -> !queue.waiting().isEmpty())
+            .toList();
     return new Turns(
         progress,
         latestProgress,
@@ -110,14 +135,16 @@ final class FairQueues {
     int[] hand = ShuffleSharding.deal(flowHash, current.queues(), current.handSize());
     // Begin with another queue each time, so that none is preferred when all are empty.
     int first = Math.floorMod(added++, hand.length);
-    FairQueue best = queues.get(hand[first]);
+    int best = hand[first];
     for (int i = 1; i < hand.length; i++) {
-      FairQueue queue = queues.get(hand[(first + i) % hand.length]);
-      if (queue.waitingWork() < best.waitingWork()) {
-        best = queue;
+      int index = hand[(first + i) % hand.length];
+      if (waitingWork(index) < waitingWork(best)) {
+        best = index;
       }
     }
-    return best;
+    FairQueue chosen = existingOrNew(best);
+    queues.set(best, chosen);
+    return chosen;
   }
 
   void add(SeatRequest request, FairQueue queue) {
@@ -151,14 +178,14 @@ final class FairQueues {
   private void released(FairQueue queue) {
     if (queue.isIdle()) {
       busy--;
-      removeIfExcess(queue);
+      removeIfExcess(queue.index);
     }
   }
 
   /// Returns the seats of a request that has ended.
   void free(FairQueue queue, int seats) {
     queue.seatsInUse -= seats;
-    removeIfExcess(queue);
+    removeIfExcess(queue.index);
   }
 
   /// Returns the queue whose oldest request would be done first; empty when no request waits.
@@ -168,7 +195,7 @@ final class FairQueues {
     double earliest = Double.POSITIVE_INFINITY;
     for (int i = 1; i <= queues.size(); i++) {
       FairQueue queue = queues.get(Math.floorMod(lastServed + i, queues.size()));
-      if (!queue.waiting().isEmpty() && queue.nextEnd(now) < earliest) {
+      if (queue != null && !queue.waiting().isEmpty() && queue.nextEnd(now) < earliest) {
         earliest = queue.nextEnd(now);
         next = Optional.of(queue);
       }
