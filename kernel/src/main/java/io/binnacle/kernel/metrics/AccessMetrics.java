@@ -1,7 +1,6 @@
 package io.binnacle.kernel.metrics;
 
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Duration;
 import java.util.Set;
 

@@ -2,7 +2,6 @@ package io.binnacle.kernel.metrics;
 
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Duration;
 
 /// The metrics `apiserver_admission_*`, with kube-apiserver's names, labels and buckets.

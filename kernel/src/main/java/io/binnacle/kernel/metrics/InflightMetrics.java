@@ -20,8 +20,8 @@ public final class InflightMetrics {
   }
 
   InflightMetrics(MetricRegistry registry) {
-    TimingHistogram utilization =
-        registry.timingHistogram(
+    Histogram utilization =
+        registry.histogram(
             "apiserver_flowcontrol_read_vs_write_current_requests",
             "Observations, at the end of every nanosecond, of the number of requests (as"
                 + " a fraction of the relevant limit) waiting or in regular stage of execution",
@@ -45,7 +45,7 @@ public final class InflightMetrics {
         waiting);
   }
 
-  private static Phase newPhase(TimingHistogram utilization, String name) {
+  private static Phase newPhase(Histogram utilization, String name) {
     return new Phase(
         new InflightRequests(System::nanoTime, utilization.labelValues(name, "readOnly")),
         new InflightRequests(System::nanoTime, utilization.labelValues(name, "mutating")));

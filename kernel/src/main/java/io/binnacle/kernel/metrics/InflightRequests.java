@@ -8,7 +8,7 @@ public final class InflightRequests {
   private static final long SECOND_NANOS = 1_000_000_000;
 
   private final LongSupplier nanoTime;
-  private final TimingHistogram.Series utilization;
+  private final Histogram.Series utilization;
   private final long start;
   private long recordedUntil;
   private long limit = 1;
@@ -18,7 +18,7 @@ public final class InflightRequests {
   private int highestInLastSecond;
 
   /// @param utilization gets the nanoseconds by the part of the limit that was in use
-  InflightRequests(LongSupplier nanoTime, TimingHistogram.Series utilization) {
+  InflightRequests(LongSupplier nanoTime, Histogram.Series utilization) {
     this.utilization = utilization;
     this.nanoTime = nanoTime;
     this.start = nanoTime.getAsLong();

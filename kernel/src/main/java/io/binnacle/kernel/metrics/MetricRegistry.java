@@ -5,9 +5,9 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,9 +20,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
 
-/// Registers metrics with the Prometheus client. Exemplars and native histograms are disabled: they
-/// cost time on every request, and the text format has neither. Register each name once.
-/// Thread-safe.
+/// Registers metrics with the Prometheus client. Exemplars are disabled: they cost time on every
+/// request, and the text format has none. Register each name once. Thread-safe.
 public final class MetricRegistry {
   private final PrometheusRegistry prometheus = new PrometheusRegistry();
   private final List<MetricRegistry> children = new CopyOnWriteArrayList<>();
@@ -53,32 +52,31 @@ public final class MetricRegistry {
         .register(prometheus);
   }
 
-  /// @param buckets the upper bounds, without infinity
-  public Histogram histogram(String name, String help, double[] buckets, String... labels) {
-    return Histogram.builder()
-        .name(name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .classicOnly()
-        .classicUpperBounds(buckets)
-        .register(prometheus);
-  }
-
   /// @param buckets the upper bounds in ascending order, without infinity
-  public TimingHistogram timingHistogram(
-      String name, String help, double[] buckets, String... labels) {
-    TimingHistogram histogram = new TimingHistogram(name, help, buckets, labels);
+  public Histogram histogram(String name, String help, double[] buckets, String... labels) {
+    Histogram histogram = new Histogram(name, help, buckets, labels);
     prometheus.register(histogram);
     return histogram;
   }
 
   /// Registers a counter without labels that each scrape reads.
   public void counterFrom(String name, String help, DoubleSupplier total) {
+    countersFrom(name, help, Labels.EMPTY, series -> series.call(total.getAsDouble()));
+  }
+
+  /// Registers counters that each scrape reads, like [#gaugesFrom].
+  void countersFrom(
+      String name,
+      String help,
+      Labels constant,
+      Consumer<CounterWithCallback.Callback> reader,
+      String... labels) {
     CounterWithCallback.builder()
         .name(name)
         .help(help)
-        .callback(series -> series.call(total.getAsDouble()))
+        .constLabels(constant)
+        .labelNames(labels)
+        .callback(reader)
         .register(prometheus);
   }
 

@@ -6,12 +6,8 @@ import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
-import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
-import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
-import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +43,7 @@ public final class Metrics implements AutoCloseable {
   private final MetricRegistry registry = new MetricRegistry();
   private final PrometheusMeterRegistry micrometer =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry.prometheus(), Clock.SYSTEM);
-  private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
+  private final ProcessMetrics.Use process = ProcessMetrics.use();
   private final RequestMetrics requests = new RequestMetrics(registry);
   private final InflightMetrics inflight = new InflightMetrics(registry);
   private final StorageMetrics storage = new StorageMetrics(registry);
@@ -74,10 +70,6 @@ public final class Metrics implements AutoCloseable {
   /// @param helpTexts the help texts of the metrics created through [Meters], by exported name
   public Metrics(Map<String, String> helpTexts) {
     this.helpTexts = Map.copyOf(helpTexts);
-    new JvmMemoryMetrics().bindTo(micrometer);
-    new ProcessorMetrics().bindTo(micrometer);
-    garbageCollections.bindTo(micrometer);
-    ProcessMetrics.register(registry);
     MemoryBudget budget = MemoryBudget.ofProcess();
     Meters memory = meters("request-memory");
     memory.gauge("budget_bytes", budget::capacity);
@@ -119,7 +111,7 @@ public final class Metrics implements AutoCloseable {
   ///
   /// @param remaining the remaining lifetime of the certificate
   public void recordClientCertificate(Duration remaining) {
-    certificateLifetimes.observe(remaining.toMillis() / 1e3);
+    certificateLifetimes.labelValues().observe(remaining.toMillis() / 1e3);
   }
 
   /// Registers etcd's metrics about the leader of the store. To be called once.
@@ -154,6 +146,7 @@ public final class Metrics implements AutoCloseable {
   public byte[] scrape() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     registry.writeTo(out);
+    process.writeTo(out);
     out.writeBytes(access.scrapeCounters().getBytes(StandardCharsets.UTF_8));
     return out.toByteArray();
   }
@@ -277,7 +270,7 @@ public final class Metrics implements AutoCloseable {
 
   @Override
   public void close() {
-    garbageCollections.close();
+    process.close();
     micrometer.close();
   }
 }

@@ -2,20 +2,73 @@ package io.binnacle.kernel.metrics;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.micrometer.core.instrument.Clock;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// The metrics about the process that all Prometheus client libraries export: CPU, memory, file
-/// descriptors.
+/// The metrics about the JVM and the process: CPU, memory, file descriptors. All servers of the
+/// process share them, so that a garbage collection has one listener. Thread-safe.
 final class ProcessMetrics {
   private static final Path STATUS = Path.of("/proc/self/status");
 
-  private ProcessMetrics() {}
+  /// Guarded by the class, like `current`.
+  private static final Set<Use> USES = new HashSet<>();
 
-  static void register(MetricRegistry registry) {
+  private static @Nullable ProcessMetrics current;
+
+  private final MetricRegistry metrics = new MetricRegistry();
+  private final PrometheusMeterRegistry micrometer =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, metrics.prometheus(), Clock.SYSTEM);
+  private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
+
+  /// One server's use of the metrics. Closing the last one removes the listener from the JVM.
+  final class Use {
+    void writeTo(ByteArrayOutputStream out) {
+      metrics.writeTo(out);
+    }
+
+    void close() {
+      release(this);
+    }
+  }
+
+  private ProcessMetrics() {
+    new JvmMemoryMetrics().bindTo(micrometer);
+    new ProcessorMetrics().bindTo(micrometer);
+    garbageCollections.bindTo(micrometer);
+    register(metrics);
+  }
+
+  static synchronized Use use() {
+    if (current == null) {
+      current = new ProcessMetrics();
+    }
+    Use use = current.new Use();
+    USES.add(use);
+    return use;
+  }
+
+  private static synchronized void release(Use use) {
+    if (USES.remove(use) && USES.isEmpty() && current != null) {
+      current.garbageCollections.close();
+      current.micrometer.close();
+      current = null;
+    }
+  }
+
+  private static void register(MetricRegistry registry) {
     registerStartTime(registry);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
       registry.counterFrom(

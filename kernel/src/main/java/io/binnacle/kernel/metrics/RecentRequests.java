@@ -31,8 +31,9 @@ public final class RecentRequests {
   /// @param nanoTime the monotonic clock
   RecentRequests(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
+    Counts unused = new Counts(Long.MIN_VALUE);
     for (int i = 0; i < SLOTS; i++) {
-      slots.set(i, new Counts(Long.MIN_VALUE));
+      slots.set(i, unused);
     }
   }
 

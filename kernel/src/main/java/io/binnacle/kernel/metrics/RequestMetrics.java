@@ -1,11 +1,9 @@
 package io.binnacle.kernel.metrics;
 
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,10 +65,10 @@ public final class RequestMetrics {
   /// @param responseSizes only for requests that read
   private record RequestSeries(
       CounterDataPoint total,
-      DistributionDataPoint duration,
+      Histogram.Series duration,
       RecentMaximum longest,
-      DistributionDataPoint sliDuration,
-      Optional<DistributionDataPoint> responseSizes) {}
+      Histogram.Series sliDuration,
+      Optional<Histogram.Series> responseSizes) {}
 
   RequestMetrics(MetricRegistry registry) {
     total =
@@ -198,14 +196,14 @@ public final class RequestMetrics {
   /// Returns the totals of all labels.
   public List<RequestTotal> totals() {
     List<RequestTotal> totals = new ArrayList<>();
-    Set<DistributionDataPoint> added = new HashSet<>();
+    Set<Histogram.Series> added = new HashSet<>();
     remembered.forEach(
         (labels, series) ->
             totals.add(
                 new RequestTotal(
                     labels,
                     series.total.getLongValue(),
-                    added.add(series.duration) ? series.duration.getSum() : 0)));
+                    added.add(series.duration) ? series.duration.sum() : 0)));
     return totals;
   }
 
@@ -311,7 +309,7 @@ public final class RequestMetrics {
     RequestLabels labels = bounded(requested);
     String[] values = {labels.group(), labels.resource(), labels.version()};
     CounterDataPoint count = watchEvents.labelValues(values);
-    DistributionDataPoint sizes = watchEventSizes.labelValues(values);
+    Histogram.Series sizes = watchEventSizes.labelValues(values);
     return frames -> {
       count.inc(frames.size());
       for (byte[] frame : frames) {

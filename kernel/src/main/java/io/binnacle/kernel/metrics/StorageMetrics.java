@@ -2,13 +2,14 @@ package io.binnacle.kernel.metrics;
 
 import io.binnacle.spi.model.GroupVersionResource;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -25,26 +26,33 @@ public final class StorageMetrics {
   private final Histogram requestDuration;
   private final Counter requests;
   private final Counter requestErrors;
-  private final Counter eventsReceived;
-  private final Counter storageEventsReceived;
-  private final Counter eventsDispatched;
-  private final Counter initializations;
   private final Histogram readWait;
-  private final Counter consistentReads;
-  private final Counter lists;
-  private final Counter listedObjects;
-  private final Counter returnedObjects;
   private final Counter storeLists;
   private final Counter fetchedObjects;
   private final Counter initialEvents;
   private final Counter terminatedWatchers;
 
   private final Map<GroupVersionResource, ResourceMeter> meters = new ConcurrentHashMap<>();
+
+  /// The same by qualified name: the versions of a resource have one meter.
+  private final Map<String, ResourceMeter> metersByName = new ConcurrentHashMap<>();
+
   private volatile Supplier<Collection<CacheState>> caches = List::of;
   private volatile Predicate<GroupVersionResource> isHidden = _ -> false;
 
   /// The state of a resource in the watch cache.
   public record CacheState(GroupVersionResource resource, int objects, long revision) {}
+
+  /// What nearly every resource counts. A time series of the Prometheus client for each would take
+  /// twenty times as much memory.
+  private enum Count {
+    INITIALIZATIONS,
+    EVENTS,
+    CONSISTENT_READS,
+    LISTS,
+    EXAMINED_OBJECTS,
+    RETURNED_OBJECTS
+  }
 
   public StorageMetrics(MetricRegistry registry) {
     requestDuration =
@@ -69,26 +77,30 @@ public final class StorageMetrics {
             "group",
             "operation",
             "resource");
-    eventsReceived =
-        byResource(
-            registry,
-            "apiserver_watch_cache_events_received_total",
-            "Counter of events received in watch cache broken by resource type.");
-    storageEventsReceived =
-        byResource(
-            registry,
-            "apiserver_storage_events_received_total",
-            "Number of etcd events received split by kind.");
-    eventsDispatched =
-        byResource(
-            registry,
-            "apiserver_watch_cache_events_dispatched_total",
-            "Counter of events dispatched in watch cache broken by resource type.");
-    initializations =
-        byResource(
-            registry,
-            "apiserver_watch_cache_initializations_total",
-            "Counter of watch cache initializations broken by resource type.");
+    registerCount(
+        registry,
+        "apiserver_watch_cache_events_received_total",
+        "Counter of events received in watch cache broken by resource type.",
+        Labels.EMPTY,
+        Count.EVENTS);
+    registerCount(
+        registry,
+        "apiserver_storage_events_received_total",
+        "Number of etcd events received split by kind.",
+        Labels.EMPTY,
+        Count.EVENTS);
+    registerCount(
+        registry,
+        "apiserver_watch_cache_events_dispatched_total",
+        "Counter of events dispatched in watch cache broken by resource type.",
+        Labels.EMPTY,
+        Count.EVENTS);
+    registerCount(
+        registry,
+        "apiserver_watch_cache_initializations_total",
+        "Counter of watch cache initializations broken by resource type.",
+        Labels.EMPTY,
+        Count.INITIALIZATIONS);
     readWait =
         registry.histogram(
             "apiserver_watch_cache_read_wait_seconds",
@@ -96,33 +108,30 @@ public final class StorageMetrics {
             WAITS,
             "group",
             "resource");
-    consistentReads =
-        registry.counter(
-            "apiserver_watch_cache_consistent_read_total",
-            "Counter for consistent reads from cache.",
-            "fallback",
-            "group",
-            "resource",
-            "success");
-    lists =
-        registry.counter(
-            "apiserver_cache_list_total",
-            "Number of LIST requests served from watch cache",
-            "group",
-            "index",
-            "resource");
-    listedObjects =
-        registry.counter(
-            "apiserver_cache_list_fetched_objects_total",
-            "Number of objects read from watch cache in the course of serving a LIST request",
-            "group",
-            "index",
-            "resource");
-    returnedObjects =
-        byResource(
-            registry,
-            "apiserver_cache_list_returned_objects_total",
-            "Number of objects returned for a LIST request from watch cache");
+    registerCount(
+        registry,
+        "apiserver_watch_cache_consistent_read_total",
+        "Counter for consistent reads from cache.",
+        Labels.of("fallback", "false", "success", "true"),
+        Count.CONSISTENT_READS);
+    registerCount(
+        registry,
+        "apiserver_cache_list_total",
+        "Number of LIST requests served from watch cache",
+        Labels.of("index", ""),
+        Count.LISTS);
+    registerCount(
+        registry,
+        "apiserver_cache_list_fetched_objects_total",
+        "Number of objects read from watch cache in the course of serving a LIST request",
+        Labels.of("index", ""),
+        Count.EXAMINED_OBJECTS);
+    registerCount(
+        registry,
+        "apiserver_cache_list_returned_objects_total",
+        "Number of objects returned for a LIST request from watch cache",
+        Labels.EMPTY,
+        Count.RETURNED_OBJECTS);
     storeLists =
         byResource(
             registry,
@@ -168,6 +177,17 @@ public final class StorageMetrics {
     return registry.counter(name, help, "group", "resource");
   }
 
+  private void registerCount(
+      MetricRegistry registry, String name, String help, Labels constant, Count count) {
+    registry.countersFrom(
+        name,
+        help,
+        constant,
+        series -> metersByName.values().forEach(meter -> meter.report(count, series)),
+        "group",
+        "resource");
+  }
+
   private void registerState(
       MetricRegistry registry, String name, String help, ToDoubleFunction<CacheState> value) {
     registry.gaugesFrom(
@@ -202,17 +222,25 @@ public final class StorageMetrics {
   /// Returns what records the metrics of a resource.
   public ResourceMeter of(GroupVersionResource resource) {
     ResourceMeter existing = meters.get(resource);
-    return existing == null
-        ? meters.computeIfAbsent(resource, r -> new ResourceMeter(r.group(), r.resource()))
-        : existing;
+    return existing == null ? meters.computeIfAbsent(resource, this::ofAllVersions) : existing;
+  }
+
+  private ResourceMeter ofAllVersions(GroupVersionResource resource) {
+    return metersByName.computeIfAbsent(
+        resource.qualifiedResource(),
+        _ -> new ResourceMeter(resource.group(), resource.resource()));
   }
 
   /// Records the metrics of one resource. Time series appear when they have a value.
+  @SuppressWarnings("EnumOrdinal") // Only an index into `counts`.
   public final class ResourceMeter {
     private final String group;
     private final String resource;
     private final Map<String, RequestSeries> requestsByOperation = new ConcurrentHashMap<>();
-    private volatile @Nullable CacheSeries cacheSeries;
+    private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
+
+    /// Null until the cache is used; then all its time series appear.
+    private volatile Histogram.@Nullable Series readWaits;
 
     private ResourceMeter(String group, String resource) {
       this.group = group;
@@ -241,32 +269,27 @@ public final class StorageMetrics {
 
     /// Counts that all objects were loaded.
     public void countInitialization() {
-      initializations.labelValues(group, resource).inc();
+      counts.incrementAndGet(Count.INITIALIZATIONS.ordinal());
     }
 
     /// Counts changes that the cache received from the store and passed on to watches.
     public void countEvents(int count) {
-      CacheSeries series = cacheSeries();
-      series.storageEventsReceived.inc(count);
-      series.eventsReceived.inc(count);
-      series.eventsDispatched.inc(count);
+      add(Count.EVENTS, count);
     }
 
     /// Records a read that waited until the cache had all acknowledged writes.
     public void recordConsistentRead(long nanos) {
-      CacheSeries series = cacheSeries();
-      series.readWait.observe(nanos / 1e9);
-      series.consistentReads.inc();
+      readWaits().observe(nanos / 1e9);
+      add(Count.CONSISTENT_READS, 1);
     }
 
     /// Records a list that was answered from the cache.
     ///
     /// @param examined the number of objects that its selectors were applied to
     public void recordList(int examined, int returned) {
-      CacheSeries series = cacheSeries();
-      series.lists.inc();
-      series.examinedObjects.inc(examined);
-      series.returnedObjects.inc(returned);
+      add(Count.LISTS, 1);
+      add(Count.EXAMINED_OBJECTS, examined);
+      add(Count.RETURNED_OBJECTS, returned);
     }
 
     /// Records that a list has read its objects from the store, since the cache no longer has its
@@ -289,36 +312,28 @@ public final class StorageMetrics {
       terminatedWatchers.labelValues(group, resource).inc();
     }
 
-    private CacheSeries cacheSeries() {
-      CacheSeries existing = cacheSeries;
-      if (existing != null) {
-        return existing;
+    private void add(Count count, int amount) {
+      var _ = readWaits();
+      counts.addAndGet(count.ordinal(), amount);
+    }
+
+    private Histogram.Series readWaits() {
+      Histogram.Series series = readWaits;
+      if (series == null) {
+        // Two threads may get here: both get the same time series.
+        series = readWait.labelValues(group, resource);
+        readWaits = series;
       }
-      // Two threads may create it: both get the same time series.
-      CacheSeries created =
-          new CacheSeries(
-              storageEventsReceived.labelValues(group, resource),
-              eventsReceived.labelValues(group, resource),
-              eventsDispatched.labelValues(group, resource),
-              readWait.labelValues(group, resource),
-              consistentReads.labelValues("false", group, resource, "true"),
-              lists.labelValues(group, "", resource),
-              listedObjects.labelValues(group, "", resource),
-              returnedObjects.labelValues(group, resource));
-      cacheSeries = created;
-      return created;
+      return series;
+    }
+
+    private void report(Count count, CounterWithCallback.Callback series) {
+      long value = counts.get(count.ordinal());
+      if (count == Count.INITIALIZATIONS ? value > 0 : readWaits != null) {
+        series.call((double) value, group, resource);
+      }
     }
   }
 
-  private record CacheSeries(
-      CounterDataPoint storageEventsReceived,
-      CounterDataPoint eventsReceived,
-      CounterDataPoint eventsDispatched,
-      DistributionDataPoint readWait,
-      CounterDataPoint consistentReads,
-      CounterDataPoint lists,
-      CounterDataPoint examinedObjects,
-      CounterDataPoint returnedObjects) {}
-
-  private record RequestSeries(CounterDataPoint count, DistributionDataPoint duration) {}
+  private record RequestSeries(CounterDataPoint count, Histogram.Series duration) {}
 }

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 class InflightRequestsTest {
   private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
   private final MetricRegistry registry = new MetricRegistry();
-  private final TimingHistogram utilization =
-      registry.timingHistogram("u", "", new double[] {0, 0.5}, "l");
+  private final Histogram utilization = registry.histogram("u", "", new double[] {0, 0.5}, "l");
   private final InflightRequests peak =
       new InflightRequests(now::get, utilization.labelValues("k"));
 

@@ -3,6 +3,7 @@ package io.binnacle.kernel.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.Meters;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.testing.Tier;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -149,6 +150,28 @@ class MetricsTest {
     assertThat(value("binnacle_storage_h2_size")).isEqualTo(7);
     size.set(8);
     assertThat(value("binnacle_storage_h2_size")).isEqualTo(8);
+  }
+
+  @Test
+  void theProcessIsStillMeasuredAfterAnotherServerHasStopped() {
+    Metrics other = new Metrics();
+    other.close();
+    other.close();
+
+    assertThat(scrape()).contains("jvm_memory_used_bytes", "jvm_gc_memory_allocated_bytes_total");
+  }
+
+  @Test
+  void theVersionsOfAResourceHaveOneTimeSeries() {
+    metrics.storage().of(new GroupVersionResource("a.io", "v1", "boats")).recordList(5, 2);
+    metrics.storage().of(new GroupVersionResource("a.io", "v2", "boats")).recordList(1, 1);
+    metrics.storage().of(new GroupVersionResource("a.io", "v1", "cars")).countInitialization();
+
+    assertThat(scrape())
+        .contains(
+            "apiserver_cache_list_fetched_objects_total{group=\"a.io\",index=\"\",resource=\"boats\"} 6.0",
+            "apiserver_watch_cache_events_received_total{group=\"a.io\",resource=\"boats\"} 0.0")
+        .containsOnlyOnce("resource=\"cars\"");
   }
 
   @Test

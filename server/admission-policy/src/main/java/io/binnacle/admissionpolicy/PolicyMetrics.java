@@ -1,8 +1,8 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.kernel.metrics.Histogram;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Duration;
 
 /// The metrics `apiserver_validating_admission_policy_*` and

@@ -1,10 +1,9 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.kernel.metrics.Histogram;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +42,8 @@ public final class WorkQueueMetrics {
   public static final class Recorder {
     private final CounterDataPoint additions;
     private final CounterDataPoint retries;
-    private final DistributionDataPoint waits;
-    private final DistributionDataPoint work;
+    private final Histogram.Series waits;
+    private final Histogram.Series work;
 
     private Recorder(WorkQueueMetrics metrics, String name) {
       this.additions = metrics.additions.labelValues(name);

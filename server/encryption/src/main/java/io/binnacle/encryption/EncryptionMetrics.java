@@ -1,11 +1,10 @@
 package io.binnacle.encryption;
 
+import io.binnacle.kernel.metrics.Histogram;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.spi.SpiException;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Clock;
 import java.util.Locale;
 import java.util.Map;
@@ -42,7 +41,7 @@ public final class EncryptionMetrics {
 
   private record Operation(String resource, Direction direction, String prefix) {}
 
-  private record Success(CounterDataPoint count, DistributionDataPoint duration) {}
+  private record Success(CounterDataPoint count, Histogram.Series duration) {}
 
   public EncryptionMetrics(MetricRegistry registry) {
     this.registry = registry;

@@ -1,12 +1,11 @@
 package io.binnacle.flowcontrol;
 
+import io.binnacle.kernel.metrics.Histogram;
 import io.binnacle.kernel.metrics.InflightMetrics;
 import io.binnacle.kernel.metrics.InflightRequests;
 import io.binnacle.kernel.metrics.MetricRegistry;
-import io.binnacle.kernel.metrics.TimingHistogram;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +37,9 @@ public final class FlowControlMetrics {
   final Histogram queueLengths;
   final Histogram estimatedSeats;
   final Histogram watchCounts;
-  final TimingHistogram levelSeats;
-  final TimingHistogram levelRequests;
-  final TimingHistogram levelDemand;
+  final Histogram levelSeats;
+  final Histogram levelRequests;
+  final Histogram levelDemand;
 
   private final MetricRegistry registry;
   private final InflightMetrics inflight;
@@ -150,7 +149,7 @@ public final class FlowControlMetrics {
             "count of watchers for mutating requests in API Priority and Fairness",
             new double[] {0, 1, 10, 100, 1000, 10000});
     levelSeats =
-        registry.timingHistogram(
+        registry.histogram(
             PREFIX + "priority_level_seat_utilization",
             "Observations, at the end of every nanosecond, of utilization of seats for"
                 + " any stage of execution (but only initial stage for WATCHes)",
@@ -158,7 +157,7 @@ public final class FlowControlMetrics {
             "phase",
             LEVEL);
     levelRequests =
-        registry.timingHistogram(
+        registry.histogram(
             PREFIX + "priority_level_request_utilization",
             "Observations, at the end of every nanosecond, of number of requests (as a"
                 + " fraction of the relevant limit) waiting or in any stage of execution (but"
@@ -167,7 +166,7 @@ public final class FlowControlMetrics {
             "phase",
             LEVEL);
     levelDemand =
-        registry.timingHistogram(
+        registry.histogram(
             PREFIX + "demand_seats",
             "Observations, at the end of every nanosecond, of (the number of seats each"
                 + " priority level could use) / (nominal number of seats for that level)",

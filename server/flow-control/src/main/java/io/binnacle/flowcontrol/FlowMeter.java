@@ -1,7 +1,7 @@
 package io.binnacle.flowcontrol;
 
+import io.binnacle.kernel.metrics.Histogram;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,16 +17,16 @@ public final class FlowMeter {
   private final GaugeDataPoint seats;
   private final GaugeDataPoint seatsByOldName;
   private final CounterDataPoint dispatched;
-  private final DistributionDataPoint handlingTime;
-  private final DistributionDataPoint estimatedSeats;
+  private final Histogram.Series handlingTime;
+  private final Histogram.Series estimatedSeats;
   private volatile @Nullable QueueSeries queueSeries;
 
   /// The time series of requests that wait, which appear with the first one.
   private record QueueSeries(
       GaugeDataPoint requests,
       GaugeDataPoint seats,
-      DistributionDataPoint lengths,
-      DistributionDataPoint waitingTimes) {}
+      Histogram.Series lengths,
+      Histogram.Series waitingTimes) {}
 
   /// Why a request was refused.
   public enum Refusal {
@@ -110,7 +110,7 @@ public final class FlowMeter {
 
   /// A request has stopped waiting.
   void waited(long nanos, boolean hasSeats) {
-    DistributionDataPoint times =
+    Histogram.Series times =
         hasSeats
             ? queueSeries().waitingTimes
             : metrics.waitingTimes.labelValues(level, schema, "false");

@@ -1,13 +1,13 @@
 package io.binnacle.flowcontrol;
 
-import io.binnacle.kernel.metrics.TimingHistogram;
+import io.binnacle.kernel.metrics.Histogram;
 
 /// Measures for how long a priority level is how full. Thread-safe.
 final class PriorityLevelMeter {
-  private final TimingHistogram.Series waitingRequests;
-  private final TimingHistogram.Series handledRequests;
-  private final TimingHistogram.Series seats;
-  private final TimingHistogram.Series demand;
+  private final Histogram.Series waitingRequests;
+  private final Histogram.Series handledRequests;
+  private final Histogram.Series seats;
+  private final Histogram.Series demand;
 
   PriorityLevelMeter(FlowControlMetrics metrics, String level) {
     this.waitingRequests = metrics.levelRequests.labelValues("waiting", level);

@@ -6,37 +6,45 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.DoubleAdder;
 
-/// A histogram that counts for how many nanoseconds a value was in each bucket, like Kubernetes'
-/// `TimingHistogram`. The Prometheus client has no weighted observations. Thread-safe.
-public final class TimingHistogram implements Collector {
+/// A histogram with fixed buckets. That of the Prometheus client has no weighted observations, and
+/// its time series take four times as much memory. Thread-safe.
+public final class Histogram implements Collector {
   private final String name;
   private final String help;
   private final double[] bounds;
   private final String[] labelNames;
-  private final Map<Labels, Series> series = new ConcurrentHashMap<>();
+  private final Map<List<String>, Series> series = new ConcurrentHashMap<>();
 
-  TimingHistogram(String name, String help, double[] buckets, String... labelNames) {
+  Histogram(String name, String help, double[] buckets, String... labelNames) {
     this.name = name;
     this.help = help;
     this.bounds = Arrays.copyOf(buckets, buckets.length + 1);
     this.bounds[buckets.length] = Double.POSITIVE_INFINITY;
     this.labelNames = labelNames;
+    if (labelNames.length == 0) {
+      series.put(List.of(), new Series());
+    }
   }
 
   /// Returns the time series with these label values. Callers should keep it.
   public Series labelValues(String... values) {
-    return series.computeIfAbsent(Labels.of(labelNames, values), _ -> new Series());
+    if (values.length != labelNames.length) {
+      throw new IllegalArgumentException(name + " has the labels " + List.of(labelNames));
+    }
+    Series existing = series.get(List.of(values));
+    return existing == null ? series.computeIfAbsent(List.of(values), _ -> new Series()) : existing;
   }
 
   @Override
   public HistogramSnapshot collect() {
     HistogramSnapshot.Builder snapshot = HistogramSnapshot.builder().name(name).help(help);
-    series.forEach((labels, one) -> snapshot.dataPoint(one.collect(labels)));
+    series.forEach((values, one) -> snapshot.dataPoint(one.collect(values)));
     return snapshot.build();
   }
 
@@ -47,23 +55,32 @@ public final class TimingHistogram implements Collector {
 
     private Series() {}
 
-    /// Records a value that lasted for the given time.
-    public void observe(double value, long nanos) {
+    public void observe(double value) {
+      observe(value, 1);
+    }
+
+    /// Records a value several times. Like Kubernetes' `TimingHistogram`, a caller can so count for
+    /// how many nanoseconds a value was in each bucket.
+    public void observe(double value, long weight) {
       int bucket = 0;
       while (value > bounds[bucket]) {
         bucket++;
       }
-      counts.getAndAdd(bucket, nanos);
-      sum.add(value * nanos);
+      counts.getAndAdd(bucket, weight);
+      sum.add(value * weight);
     }
 
-    private HistogramDataPointSnapshot collect(Labels labels) {
+    double sum() {
+      return sum.sum();
+    }
+
+    private HistogramDataPointSnapshot collect(List<String> values) {
       long[] current = new long[bounds.length];
       Arrays.setAll(current, counts::get);
       return HistogramDataPointSnapshot.builder()
-          .labels(labels)
+          .labels(Labels.of(labelNames, values.toArray(String[]::new)))
           .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, current))
-          .sum(sum.sum())
+          .sum(sum())
           .build();
     }
   }
