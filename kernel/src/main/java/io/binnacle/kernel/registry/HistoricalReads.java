@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -70,7 +71,12 @@ final class HistoricalReads {
         unreadable = unreadable.with(key, new UnreadableObject(prefix, key, reason.get()));
       } else {
         stored.add(
-            ObjectVersion.load(key, entry.modRevision(), entry.value(), objects.versionContext()));
+            ObjectVersion.load(
+                key,
+                entry.modRevision(),
+                entry.value(),
+                SharedObject.NONE,
+                objects.versionContext()));
       }
     }
     RequestTrace.spent(Latency.DECODING, read);

@@ -136,6 +136,12 @@ public final class ObjectStore implements AutoCloseable {
     cache.onCommit(commitListener);
   }
 
+  /// Parses the objects that are loaded from now on only once for all servers of the process that
+  /// load them from copies of one store. Their parsed values then stay in memory.
+  public void shareLoadedObjects() {
+    cache.shareLoadedObjects();
+  }
+
   /// Loads the watch cache and starts to follow the store. After a failure it may be called again.
   public void start() throws StorageException {
     cache.start();

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.SharedLabels;
+import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -39,8 +41,10 @@ public final class ObjectVersion implements ObjectHandle {
   /// store may free its memory.
   private final Bytes stored;
 
-  /// See [StoredJson#metadataStart].
-  private final int metadataStart;
+  private final SharedObject sharedObject;
+
+  /// See [StoredJson#metadataStart]. With an `int`, an instance would take 8 more bytes.
+  private final short metadataStart;
 
   private final ObjectValue labels;
 
@@ -68,16 +72,16 @@ public final class ObjectVersion implements ObjectHandle {
       long revision,
       ObjectValue value,
       Bytes stored,
+      SharedObject sharedObject,
       boolean outdated,
       VersionContext context) {
     this.key = key;
     this.revision = revision;
     this.stored = stored;
+    this.sharedObject = sharedObject;
     this.metadataStart = StoredJson.metadataStart(stored.unsafeArray());
     this.labels =
-        context
-            .representationCache()
-            .share(value.object("metadata", "labels").orElse(ObjectValue.empty()));
+        SharedLabels.share(value.object("metadata", "labels").orElse(ObjectValue.empty()));
     this.firstField = context.textAt(0, value);
     this.secondField = context.textAt(1, value);
     this.outdated = outdated;
@@ -88,6 +92,7 @@ public final class ObjectVersion implements ObjectHandle {
     this.key = other.key;
     this.revision = revision;
     this.stored = other.stored;
+    this.sharedObject = other.sharedObject;
     this.metadataStart = other.metadataStart;
     this.labels = other.labels;
     this.firstField = other.firstField;
@@ -101,7 +106,8 @@ public final class ObjectVersion implements ObjectHandle {
   static ObjectVersion of(
       ObjectKey key, long revision, ObjectValue value, Bytes stored, VersionContext context) {
     ObjectVersion version =
-        new ObjectVersion(key, revision, value, stored, /* outdated= */ false, context);
+        new ObjectVersion(
+            key, revision, value, stored, SharedObject.NONE, /* outdated= */ false, context);
     context.representationCache().keepValue(version, withResourceVersion(value, revision));
     return version;
   }
@@ -114,10 +120,14 @@ public final class ObjectVersion implements ObjectHandle {
 
   /// As [#decode], but parses only the fields that the constructor needs: for loading very many
   /// objects.
-  static ObjectVersion load(ObjectKey key, long revision, Bytes stored, VersionContext context) {
+  static ObjectVersion load(
+      ObjectKey key, long revision, Bytes stored, SharedObject shared, VersionContext context) {
     requireReadable(stored);
-    ObjectValue fields = context.readSelectorFields(stored);
-    return new ObjectVersion(key, revision, fields, stored, /* outdated= */ false, context);
+    ObjectValue fields =
+        shared.isShared() ? parse(stored, shared) : context.readSelectorFields(stored);
+    ObjectKey sharedKey = shared.derive(key, () -> key);
+    return new ObjectVersion(
+        sharedKey, revision, fields, stored, shared, /* outdated= */ false, context);
   }
 
   private static void requireReadable(Bytes stored) {
@@ -184,9 +194,10 @@ public final class ObjectVersion implements ObjectHandle {
         served.add(object);
       } else {
         Bytes json = same ? object.stored : Bytes.wrap(JsonWriter.write(after.get(i)));
+        SharedObject shared = same ? object.sharedObject : SharedObject.NONE;
         served.add(
             new ObjectVersion(
-                object.key, object.revision, after.get(i), json, outdated, object.context));
+                object.key, object.revision, after.get(i), json, shared, outdated, object.context));
       }
     }
     return served;
@@ -212,6 +223,11 @@ public final class ObjectVersion implements ObjectHandle {
     return stored;
   }
 
+  /// Returns the cache for what is computed from [#stored] alone.
+  public SharedObject sharedObject() {
+    return sharedObject;
+  }
+
   @Nullable Representations representations() {
     return representations;
   }
@@ -228,7 +244,7 @@ public final class ObjectVersion implements ObjectHandle {
       return cached;
     }
     ObjectValue parsed = parse();
-    if (isReadAgain()) {
+    if (!sharedObject.isShared() && isReadAgain()) {
       context.representationCache().keepValue(this, parsed);
     }
     return parsed;
@@ -251,7 +267,11 @@ public final class ObjectVersion implements ObjectHandle {
   }
 
   private ObjectValue parse() {
-    return withResourceVersion(JsonReader.readStored(stored.unsafeArray()), revision);
+    return withResourceVersion(parse(stored, sharedObject), revision);
+  }
+
+  private static ObjectValue parse(Bytes stored, SharedObject shared) {
+    return shared.derive(ObjectValue.class, () -> JsonReader.readStored(stored.unsafeArray()));
   }
 
   /// The labels of the object, in a field of their own because selectors read the labels of every

@@ -23,7 +23,6 @@ final class RepresentationCache {
   /// Larger objects are measured, since many short values take twenty times their JSON.
   private static final int MEASURED_BYTES = 32 << 10;
 
-  private final SharedLabels labels = new SharedLabels();
   private final WatchTimer timer;
   private final long limit;
   private final ReentrantLock lock = new ReentrantLock();
@@ -91,11 +90,6 @@ final class RepresentationCache {
       this.bytes = bytes;
       this.next = next;
     }
-  }
-
-  /// Returns equal labels, if possible the same instance as another object has.
-  ObjectValue share(ObjectValue ownLabels) {
-    return labels.share(ownLabels);
   }
 
   void keepValue(ObjectVersion owner, ObjectValue value) {

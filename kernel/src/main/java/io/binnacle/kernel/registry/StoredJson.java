@@ -7,7 +7,7 @@ import java.util.Arrays;
 /// with the resourceVersion between them, so that the object need not be encoded again. Pure.
 final class StoredJson {
   /// The result of [#metadataStart] for an object that does not begin as this server writes it.
-  static final int OTHER_LAYOUT = 0;
+  static final short OTHER_LAYOUT = 0;
 
   private static final byte[] METADATA = ascii("\"metadata\":{");
 
@@ -23,13 +23,13 @@ final class StoredJson {
   }
 
   /// Returns where the members of `metadata` begin, or [#OTHER_LAYOUT].
-  static int metadataStart(byte[] json) {
+  static short metadataStart(byte[] json) {
     int position = endOfTypeMeta(json) + METADATA.length;
-    return position < json.length
+    return position < Math.min(json.length, Short.MAX_VALUE)
             && Arrays.equals(
                 json, position - METADATA.length, position, METADATA, 0, METADATA.length)
             && json[position] != '}'
-        ? position
+        ? (short) position
         : OTHER_LAYOUT;
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
@@ -78,6 +79,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private volatile long appliedRevision;
   private volatile boolean loaded;
   private volatile boolean closed;
+  private volatile boolean sharesLoadedObjects;
   private volatile @Nullable Subscription subscription;
   private volatile @Nullable StoreListener newestListener;
 
@@ -158,6 +160,11 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     return caches.iterator().next().versionContext();
   }
 
+  private ObjectVersion load(ObjectKey key, Entry entry, Collection<ResourceCache> caches) {
+    SharedObject shared = sharesLoadedObjects ? SharedObject.of(entry.value()) : SharedObject.NONE;
+    return ObjectVersion.load(key, entry.modRevision(), entry.value(), shared, contextOf(caches));
+  }
+
   private static void close(Map<String, List<ResourceCache>> caches) {
     caches.values().forEach(sameResource -> sameResource.forEach(ResourceCache::close));
   }
@@ -177,7 +184,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         continue;
       }
       try {
-        objects.add(ObjectVersion.load(key, entry.modRevision(), entry.value(), contextOf(caches)));
+        objects.add(load(key, entry, caches));
       } catch (RuntimeException unreadable) {
         // The other objects, and all other resources, remain available.
         LOG.atError()
@@ -241,6 +248,10 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   /// Loads all objects and starts the watch on the store. After a failure it may be called again.
   void start() throws StorageException {
     follow(loadAll(ListOptions.latest()));
+  }
+
+  void shareLoadedObjects() {
+    sharesLoadedObjects = true;
   }
 
   void onCommit(LongConsumer listener) {
@@ -420,9 +431,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   /// remain available.
   private Optional<ObjectVersion> tryDecode(Entry entry, CachedResources.CachedKey key) {
     try {
-      return Optional.of(
-          ObjectVersion.load(
-              key.objectKey(), entry.modRevision(), entry.value(), contextOf(key.caches())));
+      return Optional.of(load(key.objectKey(), entry, key.caches()));
     } catch (RuntimeException unreadable) {
       if (key.caches().stream().anyMatch(cache -> !cache.conversion().mayFail())) {
         throw unreadable;

@@ -2,6 +2,7 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.MetricRegistry;
@@ -55,7 +56,9 @@ class RecentChangesTest {
         List.of(
             new Update(
                 KEY,
-                Optional.of(ObjectVersion.load(KEY, revision, json, cache.versionContext())))));
+                Optional.of(
+                    ObjectVersion.load(
+                        KEY, revision, json, SharedObject.NONE, cache.versionContext())))));
   }
 
   private static boolean remembers(ResourceCache cache, long revision) {

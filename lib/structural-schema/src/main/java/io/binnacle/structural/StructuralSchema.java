@@ -2,8 +2,11 @@ package io.binnacle.structural;
 
 import io.binnacle.apimachinery.apply.BuiltInShapes;
 import io.binnacle.apimachinery.apply.Shape.ObjectShape;
+import io.binnacle.apimachinery.cache.SharedValues;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
@@ -34,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 /// Making an instance compiles the schema, which takes long: make it on first use and keep it.
 /// Immutable and thread-safe.
 public final class StructuralSchema {
+  private static final SharedValues<Source, StructuralSchema> SHARED = new SharedValues<>();
+
   private final KubernetesVersion version;
   private final SchemaNode root;
 
@@ -41,6 +46,9 @@ public final class StructuralSchema {
   private final Set<Step> steps;
 
   private final Optional<ValidationRules> rules;
+
+  /// Everything that a compiled schema depends on.
+  private record Source(KubernetesVersion version, String schemaHash, boolean preserves) {}
 
   private StructuralSchema(
       KubernetesVersion version, SchemaNode root, Set<Step> steps, ObjectValue openApiSchema) {
@@ -53,7 +61,7 @@ public final class StructuralSchema {
             : Optional.empty();
   }
 
-  /// Compiles a schema.
+  /// Compiles a schema, unless the same one is in use in this process.
   ///
   /// @param version the Kubernetes version, which decides how objects are validated
   /// @param openApiSchema `openAPIV3Schema` of the version, which must be structural; empty if the
@@ -62,7 +70,12 @@ public final class StructuralSchema {
   public static StructuralSchema of(
       KubernetesVersion version, ObjectValue openApiSchema, boolean preserveUnknownFields) {
     // Schemas may be nested as deeply as request bodies, which is too deep for the caller's stack.
-    return LargeStackThread.run(() -> compile(version, openApiSchema, preserveUnknownFields));
+    return LargeStackThread.run(
+        () ->
+            SHARED.get(
+                new Source(
+                    version, Sha256.hex(JsonWriter.write(openApiSchema)), preserveUnknownFields),
+                () -> compile(version, openApiSchema, preserveUnknownFields)));
   }
 
   private static StructuralSchema compile(

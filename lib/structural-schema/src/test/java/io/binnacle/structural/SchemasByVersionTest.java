@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.value.ObjectValue;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +54,24 @@ class SchemasByVersionTest {
 
     assertThat(published.at("properties", "a", "example").isPresent()).isEqualTo(isPublished);
     assertThat(published.at("properties", "a", "externalDocs").isPresent()).isEqualTo(isPublished);
+  }
+
+  @Test
+  void equalSchemasOfOneKubernetesVersionAreCompiledOnce() throws Exception {
+    StructuralSchema compiled = compile("1.35", "string", /* preserves= */ false);
+
+    assertThat(compile("1.35", "string", /* preserves= */ false)).isSameAs(compiled);
+    assertThat(compile("1.35", "string", /* preserves= */ true)).isNotSameAs(compiled);
+    assertThat(compile("1.35", "number", /* preserves= */ false)).isNotSameAs(compiled);
+    assertThat(compile("1.36", "string", /* preserves= */ false)).isNotSameAs(compiled);
+  }
+
+  private static StructuralSchema compile(String version, String type, boolean preserves)
+      throws Exception {
+    return StructuralSchema.of(
+        KubernetesRelease.of(version).version(),
+        parse("{type: object, properties: {a: {type: %s}}}".formatted(type)),
+        preserves);
   }
 
   private static ObjectValue parse(String yaml) throws Exception {

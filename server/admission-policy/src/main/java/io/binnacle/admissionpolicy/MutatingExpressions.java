@@ -1,5 +1,6 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.apimachinery.cache.SharedValues;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -24,8 +25,15 @@ record MutatingExpressions(
   /// @param expression makes an `Object` with the fields to set
   record ApplyMutation(CompiledExpression expression) implements PolicyMutation {}
 
-  /// @param spec the `spec` of the policy
+  private static final SharedValues<PolicyIdentity, MutatingExpressions> SHARED =
+      new SharedValues<>();
+
+  /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static MutatingExpressions of(KubernetesVersion version, ObjectValue spec) {
+    return SHARED.get(PolicyIdentity.of(version, spec), () -> compile(version, spec));
+  }
+
+  private static MutatingExpressions compile(KubernetesVersion version, ObjectValue spec) {
     ExpressionCompiler compiler = new ExpressionCompiler(version, spec);
     List<PolicyMutation> mutations = new ArrayList<>();
     for (Value item : spec.items("mutations")) {

@@ -1,5 +1,6 @@
 package io.binnacle.admissionpolicy;
 
+import io.binnacle.apimachinery.cache.SharedValues;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -25,8 +26,15 @@ record ValidatingExpressions(
   /// An annotation for the audit event.
   record Annotation(String key, CompiledExpression value) {}
 
-  /// @param spec the `spec` of the policy
+  private static final SharedValues<PolicyIdentity, ValidatingExpressions> SHARED =
+      new SharedValues<>();
+
+  /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static ValidatingExpressions of(KubernetesVersion version, ObjectValue spec) {
+    return SHARED.get(PolicyIdentity.of(version, spec), () -> compile(version, spec));
+  }
+
+  private static ValidatingExpressions compile(KubernetesVersion version, ObjectValue spec) {
     ExpressionCompiler compiler = new ExpressionCompiler(version, spec);
     List<Validation> validations = new ArrayList<>();
     for (Value item : spec.items("validations")) {

@@ -1,5 +1,6 @@
 package io.binnacle.customresources;
 
+import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.kernel.catalog.StoredCrd;
@@ -15,27 +16,41 @@ final class CachedCrd implements StoredCrd {
           "spec.versions.schema", "metadata.annotations", "metadata.managedFields");
 
   private final ObjectValue withoutSchemas;
+  private final SharedObject sharedObject;
   private volatile Supplier<ObjectValue> source;
 
-  /// @param source reads the stored CRD
-  CachedCrd(ObjectValue withoutSchemas, Supplier<ObjectValue> source) {
+  CachedCrd(ObjectValue withoutSchemas, ObjectVersion stored) {
+    this(withoutSchemas, stored.sharedObject(), stored::value);
+  }
+
+  private CachedCrd(
+      ObjectValue withoutSchemas, SharedObject sharedObject, Supplier<ObjectValue> source) {
     this.withoutSchemas = withoutSchemas;
+    this.sharedObject = sharedObject;
     this.source = source;
   }
 
   static CachedCrd of(ObjectValue crd) {
-    return new CachedCrd(READER_WITHOUT_SCHEMAS.read(JsonWriter.write(crd)), () -> crd);
+    return new CachedCrd(
+        READER_WITHOUT_SCHEMAS.read(JsonWriter.write(crd)), SharedObject.NONE, () -> crd);
   }
 
   /// Reads a stored CRD without its schemas, annotations and managed fields.
   static ObjectValue readWithoutSchemas(ObjectVersion crd) {
-    return READER_WITHOUT_SCHEMAS.read(crd.stored().unsafeArray());
+    return crd.sharedObject()
+        .derive(
+            READER_WITHOUT_SCHEMAS, () -> READER_WITHOUT_SCHEMAS.read(crd.stored().unsafeArray()));
   }
 
   /// Replaces the source by a newer version with the same schemas, so that the older one can be
   /// garbage-collected.
   void replaceSource(Supplier<ObjectValue> newer) {
     source = newer;
+  }
+
+  /// Returns a result that depends only on the spec, see [SharedObject#derive].
+  <T> T deriveFromSpec(Object name, Supplier<T> computation) {
+    return sharedObject.derive(name, computation);
   }
 
   @Override

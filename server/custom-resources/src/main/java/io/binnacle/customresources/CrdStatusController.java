@@ -190,7 +190,7 @@ public final class CrdStatusController implements ServerController {
       return;
     }
     ObjectValue crd = version.value();
-    SchemaAssessment assessment = assess(crd, before.assessment());
+    SchemaAssessment assessment = assess(version, crd, before.assessment());
     Optional<ObjectValue> resumed = withServedStatus(crd);
     ObjectValue updated = withStatus(version, resumed.orElse(crd), assessment);
     if (resumed.isPresent() && !isServed(version, updated)) {
@@ -370,12 +370,19 @@ public final class CrdStatusController implements ServerController {
   }
 
   /// Assesses the schemas of a CRD, unless that was done for its generation.
-  private static SchemaAssessment assess(ObjectValue crd, Optional<SchemaAssessment> before) {
+  private static SchemaAssessment assess(
+      ObjectVersion version, ObjectValue crd, Optional<SchemaAssessment> before) {
     String uid = CrdStatusWriter.uid(crd);
     long generation = crd.integer("metadata", "generation").orElse(0L);
     return before
         .filter(last -> last.uid().equals(uid) && last.generation() == generation)
-        .orElseGet(() -> new SchemaAssessment(uid, generation, nonStructuralCondition(crd)));
+        .orElseGet(
+            () ->
+                version
+                    .sharedObject()
+                    .derive(
+                        SchemaAssessment.class,
+                        () -> new SchemaAssessment(uid, generation, nonStructuralCondition(crd))));
   }
 
   private static Optional<Condition> nonStructuralCondition(ObjectValue crd) {

@@ -44,31 +44,27 @@ final class CrdVersions {
   private static final StructSchema ANY_OBJECT = anyObject();
 
   private final KubernetesVersion kubernetesVersion;
-  private final StoredCrd crd;
+  private final CachedCrd crd;
   private final ObjectValue spec;
   private final ObjectValue names;
   private final CustomResourceConverter converter;
   private final Map<String, Lazy<StructuralSchema>> schemas = new LinkedHashMap<>();
   private final String storageVersion;
 
+  private record SchemaName(KubernetesVersion kubernetesVersion, String version) {}
+
   CrdVersions(
-      KubernetesVersion kubernetesVersion, StoredCrd crd, CustomResourceConverter converter) {
+      KubernetesVersion kubernetesVersion, CachedCrd crd, CustomResourceConverter converter) {
     this.kubernetesVersion = kubernetesVersion;
     this.crd = crd;
     ObjectValue withoutSchemas = crd.withoutSchemas();
     this.spec = withoutSchemas.object("spec").orElse(ObjectValue.empty());
     this.names = withoutSchemas.object("status", "acceptedNames").orElse(ObjectValue.empty());
     this.converter = converter;
-    boolean preserve = spec.flag("preserveUnknownFields");
     String storage = "";
     for (ObjectValue version : all()) {
       String name = version.text("name").orElse("");
-      schemas.put(
-          name,
-          new Lazy<>(
-              () ->
-                  StructuralSchema.of(
-                      kubernetesVersion, openApiSchema(crd.read(), name), preserve)));
+      schemas.put(name, new Lazy<>(() -> compileSchema(name)));
       storage = version.flag("storage") ? name : storage;
     }
     this.storageVersion = storage;
@@ -76,6 +72,16 @@ final class CrdVersions {
 
   KubernetesVersion kubernetesVersion() {
     return kubernetesVersion;
+  }
+
+  private StructuralSchema compileSchema(String version) {
+    return crd.deriveFromSpec(
+        new SchemaName(kubernetesVersion, version),
+        () ->
+            StructuralSchema.of(
+                kubernetesVersion,
+                openApiSchema(crd.read(), version),
+                spec.flag("preserveUnknownFields")));
   }
 
   private static ObjectValue openApiSchema(ObjectValue crd, String version) {

@@ -331,8 +331,7 @@ public final class ServedCrds {
               before.resources(),
               before.deletionResource());
     } else {
-      now =
-          createServedCrd(name, version.revision(), new CachedCrd(withoutSchemas, version::value));
+      now = createServedCrd(name, version.revision(), new CachedCrd(withoutSchemas, version));
     }
     ServedCrd current = now.isTerminating() ? now.asTerminating() : now;
     if (before == null ? current.hasResources() : !before.hasSameResources(current)) {

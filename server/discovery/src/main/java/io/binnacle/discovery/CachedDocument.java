@@ -1,5 +1,6 @@
 package io.binnacle.discovery;
 
+import io.binnacle.apimachinery.cache.SharedValues;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.ProtobufWriter;
@@ -33,6 +34,9 @@ final class CachedDocument {
   /// The parameters of the media type of aggregated discovery.
   private static final String AGGREGATED = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
+  /// By hash: most documents are the same for all servers of the process.
+  private static final SharedValues<String, CachedDocument> SHARED = new SharedValues<>();
+
   private final byte[] bytes;
   private final EntityTag tag;
 
@@ -45,7 +49,8 @@ final class CachedDocument {
     byte[] json = JsonWriter.write(value);
     byte[] bytes = Arrays.copyOf(json, json.length + 1);
     bytes[json.length] = '\n';
-    return new CachedDocument(bytes, new EntityTag(hash(json)));
+    String hash = hash(json);
+    return SHARED.get(hash, () -> new CachedDocument(bytes, new EntityTag(hash)));
   }
 
   /// Returns the SHA-512 hash of a document in hexadecimal, for its ETag.

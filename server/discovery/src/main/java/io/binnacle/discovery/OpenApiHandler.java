@@ -17,10 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -59,24 +56,15 @@ public final class OpenApiHandler implements PathHandler {
   private final Supplier<ResourceCatalog> catalog;
   private final Supplier<RemoteApis> remoteApis;
   private final ResourceCatalog builtIn;
-  private final OpenApiDocuments documents;
-  private final SortedSet<String> builtInNames;
+  private final BuiltInDocuments documents;
   private final Clock clock;
   private final AtomicReference<OpenApiIndex> index = new AtomicReference<>();
-  private final Map<String, byte[]> builtInOpenApi3 = new ConcurrentHashMap<>();
-  private final Map<OpenApi2Encoding, BuiltInOpenApi2> builtInOpenApi2 = new ConcurrentHashMap<>();
   private final RecentlyUsedCache<CustomOpenApiDocuments> customDocuments =
       new RecentlyUsedCache<>();
   private final RecentlyUsedCache<byte[]> customOpenApi3 = new RecentlyUsedCache<>();
   private final RecentlyUsedCache<byte[]> protobufOpenApi3 = new RecentlyUsedCache<>();
   private final RecentlyUsedCache<Part> customOpenApi2 = new RecentlyUsedCache<>();
   private final RecentlyUsedCache<RemotePart> remoteOpenApi2 = new RecentlyUsedCache<>();
-
-  /// The OpenAPI 2 document of the built-in resources.
-  ///
-  /// @param otherMembers its members other than `paths` and `definitions`
-  /// @param part its `paths` and `definitions`, encoded
-  private record BuiltInOpenApi2(ObjectValue otherMembers, Part part) {}
 
   /// The documents of other servers, merged.
   ///
@@ -94,8 +82,7 @@ public final class OpenApiHandler implements PathHandler {
     this.catalog = catalog;
     this.remoteApis = remoteApis;
     this.builtIn = builtIn;
-    this.documents = new OpenApiDocuments(builtIn);
-    this.builtInNames = documents.names();
+    this.documents = BuiltInDocuments.of(builtIn);
     this.clock = clock;
   }
 
@@ -119,7 +106,7 @@ public final class OpenApiHandler implements PathHandler {
         known ->
             known != null && known.isFor(now, remote)
                 ? known
-                : new OpenApiIndex(now, remote, builtInNames));
+                : new OpenApiIndex(now, remote, documents.names()));
   }
 
   @Override
@@ -172,8 +159,8 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private byte[] openApi3(String name, EntityTag tag, OpenApiIndex current) {
-    if (builtInNames.contains(name)) {
-      return builtInOpenApi3.computeIfAbsent(name, _ -> JsonWriter.write(documents.openApi3(name)));
+    if (documents.names().contains(name)) {
+      return documents.openApi3(name);
     }
     return customOpenApi3.get(
         tag.hash(),
@@ -208,7 +195,7 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private List<byte[]> openApi2(OpenApi2Encoding encoding, OpenApiIndex current) {
-    BuiltInOpenApi2 known = builtInOpenApi2.computeIfAbsent(encoding, this::encodeBuiltIn);
+    BuiltInDocuments.OpenApi2 known = documents.openApi2(encoding);
     List<Part> parts = new ArrayList<>();
     for (ServedResource resource : current.customResources()) {
       String key = encoding.mediaType() + " " + CustomOpenApiDocuments.identity(resource);
@@ -240,7 +227,7 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private RemotePart mergeRemote(OpenApi2Encoding encoding, OpenApiIndex current) {
-    BuiltInOpenApi2 own = builtInOpenApi2.computeIfAbsent(IN_JSON, this::encodeBuiltIn);
+    BuiltInDocuments.OpenApi2 own = documents.openApi2(IN_JSON);
     OpenApi2Merger merger =
         new OpenApi2Merger(
             OpenApi2Json.definitions(own.part()),
@@ -248,14 +235,6 @@ public final class OpenApiHandler implements PathHandler {
     current.remoteDocuments().forEach(merger::add);
     return new RemotePart(
         merger.parameters(), encoding.encodePart(merger.paths(), merger.definitions()));
-  }
-
-  private BuiltInOpenApi2 encodeBuiltIn(OpenApi2Encoding encoding) {
-    ObjectValue document = documents.openApi2();
-    return new BuiltInOpenApi2(
-        document.without("paths").without("definitions"),
-        encoding.encodePart(
-            document.object("paths").orElseThrow(), document.object("definitions").orElseThrow()));
   }
 
   /// Returns 406 Not Acceptable, with an empty body as upstream.

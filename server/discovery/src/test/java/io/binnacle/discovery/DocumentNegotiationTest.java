@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Header;
@@ -15,6 +16,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -269,5 +271,17 @@ class DocumentNegotiationTest {
   private static ObjectValue version(DiscoveryHandler handler) {
     Response response = handler.answer(request("GET", "/version", "")).orElseThrow();
     return JsonReader.readStored(((Response.Content) response).body().toArray());
+  }
+
+  @Test
+  void serversWithTheSameApiShareTheirDocuments() {
+    BuiltInDocuments documents = BuiltInDocuments.of(CATALOG);
+    ResourceCatalog older = BuiltInApis.of(KubernetesRelease.of("1.35").defaults()).catalog();
+    CachedDocument document = CachedDocument.of(Value.of("a"));
+
+    assertThat(BuiltInDocuments.of(BuiltInApis.catalog())).isSameAs(documents);
+    assertThat(BuiltInDocuments.of(older)).isNotSameAs(documents);
+    assertThat(CachedDocument.of(Value.of("a"))).isSameAs(document);
+    assertThat(CachedDocument.of(Value.of("b"))).isNotSameAs(document);
   }
 }

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +143,16 @@ class EmbeddedServerTest {
           HttpReply invalid = send(fork, "POST", boats, boat.formatted("two", "\"long\""))) {
         assertThat(status(fork, boats + "/one")).isEqualTo(200);
         assertThat(invalid.status()).isEqualTo(422);
+
+        String changed = definition.replace("integer", "string");
+        try (EmbeddedControlPlane sibling = warm.fork()) {
+          sibling.apply(List.of(new Manifest("crd", changed)));
+          assertThat(sibling.awaitQuiescence(Duration.ofSeconds(30))).isTrue();
+          send(sibling, "POST", boats, boat.formatted("two", "\"long\"")).close();
+          assertThat(status(sibling, boats + "/two")).isEqualTo(200);
+        }
+        send(fork, "POST", boats, boat.formatted("two", "\"long\"")).close();
+        assertThat(status(fork, boats + "/two")).isEqualTo(404);
       }
     }
     assertThat(status(controlPlane, boats)).isEqualTo(404);

@@ -1,4 +1,4 @@
-/// A map of limited size, for caches whose keys clients control.
+/// Caches that stay bounded although clients control their keys.
 @NullMarked
 package io.binnacle.apimachinery.cache;
 

@@ -76,6 +76,10 @@ public record StoreLoader(
             services.maintenance().outdatedValues(options.kubernetes().features().version()),
             runtime.metrics().storage(),
             runtime.time());
+    if (options.ephemeral()) {
+      // If its store has objects already, it is a copy of another one.
+      objects.shareLoadedObjects();
+    }
     runtime
         .metrics()
         .storage()

@@ -1,4 +1,4 @@
-package io.binnacle.kernel.registry;
+package io.binnacle.apimachinery.cache;
 
 import io.binnacle.spi.value.ObjectValue;
 import org.jspecify.annotations.Nullable;
@@ -8,16 +8,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The hash decides the slot. New labels replace those in their slot. Thread-safe: after a race,
 /// equal labels are only in memory twice.
-final class SharedLabels {
+public final class SharedLabels {
   private static final int SLOTS = 4096;
 
   /// A slot outlives the objects that have its labels, so it must be small.
   private static final int MAX_LABELS = 32;
 
-  private final @Nullable ObjectValue[] slots = new ObjectValue[SLOTS];
+  private static final @Nullable ObjectValue[] LABELS = new ObjectValue[SLOTS];
+
+  private SharedLabels() {}
 
   /// Returns the cached labels that equal these; caches these if there are none.
-  ObjectValue share(ObjectValue labels) {
+  public static ObjectValue share(ObjectValue labels) {
     if (labels.isEmpty()) {
       return ObjectValue.empty();
     }
@@ -26,12 +28,12 @@ final class SharedLabels {
     }
     int hash = labels.hashCode();
     int slot = (hash ^ (hash >>> 12)) & (SLOTS - 1);
-    ObjectValue cached = slots[slot];
+    ObjectValue cached = LABELS[slot];
     // These may have another order, which does not matter to selectors.
     if (cached != null && cached.equals(labels)) {
       return cached;
     }
-    slots[slot] = labels;
+    LABELS[slot] = labels;
     return labels;
   }
 }
