@@ -82,10 +82,14 @@ func TestAttachedTestsReportAndRemoveTheirOwnRules(t *testing.T) {
 
 	output := record(t, func(t T) {
 		attached := Attach(t, plane.Server()+"/")
+		attached.ApplyYAML(configMap("blue"))
 		attached.Inject(Fault{Verb: "patch", Resource: "configmaps", Effect: FailAfterCommit(500)})
 		attached.Inject(Fault{Verb: "get", Resource: "secrets", Effect: Delay(time.Millisecond)}).Remove()
 	})
 	contains(t, output, "error: binnacletest: no request matched", `"patch" on "configmaps"`, `"get" on "secrets"`)
+	if strings.Index(output, "error: ") < strings.Index(output, settingsPath) || !strings.Contains(output, settingsPath) {
+		t.Errorf("the requests must come before the error, which ends a Ginkgo node:\n%s", output)
+	}
 
 	output = record(t, func(t T) {
 		attached := Attach(t, plane.Server())

@@ -2,6 +2,8 @@ package binnacletest
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"os"
@@ -167,17 +169,25 @@ func (c *ControlPlane) finish() {
 		c.t.Logf("binnacletest: cannot read the report: %v", err)
 		return
 	}
+	var problems error
 	unmatched := false
 	for _, rule := range rules {
-		unmatched = rule.finish() || unmatched
+		matched, err := rule.finish()
+		problems = errors.Join(problems, err)
+		unmatched = unmatched || err == nil && matched == 0 && !rule.wasRead.Load()
 	}
 	if unmatched {
-		c.t.Errorf("binnacletest: no request matched these fault rules:\n%s", strings.Join(r.UnmatchedFaults, "\n"))
+		descriptions := strings.Join(r.UnmatchedFaults, "\n")
+		problems = errors.Join(problems, fmt.Errorf("no request matched these fault rules:\n%s", descriptions))
 	}
-	if c.t.Failed() && r.Timeline != "" {
+	if (c.t.Failed() || problems != nil) && r.Timeline != "" {
 		lines := strings.Split(strings.TrimSuffix(r.Timeline, "\n"), "\n")
 		last := lines[max(0, len(lines)-reportLines):]
 		c.t.Logf("binnacletest: the last %d requests and Events of %s:\n%s", len(last), c.Server(), strings.Join(last, "\n"))
+	}
+	// Last, because Ginkgo's Errorf does not return.
+	if problems != nil {
+		c.t.Errorf("binnacletest: %v", problems)
 	}
 }
 

@@ -1,7 +1,7 @@
 package binnacletest
 
 import (
-	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"sync/atomic"
@@ -106,14 +106,11 @@ func (r *Rule) remove() error {
 	return r.plane.call(http.MethodDelete, r.path, nil, nil)
 }
 
-// finish removes the rule, and returns whether it should be reported as unmatched. Reading the count
-// also keeps the rule out of the reports of later tests that attach to the control plane.
-func (r *Rule) finish() bool {
-	r.plane.t.Helper()
-	matched, err := r.matched()
-	if err := errors.Join(err, r.remove()); err != nil {
-		r.plane.t.Errorf("binnacletest: cannot remove the fault rule: %v", err)
-		return false
+// finish removes the rule and returns its count. Reading the count also keeps the rule out of the
+// reports of later tests that attach to the control plane.
+func (r *Rule) finish() (int, error) {
+	if err := r.remove(); err != nil {
+		return 0, fmt.Errorf("cannot remove the fault rule: %w", err)
 	}
-	return matched == 0 && !r.wasRead.Load()
+	return r.matched()
 }

@@ -1,3 +1,3 @@
 module binnacle.io/binnacletest
 
-go 1.24
+go 1.23
