@@ -196,10 +196,11 @@ final class TestInstrumentation implements RequestInterceptor {
   }
 
   /// Must be called when the control plane is ready. Clears the timeline, which does not contain
-  /// the start.
+  /// the start, and lets the heartbeats pause from now on while there is no client.
   void started() {
     timeline.clear();
     clientTimeline.clear();
+    time.allowStandby();
   }
 
   /// Returns the instrumentation for a fork of the control plane. Its clock continues from the
