@@ -44,6 +44,8 @@ class ServerJvmTest {
     "status --data-dir dev,false",
     "envtest -- go test -h,true",
     "envtest --help,false",
+    "with-cluster --nodes 2 -- helm --help,true",
+    "with-cluster --help,false",
     "kubeconfig,false"
   })
   void serversAreRecognized(String arguments, boolean isServer) {

@@ -29,7 +29,8 @@ record CommandSettings(Set<Setting<?>> listed) {
 
   /// For a member of a cluster.
   static final CommandSettings MEMBER =
-      allExcept(Setting.EPHEMERAL, Setting.KUBECONFIG, Setting.CONTEXT);
+      allExcept(
+          Setting.EPHEMERAL, Setting.DEFAULT_CONTROLLERS, Setting.KUBECONFIG, Setting.CONTEXT);
 
   /// For commands that send requests to a server.
   static final CommandSettings CLIENT = of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT);

@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 
 /// Runs a command with `KUBEBUILDER_ASSETS` set, and hosts the control planes that it starts.
 public final class EnvtestCommand implements TestFixture {
@@ -45,8 +44,7 @@ public final class EnvtestCommand implements TestFixture {
   }
 
   @Override
-  public void setUp(
-      Workspace workspace, Optional<KubernetesRelease> release, Map<String, String> variables)
+  public void setUp(Workspace workspace, KubernetesRelease release, Map<String, String> variables)
       throws SpiException, IOException, InterruptedException {
     Path assets = workspace.resolve("bin");
     Path requests = workspace.resolve("requests");

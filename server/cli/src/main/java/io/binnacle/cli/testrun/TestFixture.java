@@ -4,17 +4,15 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 
 /// What [TestRuns] provides to each run of the command, in addition to the control API.
 interface TestFixture {
   /// Prepares a run.
   ///
-  /// @param release the Kubernetes version of the run; empty for the default
+  /// @param release the Kubernetes version of the run
   /// @param variables the modifiable environment of the command
   /// @throws IOException if the workspace cannot be used
-  void setUp(
-      Workspace workspace, Optional<KubernetesRelease> release, Map<String, String> variables)
+  void setUp(Workspace workspace, KubernetesRelease release, Map<String, String> variables)
       throws SpiException, IOException, InterruptedException;
 
   /// Ends a run.

@@ -109,15 +109,16 @@ public final class TestRuns {
     String configured = environment.variables().getOrDefault("TMPDIR", "");
     Path temporary =
         Path.of(configured.isEmpty() ? System.getProperty("java.io.tmpdir") : configured);
+    KubernetesRelease served = release.orElse(KubernetesRelease.DEFAULT);
     long start = System.nanoTime();
     try (Workspace workspace = Workspace.create(temporary, environment);
-        ControlApi api = openControlApi(release)) {
+        ControlApi api = openControlApi(served)) {
       ProcessBuilder process = command.process();
       Map<String, String> variables = process.environment();
       variables.putAll(api.variables());
       ClientVariables.selectKubernetes(variables, KubernetesVariables.of(configuration, release));
       ClientVariables.bypassProxy(variables);
-      fixture.setUp(workspace, release, variables);
+      fixture.setUp(workspace, served, variables);
       int status = command.run(process, workspace);
       boolean hasControlPlane = fixture.tearDown(status);
       return new TestCommandResult(
@@ -137,7 +138,7 @@ public final class TestRuns {
     }
   }
 
-  private ControlApi openControlApi(Optional<KubernetesRelease> release) throws StartException {
+  private ControlApi openControlApi(KubernetesRelease release) throws StartException {
     ControlPlaneFlags inherited = ControlPlaneFlags.inheritedFrom(configuration, release);
     try {
       return ControlApi.open(planes, provider, inherited, new SecureRandom());

@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// Runs a command with `KUBECONFIG` set to a temporary cluster.
 public final class WithClusterCommand implements TestFixture {
@@ -56,8 +55,7 @@ public final class WithClusterCommand implements TestFixture {
   }
 
   @Override
-  public void setUp(
-      Workspace workspace, Optional<KubernetesRelease> release, Map<String, String> variables)
+  public void setUp(Workspace workspace, KubernetesRelease release, Map<String, String> variables)
       throws SpiException, IOException {
     ControlPlaneFlags flags = ControlPlaneFlags.of(configuration, release);
     List<String> arguments = new ArrayList<>(flags.toList());

@@ -11,6 +11,6 @@ rm -f "$1/requests/queue"
 for request in "$1"/requests/*/; do
   true 3<> "$request/alive" 4<> "$request/out" 5<> "$request/err" 6<> "$request/status"
 done 2> /dev/null
-rm -rf "$1"
 # shellcheck disable=SC2086
 [ -z "$processes" ] || kill $processes 2> /dev/null
+rm -rf "$1"

@@ -30,6 +30,7 @@ public final class ControlPlaneFlags {
           Setting.BIND_ADDRESS,
           Setting.SECURE_PORT,
           Setting.ADVERTISE_ADDRESS,
+          Setting.REAL_NODES,
           Setting.KUBECONFIG,
           Setting.CONTEXT);
   private static final Set<Setting<?>> LOGGING = Set.of(Setting.LOG_LEVEL, Setting.LOGGING_FORMAT);
@@ -44,11 +45,11 @@ public final class ControlPlaneFlags {
   private final Map<Setting<?>, String> values;
   private final KubernetesRelease release;
 
-  private ControlPlaneFlags(Map<Setting<?>, String> values, Optional<KubernetesRelease> release) {
+  private ControlPlaneFlags(Map<Setting<?>, String> values, KubernetesRelease release) {
     this.values = new TreeMap<>(values);
-    this.release = release.orElse(KubernetesRelease.DEFAULT);
+    this.release = release;
     this.values.putIfAbsent(Setting.DEFAULT_CONTROLLERS, "true");
-    this.values.put(Setting.KUBERNETES_VERSION, this.release.toString());
+    this.values.put(Setting.KUBERNETES_VERSION, release.toString());
   }
 
   /// Whether a setting means something for a temporary control plane.
@@ -61,7 +62,7 @@ public final class ControlPlaneFlags {
   ///
   /// @param release replaces the configured version
   /// @throws SpiException for a flag that is not applicable
-  public static ControlPlaneFlags of(Configuration command, Optional<KubernetesRelease> release)
+  public static ControlPlaneFlags of(Configuration command, KubernetesRelease release)
       throws SpiException {
     for (Setting<?> setting : Setting.values()) {
       if (command.isFlag(setting)) {
@@ -72,8 +73,7 @@ public final class ControlPlaneFlags {
   }
 
   /// Returns the settings of a command that the control planes of its [ControlApi] inherit.
-  public static ControlPlaneFlags inheritedFrom(
-      Configuration command, Optional<KubernetesRelease> release) {
+  public static ControlPlaneFlags inheritedFrom(Configuration command, KubernetesRelease release) {
     return select(
         command,
         release,
@@ -81,7 +81,7 @@ public final class ControlPlaneFlags {
   }
 
   private static ControlPlaneFlags select(
-      Configuration command, Optional<KubernetesRelease> release, Predicate<Setting<?>> selected) {
+      Configuration command, KubernetesRelease release, Predicate<Setting<?>> selected) {
     Map<Setting<?>, String> values = new HashMap<>();
     for (Setting<?> setting : Setting.values()) {
       if (selected.test(setting) && !command.value(setting).isDefault()) {
@@ -102,7 +102,7 @@ public final class ControlPlaneFlags {
     merged.putAll(parse(flags));
     Configuration configuration = Configuration.of(merged, Map.of(), Optional.empty());
     Optional<KubernetesRelease> requested = KubernetesSettings.release(configuration, _ -> {});
-    return new ControlPlaneFlags(merged, requested.or(() -> Optional.of(release)));
+    return new ControlPlaneFlags(merged, requested.orElse(release));
   }
 
   private static Map<Setting<?>, String> parse(List<String> flags) throws SpiException {

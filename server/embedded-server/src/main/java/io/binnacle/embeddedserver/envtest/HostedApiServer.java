@@ -108,9 +108,7 @@ public final class HostedApiServer {
       ServerEnvironment instrumented, EmbeddedSettings settings, CompletableFuture<Void> started) {
     ServerEnvironment usual =
         instrumented.withRequests(delayHealthCheck(instrumented.requests(), started));
-    return settings.options().controllers().enabled().isEmpty()
-        ? usual.withoutNamespaceController()
-        : usual;
+    return settings.options().controllers().isEmpty() ? usual.withoutNamespaceController() : usual;
   }
 
   /// Makes `/healthz` wait for the end of the startup, since envtest would sleep 100 ms after a
