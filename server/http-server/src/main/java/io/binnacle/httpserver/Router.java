@@ -25,8 +25,15 @@ import java.util.stream.Collectors;
 public final class Router implements PathHandler {
   private final List<CompiledRoute> routes;
 
-  private record CompiledRoute(Route route, Pattern path) {
+  /// @param pattern empty for a path without parameters, as most are
+  private record CompiledRoute(Route route, Optional<Pattern> pattern) {
     Optional<Match> match(String requestPath) {
+      if (pattern.isEmpty()) {
+        return requestPath.equals(route.pattern())
+            ? Optional.of(new Match(route, Map.of()))
+            : Optional.empty();
+      }
+      Pattern path = pattern.get();
       Matcher matcher = path.matcher(requestPath);
       if (!matcher.matches()) {
         return Optional.empty();
@@ -50,11 +57,14 @@ public final class Router implements PathHandler {
   }
 
   private static CompiledRoute compile(Route route) {
+    if (!route.pattern().contains("{") && !route.pattern().contains("<")) {
+      return new CompiledRoute(route, Optional.empty());
+    }
     String regex =
         Arrays.stream(route.pattern().split("/", -1))
             .map(Router::segmentRegex)
             .collect(Collectors.joining("/"));
-    return new CompiledRoute(route, Pattern.compile(regex, Pattern.DOTALL));
+    return new CompiledRoute(route, Optional.of(Pattern.compile(regex, Pattern.DOTALL)));
   }
 
   private static String segmentRegex(String segment) {
