@@ -40,7 +40,8 @@ record CrdSpecRules(
     SchemaRules schemas =
         new SchemaRules(
             schemaOptionsFor(spec, preservesUnknownFields),
-            new RuleCompilations(spec.features().version(), new StoredExpressions(old)));
+            new RuleCompilations(spec.features().version(), new StoredExpressions(old)),
+            old.isEmpty());
     checkVersions(spec, schemas);
     ValidatedField names = spec.field("names");
     for (String name : List.of("plural", "singular", "kind", "listKind")) {

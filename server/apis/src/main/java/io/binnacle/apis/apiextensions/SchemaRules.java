@@ -75,11 +75,13 @@ final class SchemaRules {
 
   private final SchemaValidationOptions options;
   private final RuleCompilations compilations;
+  private final boolean isNewCrd;
 
   /// The paths of the current version's schemas that have CEL rules and other errors.
   private final Set<String> invalidWithRules = new HashSet<>();
 
-  SchemaRules(SchemaValidationOptions options, RuleCompilations compilations) {
+  SchemaRules(SchemaValidationOptions options, RuleCompilations compilations, boolean isNewCrd) {
+    this.isNewCrd = isNewCrd;
     this.compilations = compilations;
     this.options = options;
   }
@@ -94,6 +96,23 @@ final class SchemaRules {
     if (!schema.isPresent()) {
       return;
     }
+    // An update may keep what a new CRD must not have.
+    Optional<ValidSchemas.Key> key =
+        isNewCrd
+            ? Optional.of(
+                ValidSchemas.Key.of(schema.features(), options, hasStatus, schema.object()))
+            : Optional.empty();
+    if (key.filter(ValidSchemas::contains).isPresent()) {
+      return;
+    }
+    List<FieldError> errors = errors(schema, hasStatus, unchanged);
+    errors.forEach(validation::report);
+    if (errors.isEmpty()) {
+      key.ifPresent(ValidSchemas::add);
+    }
+  }
+
+  private List<FieldError> errors(ValidatedField schema, boolean hasStatus, boolean unchanged) {
     List<FieldError> errors = new ArrayList<>();
     ValidatedField root = schema.collectingErrorsIn(errors);
     if (hasStatus) {
@@ -130,7 +149,7 @@ final class SchemaRules {
     if (errors.isEmpty()) {
       conversionError.ifPresent(error -> root.reportInvalid(error, ValidatedField.NO_VALUE));
     }
-    errors.forEach(validation::report);
+    return errors;
   }
 
   private static void checkRootWithStatus(ValidatedField schema) {
