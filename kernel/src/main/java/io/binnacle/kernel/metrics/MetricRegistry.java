@@ -6,23 +6,32 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
 /// Registers metrics with the Prometheus client. Exemplars are disabled: they cost time on every
 /// request, and the text format has none. Register each name once. Thread-safe.
 public final class MetricRegistry {
+  /// By name. A `PrometheusRegistry` would take more memory than the metrics themselves.
+  private final Map<String, Collector> collectors = new ConcurrentHashMap<>();
+
   private final PrometheusRegistry prometheus = new PrometheusRegistry();
   private final List<MetricRegistry> children = new CopyOnWriteArrayList<>();
   private final List<Runnable> updates = new CopyOnWriteArrayList<>();
@@ -35,28 +44,30 @@ public final class MetricRegistry {
 
   /// @param name must end with `_total`
   public Counter counter(String name, String help, String... labels) {
-    return Counter.builder()
-        .name(name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .register(prometheus);
+    return register(
+        name,
+        Counter.builder().name(name).help(help).labelNames(labels).withoutExemplars().build());
   }
 
   public Gauge gauge(String name, String help, String... labels) {
-    return Gauge.builder()
-        .name(name)
-        .help(help)
-        .labelNames(labels)
-        .withoutExemplars()
-        .register(prometheus);
+    return register(
+        name, Gauge.builder().name(name).help(help).labelNames(labels).withoutExemplars().build());
   }
 
   /// @param buckets the upper bounds in ascending order, without infinity
   public Histogram histogram(String name, String help, double[] buckets, String... labels) {
-    Histogram histogram = new Histogram(name, help, buckets, labels);
-    prometheus.register(histogram);
-    return histogram;
+    return register(name, new Histogram(name, help, buckets, labels));
+  }
+
+  private <C extends Collector> C register(String name, C collector) {
+    add(name, collector);
+    return collector;
+  }
+
+  private void add(String name, Collector collector) {
+    if (collectors.putIfAbsent(name, collector) != null) {
+      throw new IllegalArgumentException("the metric " + name + " is registered already");
+    }
   }
 
   /// Registers a counter without labels that each scrape reads.
@@ -71,13 +82,17 @@ public final class MetricRegistry {
       Labels constant,
       Consumer<CounterWithCallback.Callback> reader,
       String... labels) {
-    CounterWithCallback.builder()
-        .name(name)
-        .help(help)
-        .constLabels(constant)
-        .labelNames(labels)
-        .callback(reader)
-        .register(prometheus);
+    add(
+        name,
+        () ->
+            CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .constLabels(constant)
+                .labelNames(labels)
+                .callback(reader)
+                .build()
+                .collect());
   }
 
   /// Registers a gauge without labels that each scrape reads.
@@ -90,12 +105,16 @@ public final class MetricRegistry {
   /// @param reader reports each time series once; a duplicate fails the scrape
   public void gaugesFrom(
       String name, String help, Consumer<GaugeWithCallback.Callback> reader, String... labels) {
-    GaugeWithCallback.builder()
-        .name(name)
-        .help(help)
-        .labelNames(labels)
-        .callback(reader)
-        .register(prometheus);
+    add(
+        name,
+        () ->
+            GaugeWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .callback(reader)
+                .build()
+                .collect());
   }
 
   /// Runs an update at the start of each scrape, because the client collects metrics in no defined
@@ -118,6 +137,8 @@ public final class MetricRegistry {
     return type.cast(groups.computeIfAbsent(type, _ -> constructor.apply(this)));
   }
 
+  /// Returns the registry for Micrometer. Its metrics cannot replace those that are registered
+  /// here.
   PrometheusRegistry prometheus() {
     return prometheus;
   }
@@ -132,11 +153,24 @@ public final class MetricRegistry {
   void writeTo(ByteArrayOutputStream out) {
     updates.forEach(Runnable::run);
     try {
-      PrometheusTextFormatWriter.create()
-          .write(out, prometheus.scrape(), EscapingScheme.UNDERSCORE_ESCAPING);
+      PrometheusTextFormatWriter.create().write(out, collect(), EscapingScheme.UNDERSCORE_ESCAPING);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
     children.forEach(child -> child.writeTo(out));
+  }
+
+  private MetricSnapshots collect() {
+    List<MetricSnapshot> snapshots = new ArrayList<>();
+    collectors.values().forEach(collector -> snapshots.add(collector.collect()));
+    Set<String> names = snapshots.stream().map(MetricRegistry::nameOf).collect(Collectors.toSet());
+    prometheus.scrape().stream()
+        .filter(other -> !names.contains(nameOf(other)))
+        .forEach(snapshots::add);
+    return new MetricSnapshots(snapshots);
+  }
+
+  private static String nameOf(MetricSnapshot snapshot) {
+    return snapshot.getMetadata().getPrometheusName();
   }
 }

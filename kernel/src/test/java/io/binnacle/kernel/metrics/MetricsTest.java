@@ -175,6 +175,15 @@ class MetricsTest {
   }
 
   @Test
+  void aPluginCannotReplaceAMetricOfTheServer() {
+    metrics.requests().record(labels(200), Duration.ofMillis(30), Duration.ZERO);
+    metrics.kubernetesMeters().gauge("apiserver_request_duration_seconds", () -> 7);
+
+    assertThat(scrape()).containsOnlyOnce("# TYPE apiserver_request_duration_seconds ");
+    assertThat(value("apiserver_request_duration_seconds_count")).isEqualTo(1);
+  }
+
+  @Test
   void theProcessIsMeasured() {
     assertThat(scrape()).contains("jvm_memory_used_bytes").contains("process_cpu_usage");
     assertThat(value("process_start_time_seconds"))
