@@ -16,11 +16,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Converts sections of the configuration to typed records, by the rules in `ExtensionFactory`.
 ///
 /// Errors are [ConfigurationException]s whose messages begin with the full path of the key.
 public final class ConfigBinder {
+  private static final Pattern WORD_START =
+      Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
+
+  /// The JDK creates the components, and parses their annotations, anew for each caller.
+  private static final ClassValue<RecordComponent[]> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+          return type.getRecordComponents();
+        }
+      };
+
   private ConfigBinder() {}
 
   /// Converts a section to a record.
@@ -32,7 +45,7 @@ public final class ConfigBinder {
   ///   the record's constructor throws an `IllegalArgumentException`
   public static <C extends Record> C bind(Class<C> type, ObjectValue section, String path)
       throws ConfigurationException {
-    RecordComponent[] components = type.getRecordComponents();
+    RecordComponent[] components = COMPONENTS.get(type);
     refuseUnknownKeys(components, section, path);
     Object[] arguments = new Object[components.length];
     Class<?>[] types = new Class<?>[components.length];
@@ -45,10 +58,7 @@ public final class ConfigBinder {
 
   /// Returns the configuration key of a record component: `sync-interval` for `syncInterval`.
   public static String keyOf(RecordComponent component) {
-    return component
-        .getName()
-        .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "-")
-        .toLowerCase(Locale.ROOT);
+    return WORD_START.matcher(component.getName()).replaceAll("-").toLowerCase(Locale.ROOT);
   }
 
   private static Object componentValue(RecordComponent component, ObjectValue section, String path)

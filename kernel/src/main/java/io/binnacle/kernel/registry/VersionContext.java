@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.SharedValues;
 import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.kernel.resource.StorageTraits;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// What the [ObjectVersion]s of one resource have in common. Each has one reference to all of it,
 /// which keeps them small. Thread-safe.
 final class VersionContext {
+  private static final SharedValues<List<String>, PartialJsonReader> READERS = new SharedValues<>();
+
   private final RepresentationCache representationCache;
 
   /// See [StorageTraits#indexedFields].
@@ -27,9 +30,12 @@ final class VersionContext {
     this.representationCache = representationCache;
     this.fields = traits.indexedFields();
     this.paths = fields.stream().map(field -> field.split("\\.", -1)).toList();
-    this.selectorReader =
-        PartialJsonReader.only(
-            Stream.concat(Stream.of("metadata.labels"), fields.stream()).toArray(String[]::new));
+    this.selectorReader = READERS.get(fields, () -> selectorReader(traits.indexedFields()));
+  }
+
+  private static PartialJsonReader selectorReader(List<String> fields) {
+    return PartialJsonReader.only(
+        Stream.concat(Stream.of("metadata.labels"), fields.stream()).toArray(String[]::new));
   }
 
   RepresentationCache representationCache() {
