@@ -3,6 +3,7 @@ package io.binnacle.embeddedserver.control;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A request to the control API. Methods throw a [ControlError] if it is invalid.
+/// A request to the control API. Methods throw an [ApiException] if it is invalid.
 final class ControlRequest {
   /// Several times the size of the largest published sets of CRDs.
   static final int MAX_BODY_BYTES = 32 << 20;
@@ -29,10 +30,10 @@ final class ControlRequest {
         .forEach(
             (name, values) -> {
               if (!parameters.contains(name)) {
-                throw ControlError.badRequest("unknown query parameter \"" + name + "\"");
+                throw ControlErrors.badRequest("unknown query parameter \"" + name + "\"");
               }
               if (values.size() != 1) {
-                throw ControlError.badRequest(name + ": must have one URL-encoded value");
+                throw ControlErrors.badRequest(name + ": must have one URL-encoded value");
               }
             });
   }
@@ -59,16 +60,16 @@ final class ControlRequest {
       return JsonFields.of("", ObjectValue.empty());
     }
     if (!hasType(Reply.JSON)) {
-      throw new ControlError(415, "the Content-Type header must be " + Reply.JSON);
+      throw ControlErrors.of(415, "the Content-Type header must be " + Reply.JSON);
     }
     ParsedDocument document;
     try {
       document = JsonReader.parse(body);
     } catch (MalformedException e) {
-      throw ControlError.badRequest("the body is not valid JSON: " + e.getMessage());
+      throw ControlErrors.badRequest("the body is not valid JSON: " + e.getMessage());
     }
     if (!document.duplicates().isEmpty()) {
-      throw ControlError.badRequest(document.duplicates().getFirst() + ": duplicate field");
+      throw ControlErrors.badRequest(document.duplicates().getFirst() + ": duplicate field");
     }
     return JsonFields.of("", document.value(), known);
   }
@@ -78,7 +79,7 @@ final class ControlRequest {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body())).toString();
     } catch (CharacterCodingException e) {
-      throw ControlError.badRequest("the body is not valid UTF-8");
+      throw ControlErrors.badRequest("the body is not valid UTF-8");
     }
   }
 
@@ -87,10 +88,10 @@ final class ControlRequest {
     try {
       body = context.req().getInputStream().readNBytes(MAX_BODY_BYTES + 1);
     } catch (IOException e) {
-      throw ControlError.badRequest("cannot read the body: " + e.getMessage());
+      throw ControlErrors.badRequest("cannot read the body: " + e.getMessage());
     }
     if (body.length > MAX_BODY_BYTES) {
-      throw new ControlError(413, "the body is larger than " + (MAX_BODY_BYTES >> 20) + " MiB");
+      throw ControlErrors.of(413, "the body is larger than " + (MAX_BODY_BYTES >> 20) + " MiB");
     }
     return body;
   }

@@ -1,6 +1,7 @@
 package io.binnacle.embeddedserver.control;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.embedded.ControlPlaneException;
@@ -124,8 +125,8 @@ final class ControlRoutes {
   private static Reply respond(Route route, Context context) {
     try {
       return route.handler().handle(new ControlRequest(context, route.parameters()));
-    } catch (ControlError e) {
-      return e.reply();
+    } catch (ApiException e) {
+      return Reply.error(e.status().code(), e.status().message());
     } catch (IllegalArgumentException e) {
       return Reply.error(400, String.valueOf(e.getMessage()));
     } catch (UnsupportedOperationException e) {
@@ -163,11 +164,11 @@ final class ControlRoutes {
     try {
       URI url = new URI(text.contains("://") ? text : "https://" + text);
       if (url.getHost() == null) {
-        throw ControlError.badRequest(problem);
+        throw ControlErrors.badRequest(problem);
       }
       return url;
     } catch (URISyntaxException e) {
-      throw ControlError.badRequest(problem);
+      throw ControlErrors.badRequest(problem);
     }
   }
 
@@ -183,7 +184,7 @@ final class ControlRoutes {
     try {
       flags = inherited.with(fields.texts("flags"));
     } catch (SpiException e) {
-      throw ControlError.badRequest(String.valueOf(e.getMessage()));
+      throw ControlErrors.badRequest(String.valueOf(e.getMessage()));
     }
     return add(start(flags), flags.release(), manifests);
   }
@@ -193,7 +194,7 @@ final class ControlRoutes {
       return provider.start(flags.toList());
     } catch (ControlPlaneException e) {
       if (e.getCause() instanceof SpiException cause && ExitStatus.of(cause) == ExitStatus.USAGE) {
-        throw ControlError.badRequest(String.valueOf(e.getMessage()));
+        throw ControlErrors.badRequest(String.valueOf(e.getMessage()));
       }
       throw e;
     }
@@ -305,7 +306,7 @@ final class ControlRoutes {
 
   private static Reply history(HostedControlPlane hosted, ControlRequest request) {
     String path =
-        request.query("path").orElseThrow(() -> ControlError.badRequest("path: is required"));
+        request.query("path").orElseThrow(() -> ControlErrors.badRequest("path: is required"));
     return Reply.items(hosted.plane().history(path).stream().map(ControlRoutes::json).toList());
   }
 
@@ -326,7 +327,7 @@ final class ControlRoutes {
         switch (request.query("all").orElse("false")) {
           case "true" -> plane.timeline();
           case "false" -> plane.clientTimeline();
-          default -> throw ControlError.badRequest("all: must be true or false");
+          default -> throw ControlErrors.badRequest("all: must be true or false");
         };
     List<Value> unmatched = plane.unmatchedFaults().stream().<Value>map(Value::of).toList();
     return Reply.json(

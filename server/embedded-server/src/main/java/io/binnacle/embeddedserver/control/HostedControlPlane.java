@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver.control;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
@@ -46,8 +47,8 @@ final class HostedControlPlane {
     this.server = plane.listen();
   }
 
-  static ControlError notFound(String id) {
-    return ControlError.notFound("control plane \"" + id + "\" not found");
+  static ApiException notFound(String id) {
+    return ControlErrors.notFound("control plane \"" + id + "\" not found");
   }
 
   String id() {
@@ -120,7 +121,7 @@ final class HostedControlPlane {
   String inject(Fault fault) {
     synchronized (faults) {
       if (faults.size() >= MAX_FAULTS) {
-        throw new ControlError(
+        throw ControlErrors.of(
             507, "the control plane has had " + MAX_FAULTS + " fault rules; use a fork of it");
       }
       String faultId = Integer.toString(faults.size() + 1);
@@ -133,7 +134,7 @@ final class HostedControlPlane {
     synchronized (faults) {
       FaultHandle handle = faults.get(faultId);
       if (handle == null) {
-        throw ControlError.notFound("fault rule \"" + faultId + "\" not found");
+        throw ControlErrors.notFound("fault rule \"" + faultId + "\" not found");
       }
       return handle;
     }

@@ -87,7 +87,7 @@ public final class HostedControlPlanes {
   void delete(String id) {
     HostedControlPlane hosted = get(id);
     if (!hosted.isDeletable()) {
-      throw new ControlError(
+      throw ControlErrors.of(
           409, "control plane \"" + id + "\" cannot be deleted: the control API did not create it");
     }
     if (!remove(hosted)) {

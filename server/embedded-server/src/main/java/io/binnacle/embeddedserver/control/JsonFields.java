@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver.control;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -14,7 +15,7 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /// Reads an object in the body of a request. A field that is null counts as missing, since Go
-/// writes empty slices so. Methods throw a [ControlError] that names the field.
+/// writes empty slices so. Methods throw an [ApiException] that names the field.
 final class JsonFields {
   private final ObjectValue object;
 
@@ -30,7 +31,7 @@ final class JsonFields {
   /// @param known the fields that the object may have
   static JsonFields of(String path, Value value, String... known) {
     if (!(value instanceof ObjectValue object)) {
-      throw ControlError.badRequest((path.isEmpty() ? "body" : path) + ": must be a JSON object");
+      throw ControlErrors.badRequest((path.isEmpty() ? "body" : path) + ": must be a JSON object");
     }
     return new JsonFields(object, path.isEmpty() ? "" : path + ".").only(known);
   }
@@ -105,7 +106,7 @@ final class JsonFields {
     if (value instanceof TextValue text) {
       return text.text();
     }
-    throw ControlError.badRequest(path + ": must be a string");
+    throw ControlErrors.badRequest(path + ": must be a string");
   }
 
   private Optional<Value> find(String name) {
@@ -116,7 +117,7 @@ final class JsonFields {
     return find(name).orElseThrow(() -> invalid(name, "is required"));
   }
 
-  ControlError invalid(String name, String problem) {
-    return ControlError.badRequest(prefix + name + ": " + problem);
+  ApiException invalid(String name, String problem) {
+    return ControlErrors.badRequest(prefix + name + ": " + problem);
   }
 }
