@@ -39,7 +39,6 @@ public final class EnvtestCommand implements TestFixture {
     TestRuns runs = new TestRuns(configuration, arguments, environment, new ServerProvider());
     // A kube-apiserver with --v must not make the control planes of the control API verbose.
     ErrorStreamLogging.separateLevel();
-    ErrorStreamLogging.setLevel(TestRuns.logLevel(configuration));
     return runs.run(new EnvtestCommand(environment, runs.planes()));
   }
 

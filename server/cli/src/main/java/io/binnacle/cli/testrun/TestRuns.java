@@ -12,6 +12,7 @@ import io.binnacle.files.FileErrors;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.LauncherMonitor;
+import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -59,9 +60,10 @@ public final class TestRuns {
     this.provider = provider;
   }
 
-  /// The log shares the terminal with the command, so a successful run prints nothing by default.
-  static String logLevel(Configuration configuration) {
-    return configuration.isSet(Setting.LOG_LEVEL) ? configuration.text(Setting.LOG_LEVEL) : "warn";
+  /// Sets the log level, unless `--log-level` specifies another.
+  static void setLogLevel(Configuration configuration, String level) {
+    ErrorStreamLogging.setLevel(
+        configuration.isSet(Setting.LOG_LEVEL) ? configuration.text(Setting.LOG_LEVEL) : level);
   }
 
   HostedControlPlanes planes() {
@@ -119,6 +121,8 @@ public final class TestRuns {
       ClientVariables.selectKubernetes(variables, KubernetesVariables.of(configuration, release));
       ClientVariables.bypassProxy(variables);
       fixture.setUp(workspace, served, variables);
+      // The log shares the terminal with the command, and tests cause warnings on purpose.
+      setLogLevel(configuration, "error");
       int status = command.run(process, workspace);
       boolean hasControlPlane = fixture.tearDown(status);
       return new TestCommandResult(

@@ -12,7 +12,6 @@ import io.binnacle.files.DurableFile;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ServerPreload;
-import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.flags.SettingFlags;
@@ -50,7 +49,6 @@ public final class WithClusterCommand implements TestFixture {
       throw configuration.error(
           Setting.MANIFESTS, "cannot read standard input for several versions; use a file");
     }
-    ErrorStreamLogging.setLevel(TestRuns.logLevel(configuration));
     return runs.run(new WithClusterCommand(configuration, provider, runs.planes()));
   }
 
@@ -66,6 +64,8 @@ public final class WithClusterCommand implements TestFixture {
       arguments.add(SettingFlags.CONFIG + "=" + file);
     }
     Path kubeconfig = workspace.resolve("kubeconfig");
+    // The user needs the warnings about flags and manifests.
+    TestRuns.setLogLevel(configuration, "warn");
     ServerPreload.start().await();
     try {
       EmbeddedControlPlane cluster = provider.start(arguments);
