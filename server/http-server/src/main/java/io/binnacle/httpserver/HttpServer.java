@@ -109,13 +109,6 @@ public final class HttpServer implements AutoCloseable {
   /// @throws SpiException when the address cannot be bound; the message names it
   public static HttpServer start(HttpSettings settings, RequestHandler handler)
       throws SpiException {
-    return start(settings, handler, ConnectionListener.NONE);
-  }
-
-  /// Starts a server that also reports whether it has clients.
-  public static HttpServer start(
-      HttpSettings settings, RequestHandler handler, ConnectionListener listener)
-      throws SpiException {
     ClientTimeouts timeouts = new ClientTimeouts();
     GracefulShutdown shutdown = new GracefulShutdown();
     ServletAdapter adapter =
@@ -133,8 +126,7 @@ public final class HttpServer implements AutoCloseable {
     HandshakeTimeouts handshakes = new HandshakeTimeouts(connector, settings.timeouts().headers());
     TimeoutChecks checks = new TimeoutChecks(timeouts::check, handshakes::check);
     try {
-      int port =
-          connector.listen(settings.bindAddress(), settings.port(), List.of(checks, listener));
+      int port = connector.listen(settings.bindAddress(), settings.port(), List.of(checks));
       return new HttpServer(
           jetty, connector, shutdown, new InetSocketAddress(settings.bindAddress(), port));
     } catch (IOException | RuntimeException e) {

@@ -13,10 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -161,44 +158,6 @@ class ManyServersTest {
       ServedFixture.send(socket, GET);
       ServedFixture.through(socket.getInputStream(), "\r\n\r\n");
       return socket.getSession().getCreationTime();
-    }
-  }
-
-  @Test
-  void aListenerLearnsOfTheFirstAndTheLastConnection() throws Exception {
-    BlockingQueue<String> events = new LinkedBlockingQueue<>();
-    ConnectionListener listener =
-        new ConnectionListener() {
-          @Override
-          public void firstConnectionOpened() {
-            events.add("first");
-          }
-
-          @Override
-          public void lastConnectionClosed() {
-            events.add("last");
-          }
-        };
-    try (ServedFixture served =
-        new ServedFixture(
-            directory.resolve("first"),
-            1000,
-            HttpTimeouts.defaults().withoutLinger(),
-            _ -> text(String.valueOf(events)),
-            listener)) {
-      try (SSLSocket one = served.socket();
-          SSLSocket two = served.socket()) {
-        for (SSLSocket client : List.of(one, two)) {
-          ServedFixture.send(client, GET);
-          assertThat(ServedFixture.through(client.getInputStream(), "]")).endsWith("[first]");
-        }
-      }
-      assertThat(List.of(events.take(), events.take())).containsExactly("first", "last");
-      try (SSLSocket open = served.socket()) {
-        open.startHandshake();
-        served.server.close();
-        assertThat(events).containsExactly("first", "last");
-      }
     }
   }
 }

@@ -46,16 +46,6 @@ public final class ServedFixture implements AutoCloseable {
 
   public ServedFixture(Path directory, int largestBody, HttpTimeouts times, RequestHandler handler)
       throws Exception {
-    this(directory, largestBody, times, handler, ConnectionListener.NONE);
-  }
-
-  public ServedFixture(
-      Path directory,
-      int largestBody,
-      HttpTimeouts times,
-      RequestHandler handler,
-      ConnectionListener listener)
-      throws Exception {
     this.directory = directory;
     Pki pki = Pki.open(directory, List.of(), Clock.systemUTC());
     server =
@@ -67,8 +57,7 @@ public final class ServedFixture implements AutoCloseable {
                 () -> List.of(pki.clientCa()),
                 largestBody,
                 times),
-            handler,
-            listener);
+            handler);
   }
 
   public int port() {
