@@ -191,16 +191,19 @@ final class EmbeddedServer implements EmbeddedControlPlane {
 
   @Override
   public String clientTimeline() {
+    instruments.noteUse();
     return instruments.clientTimeline();
   }
 
   @Override
   public List<ObjectChange> history(String path) {
+    instruments.noteUse();
     return instruments.history(path, this::servedResources);
   }
 
   @Override
   public String timeline() {
+    instruments.noteUse();
     return instruments.timeline();
   }
 

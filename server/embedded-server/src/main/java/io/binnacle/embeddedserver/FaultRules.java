@@ -106,11 +106,13 @@ final class FaultRules {
 
   private final class Rule implements FaultHandle {
     private final Fault fault;
+    private final Runnable onRead;
     private final AtomicInteger matched = new AtomicInteger();
     private final boolean missedWatch;
 
-    Rule(Fault fault) {
+    Rule(Fault fault, Runnable onRead) {
       this.fault = fault;
+      this.onRead = onRead;
       this.missedWatch = openWatches.values().stream().anyMatch(watch -> watch.isMatchedBy(fault));
     }
 
@@ -123,6 +125,7 @@ final class FaultRules {
 
     @Override
     public int matched() {
+      onRead.run();
       unmatched.remove(this);
       return matched.get();
     }
@@ -133,8 +136,9 @@ final class FaultRules {
     }
   }
 
-  FaultHandle add(Fault fault) {
-    Rule rule = new Rule(fault);
+  /// @param onRead called when the program reads the count of the fault
+  FaultHandle add(Fault fault, Runnable onRead) {
+    Rule rule = new Rule(fault, onRead);
     unmatched.add(rule);
     rules.addFirst(rule);
     return rule;

@@ -214,6 +214,11 @@ final class TestInstrumentation implements RequestInterceptor {
     return time.beginUse();
   }
 
+  /// Keeps the heartbeats running for a program that polls what is recorded here.
+  void noteUse() {
+    time.noteUse();
+  }
+
   void advance(Duration duration) {
     time.advance(duration);
   }
@@ -223,7 +228,7 @@ final class TestInstrumentation implements RequestInterceptor {
   }
 
   FaultHandle inject(Fault fault) {
-    return faults.add(fault);
+    return faults.add(fault, this::noteUse);
   }
 
   List<FaultRules.Unmatched> unmatchedFaults() {

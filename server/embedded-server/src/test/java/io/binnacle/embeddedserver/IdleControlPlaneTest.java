@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.Fault;
+import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
+import io.binnacle.embedded.ObjectChange;
+import io.binnacle.embedded.RequestMatch;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.BinnacleServer;
@@ -40,6 +44,9 @@ class IdleControlPlaneTest {
 
   private static EmbeddedControlPlane controlPlane;
 
+  /// To read these is not a use either.
+  private static TestInstrumentation instruments;
+
   /// Makes the system's time wait for the control plane's work at each step.
   private record Progress(ControlledTime time) implements ServerTime.StoreProgress {
     @Override
@@ -62,10 +69,11 @@ class IdleControlPlaneTest {
         List.of("--controllers=*", "--scheduler", "--nodes=1", "--token-auth-file=" + tokens);
     EmbeddedSettings settings =
         EmbeddedSettings.of(flags, JarLocation.folder(), MemoryDirectory.create());
+    instruments = new TestInstrumentation(settings.options().kubernetes().completeCatalog(), time);
     controlPlane =
         EmbeddedServer.start(
             new SharedSettings(settings),
-            new TestInstrumentation(settings.options().kubernetes().completeCatalog(), time),
+            instruments,
             (own, environment) -> BinnacleServer.start(own.options(), own.plugins(), environment));
     assertThat(controlPlane.awaitQuiescence(PATIENCE)).isTrue();
   }
@@ -112,7 +120,7 @@ class IdleControlPlaneTest {
             restartPolicy: Never, containers: [{name: a, image: a}]}}}}}}
         """);
     SYSTEM.advance(Duration.ofMinutes(8 * 60 + 30));
-    assertThat(controlPlane.timeline().lines().filter(line -> line.contains("Created job hourly")))
+    assertThat(instruments.timeline().lines().filter(line -> line.contains("Created job hourly")))
         .hasSize(8);
     assertHollowNodeStayedReady();
     send(controlPlane, "DELETE", jobs + "cronjobs/hourly", Map.of()).close();
@@ -126,8 +134,7 @@ class IdleControlPlaneTest {
           status: {conditions: [{type: Ready, status: "True"}]}}
         """);
     SYSTEM.advance(Duration.ofMinutes(2));
-    assertThat(controlPlane.history("/api/v1/nodes/dead").getLast().object())
-        .contains("NodeStatusUnknown");
+    assertThat(history("/api/v1/nodes/dead").getLast().object()).contains("NodeStatusUnknown");
     assertHollowNodeStayedReady();
     send(controlPlane, "DELETE", "/api/v1/nodes/dead", Map.of()).close();
   }
@@ -142,6 +149,21 @@ class IdleControlPlaneTest {
     renewals = renewals();
     SYSTEM.advance(Duration.ofMinutes(30));
     assertThat(renewals() - renewals).isLessThan(30);
+  }
+
+  @Test
+  void readingTheHistoryOrTheCountOfAFaultResumesTheHeartbeats() {
+    Fault rule = Fault.always(RequestMatch.of("create", "secrets"), new Fault.Effect.Refuse(500));
+    try (FaultHandle fault = controlPlane.inject(rule)) {
+      for (Runnable read :
+          List.<Runnable>of(fault::matched, () -> controlPlane.history(NODE_LEASE))) {
+        SYSTEM.advance(Duration.ofMinutes(30));
+        int renewals = renewals();
+        read.run();
+        SYSTEM.advance(Duration.ZERO);
+        assertThat(renewals()).isGreaterThan(renewals);
+      }
+    }
   }
 
   @Test
@@ -160,12 +182,20 @@ class IdleControlPlaneTest {
     assertThat(controlPlane.awaitQuiescence(PATIENCE)).isTrue();
   }
 
+  private static List<ObjectChange> history(String path) {
+    return instruments.history(
+        path,
+        () -> {
+          throw new AssertionError("not a built-in resource: " + path);
+        });
+  }
+
   private static int renewals() {
-    return controlPlane.history(NODE_LEASE).size();
+    return history(NODE_LEASE).size();
   }
 
   private static void assertHollowNodeStayedReady() {
-    assertThat(controlPlane.history("/api/v1/nodes/hollow-0"))
+    assertThat(history("/api/v1/nodes/hollow-0"))
         .noneMatch(change -> change.object().contains("NodeStatusUnknown"));
   }
 

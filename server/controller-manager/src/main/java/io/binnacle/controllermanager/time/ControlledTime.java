@@ -157,12 +157,8 @@ public final class ControlledTime implements ServerTime {
         TimeUnit.NANOSECONDS.convert(delay),
         () -> {
           // What the action causes may need fresh heartbeats, and polls.
-          wake();
-          try {
-            action.run();
-          } finally {
-            standby.endUse();
-          }
+          noteUse();
+          action.run();
         });
   }
 
@@ -219,6 +215,12 @@ public final class ControlledTime implements ServerTime {
         standby.endUse();
       }
     };
+  }
+
+  /// Counts as a use that ends at once and waits for nothing, so the server may have stopped.
+  public void noteUse() {
+    wake();
+    standby.endUse();
   }
 
   /// Begins a use, and starts the work that a standby has held back.
