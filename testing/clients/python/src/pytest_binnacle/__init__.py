@@ -1,0 +1,22 @@
+"""A Kubernetes control plane for each pytest test. Request the fixture `control_plane`."""
+
+from pytest_binnacle.control_plane import (
+    Change,
+    ControlPlane,
+    Fault,
+    FaultRule,
+    UnmatchedFaultWarning,
+    WebhookCertificate,
+)
+from pytest_binnacle.host import BinnacleError, Host
+
+__all__ = [
+    "BinnacleError",
+    "Change",
+    "ControlPlane",
+    "Fault",
+    "FaultRule",
+    "Host",
+    "UnmatchedFaultWarning",
+    "WebhookCertificate",
+]

@@ -1,0 +1,134 @@
+"""The methods of a control plane, observed through the official client."""
+
+import json
+import ssl
+import threading
+from datetime import timedelta
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import pytest
+from kubernetes import client, config, watch
+
+from pytest_binnacle import BinnacleError, ControlPlane, UnmatchedFaultWarning
+
+SETTINGS = "/api/v1/namespaces/default/configmaps/settings"
+
+
+def config_map(name: str = "settings", **data: str) -> dict[str, object]:
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, "data": data}
+
+
+def test_a_fork_is_independent(control_plane: ControlPlane) -> None:
+    control_plane.apply(config_map(color="red"))
+    with control_plane.fork() as fork:
+        forked = client.CoreV1Api(config.new_client_from_config(str(fork.kubeconfig_path)))
+        assert forked.read_namespaced_config_map("settings", "default").data == {"color": "red"}
+        forked.delete_namespaced_config_map("settings", "default")
+    assert client.CoreV1Api().read_namespaced_config_map("settings", "default").data == {"color": "red"}
+    assert not fork.kubeconfig_path.exists()
+    with pytest.raises(BinnacleError):
+        fork.now()
+
+
+def test_history_has_each_change_at_the_time_of_the_clock(control_plane: ControlPlane) -> None:
+    control_plane.apply(config_map(color="red"))
+    control_plane.advance(timedelta(minutes=1))
+    control_plane.apply(config_map(color="\N{LARGE BLUE CIRCLE}"))
+    first, second = control_plane.history(SETTINGS)
+    assert [first.object["data"], second.object["data"]] == [{"color": "red"}, {"color": "\N{LARGE BLUE CIRCLE}"}]
+    assert first.time + timedelta(minutes=1) <= second.time <= control_plane.now()
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_loads_the_manifests_of_a_directory(control_plane: ControlPlane, tmp_path: Path, encoding: str) -> None:
+    (tmp_path / "a.json").write_text(json.dumps(config_map(color="grün"), ensure_ascii=False), encoding)
+    (tmp_path / "README.md").write_text("not a manifest")
+    (tmp_path / "._a.json").write_bytes(b"\xff")
+    control_plane.load(tmp_path)
+    assert control_plane.history(SETTINGS)[0].object["data"] == {"color": "grün"}
+
+
+def test_an_error_names_the_manifest(control_plane: ControlPlane, tmp_path: Path) -> None:
+    with pytest.raises(BinnacleError, match="has no .yaml"):
+        control_plane.load(tmp_path)
+    file = tmp_path / "wrong.yaml"
+    with pytest.raises(BinnacleError, match="wrong.yaml: No such file"):
+        control_plane.load(file)
+    file.write_text("# grün", "latin-1")
+    with pytest.raises(BinnacleError, match="wrong.yaml: invalid text at byte 4"):
+        control_plane.load(file)
+    file.write_text(json.dumps(config_map("Not A Name")))
+    with pytest.raises(BinnacleError, match="wrong.yaml"):
+        control_plane.load(file)
+
+
+def test_a_fault_applies_to_the_selected_requests_until_it_is_removed(control_plane: ControlPlane) -> None:
+    core = client.CoreV1Api()
+    with control_plane.when("create", "configmaps", namespace="default").fail_after_commit(500) as lost:
+        core.create_namespaced_config_map("kube-public", config_map())
+        with pytest.raises(client.ApiException, match="500"):
+            core.create_namespaced_config_map("default", config_map())
+    core.create_namespaced_config_map("default", config_map("other"))
+    assert lost.matched() == 1
+    slow = control_plane.when("get", "configmaps", name="settings").delay(timedelta(milliseconds=1))
+    core.read_namespaced_config_map("settings", "default")
+    assert slow.matched() == 1
+
+
+def test_faults_end_and_delay_watches(control_plane: ControlPlane) -> None:
+    def events() -> int:
+        stream = watch.Watch().stream(client.CoreV1Api().list_namespaced_secret, "default", timeout_seconds=60)
+        return len(list(stream))
+
+    control_plane.apply(*({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}} for name in "ab"))
+    watches = control_plane.when("watch", "secrets", namespace="default")
+    with watches.drop_after_events(1):
+        assert events() == 1
+    with watches.expire_after_events(1), pytest.raises(client.ApiException, match="410"):
+        events()
+    with watches.delay_events(timedelta(milliseconds=1)) as slow:
+        next(watch.Watch().stream(client.CoreV1Api().list_namespaced_secret, "default"))
+        assert slow.matched() == 1
+
+
+def test_closing_warns_of_unmatched_rules_in_forks_too(control_plane: ControlPlane) -> None:
+    control_plane.fork().when("delete", "secrets").refuse(409)
+    with pytest.warns(UnmatchedFaultWarning, match="secrets"):
+        control_plane.close()
+
+
+class DenyingWebhook(BaseHTTPRequestHandler):
+    def do_POST(self) -> None:
+        review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        review["response"] = {"uid": review.pop("request")["uid"], "allowed": False, "status": {"message": "not today"}}
+        body = json.dumps(review).encode()
+        self.send_response(200)
+        self.send_header("Content-Type", "application/json")
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+
+def test_a_redirected_webhook_is_called(control_plane: ControlPlane) -> None:
+    control_plane.apply("""
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: deny}
+webhooks:
+  - name: deny.example.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    clientConfig: {service: {namespace: default, name: deny}}
+    rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [secrets]}]
+""")
+    certificate = control_plane.webhook_certificate()
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(certificate.certificate_file, certificate.key_file)
+    with HTTPServer(("127.0.0.1", 0), DenyingWebhook) as server:
+        server.socket = tls.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        control_plane.redirect_webhooks(server.server_port, service="default/deny")
+        control_plane.await_quiescence()
+        with pytest.raises(client.ApiException, match="not today"):
+            client.CoreV1Api().create_namespaced_secret("default", {"metadata": {"name": "a"}})

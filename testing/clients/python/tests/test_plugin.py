@@ -1,0 +1,159 @@
+"""Runs pytest on small projects. Their `binnacle` is a script that passes on this session's host."""
+
+import os
+import socket
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from kubernetes import client, config
+
+from pytest_binnacle import ControlPlane, Host, default_cluster
+
+pytest_plugins = ["pytester"]
+
+PASSING = "def test_passes(control_plane): control_plane.now()"
+
+
+@pytest.fixture
+def launches(pytester: pytest.Pytester, binnacle_host: Host, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The file in which the script records when it starts and stops."""
+    log = pytester.makefile(".log", launches="")
+    script = pytester.makefile(
+        "",
+        binnacle=f"""
+        #!/bin/sh
+        echo started >> '{log}'
+        echo a warning of the JVM
+        shift 2
+        BINNACLE_CONTROL_URL={binnacle_host.url} BINNACLE_CONTROL_TOKEN={binnacle_host.token} "$@"
+        echo stopped >> '{log}'
+        """,
+    )
+    script.chmod(0o700)
+    monkeypatch.setenv("BINNACLE", str(script))
+    monkeypatch.delenv("BINNACLE_CONTROL_URL", raising=False)
+    return log
+
+
+@pytest.fixture
+def closed_port() -> Iterator[str]:
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield f"127.0.0.1:{reserved.getsockname()[1]}"
+
+
+def test_workers_share_one_host_and_report_failures(pytester: pytest.Pytester, launches: Path) -> None:
+    pytester.makepyfile("""
+        def test_fails(control_plane):
+            control_plane.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "evidence"}})
+            assert False
+
+        def test_warns(control_plane):
+            control_plane.when("delete", "secrets").refuse(409)
+    """)
+    result = pytester.runpytest_subprocess("-n2", "--dist=each", "--tb=short")
+    result.assert_outcomes(passed=2, failed=2)
+    result.stdout.fnmatch_lines(["*Binnacle requests and events*", "*secrets*evidence*"])
+    result.stdout.fnmatch_lines(["*UnmatchedFaultWarning: no request matched the fault rule*secrets*"])
+    assert launches.read_text().split() == ["started", "stopped"]
+
+
+def test_the_host_stops_when_pytest_is_killed(pytester: pytest.Pytester, launches: Path) -> None:
+    pytester.makepyfile("import os\ndef test_dies(binnacle_host): os.kill(os.getpid(), 9)")
+    assert pytester.runpytest_subprocess().ret == -9
+    deadline = time.monotonic() + 60
+    while launches.read_text().split() != ["started", "stopped"]:
+        assert time.monotonic() < deadline, "the host is still running"
+        time.sleep(0.02)
+
+
+def test_no_host_starts_unless_a_test_needs_it(pytester: pytest.Pytester, launches: Path) -> None:
+    pytester.makepyfile("def test_plain(): assert 1 + 1 == 2")
+    pytester.runpytest().assert_outcomes(passed=1)
+    assert launches.read_text() == ""
+
+
+def test_uses_the_host_of_the_environment_without_a_proxy(
+    pytester: pytest.Pytester, launches: Path, binnacle_host: Host, closed_port: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("BINNACLE_CONTROL_URL", binnacle_host.url)
+    monkeypatch.setenv("BINNACLE_CONTROL_TOKEN", binnacle_host.token)
+    monkeypatch.setenv("http_proxy", f"http://{closed_port}")
+    monkeypatch.setenv("no_proxy", "example.com")
+    pytester.makepyfile(PASSING)
+    pytester.runpytest().assert_outcomes(passed=1)
+    assert launches.read_text() == ""
+
+
+def test_says_why_there_is_no_host(pytester: pytest.Pytester, launches: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    pytester.makepyfile(PASSING)
+    pytester.makefile("", binnacle="#!/bin/sh\necho no Java >&2\nexit 3")
+    pytester.runpytest().stdout.fnmatch_lines(["*did not start (exit code 3):", "no Java"])
+    monkeypatch.delenv("BINNACLE")
+    monkeypatch.setenv("PATH", str(pytester.mkdir("empty")))
+    pytester.runpytest().stdout.fnmatch_lines(["*binnacle is not on the PATH. Install it*"])
+
+
+def test_a_marker_replaces_the_flags_and_adds_manifests(pytester: pytest.Pytester, launches: Path) -> None:
+    pytester.makeini("[pytest]\nbinnacle_manifests = all.yaml\nbinnacle_flags = --kubernetes-version=1.35")
+    for name in ("all", "one"):
+        pytester.makefile(".yaml", **{name: f"apiVersion: v1\nkind: Secret\nmetadata: {{name: {name}}}"})
+    pytester.makepyfile("""
+        import pytest
+        from kubernetes import client
+
+        def take_secrets():
+            names = [secret.metadata.name for secret in client.CoreV1Api().list_namespaced_secret("default").items]
+            client.CoreV1Api().delete_collection_namespaced_secret("default")
+            return names
+
+        @pytest.mark.binnacle(manifests=["one.yaml"], flags=["--kubernetes-version=1.36"])
+        def test_marked(control_plane):
+            assert (take_secrets(), control_plane.kubernetes_version) == (["all", "one"], "1.36")
+
+        @pytest.mark.parametrize("run", [1, 2])
+        def test_unmarked(control_plane, run):
+            assert (take_secrets(), control_plane.kubernetes_version) == (["all"], "1.35")
+
+        @pytest.mark.binnacle(manifests="one.yaml")
+        def test_wrong(control_plane): ...
+    """)
+    result = pytester.runpytest()
+    result.assert_outcomes(passed=3, errors=1)
+    result.stdout.fnmatch_lines(["*takes only the lists*"])
+
+
+def test_replaces_the_default_cluster_during_the_test(
+    request: pytest.FixtureRequest, closed_port: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(client.Configuration, "_default", client.Configuration(host=f"https://{closed_port}"))
+    monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "127.0.0.1")
+    monkeypatch.setenv("https_proxy", f"http://{closed_port}")
+    monkeypatch.setenv("no_proxy", "example.com")
+    plane: ControlPlane = request.getfixturevalue("control_plane")
+    assert client.ApiClient().configuration.host == plane.server
+    assert config.new_client_from_config().configuration.host == plane.server
+    assert client.CoreV1Api().read_namespace("default").metadata.name == "default"
+    assert "KUBERNETES_SERVICE_HOST" not in os.environ
+    assert subprocess.check_output(["sh", "-c", 'cat "$KUBECONFIG"'], text=True) == plane.kubeconfig
+
+
+def test_restores_the_default_cluster(control_plane: ControlPlane) -> None:
+    with pytest.MonkeyPatch.context() as patch:
+        default_cluster.make_default(control_plane.fork().kubeconfig_path, patch)
+        assert client.ApiClient().configuration.host != control_plane.server
+    assert client.ApiClient().configuration.host == control_plane.server
+    assert config.new_client_from_config().configuration.host == control_plane.server
+
+
+def test_fails_if_kopf_would_use_the_service_account(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    token = tmp_path / "token"
+    token.touch()
+    monkeypatch.setattr(default_cluster, "SERVICE_ACCOUNT_TOKEN", token)
+    monkeypatch.setitem(sys.modules, "kubernetes", None)
+    with pytest.raises(pytest.fail.Exception, match="service account of this Pod"):
+        default_cluster.make_default(tmp_path / "kubeconfig", monkeypatch)
