@@ -1,10 +1,17 @@
 package io.binnacle.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -26,5 +33,18 @@ class JavaScriptIT {
   void everyCasePassesWithTheVersionBefore(Arrangement arrangement, ServerPool servers)
       throws Exception {
     CaseProgram.JAVASCRIPT_1.passes(servers.of(arrangement), 32);
+  }
+
+  /// The recipe is copied to where the cases' packages are installed.
+  @Test
+  void theRecipePasses() throws Exception {
+    List<String> script = CaseProgram.JAVASCRIPT.script("example.test.js");
+    Path installed = Path.of(script.getLast()).resolveSibling(".");
+    for (String file : List.of("control-plane.js", "example.test.js")) {
+      Path source = ClientRecipe.SOURCES.resolve("node").resolve(file);
+      Files.copy(source, installed.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+    }
+    List<String> command = List.of(script.getFirst(), "--test", "--test-reporter=tap");
+    assertThat(ClientRecipe.run(installed, command)).contains("# pass 2");
   }
 }
