@@ -1,8 +1,8 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.time.TaskScope;
 import io.binnacle.kernel.time.ShutdownLogging;
-import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;

@@ -2,9 +2,9 @@ package io.binnacle.controllermanager;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
+import io.binnacle.controllermanager.time.TaskScope;
+import io.binnacle.controllermanager.time.VirtualThreadScope;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.time.TaskScope;
-import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;

@@ -151,7 +151,6 @@ final class CodingRules {
                   .and(
                       DescribedPredicate.not(
                           simpleName("LargeStackThread")
-                              .or(simpleName("VirtualThreadScope"))
                               .or(simpleName("ConcurrentCalls"))
                               .or(simpleName("SeparateThread"))
                               .or(simpleName("DeletedRangeSweep"))

@@ -4,9 +4,9 @@ import io.binnacle.controllermanager.ServerController;
 import io.binnacle.controllermanager.fence.ServerControllerFence;
 import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.controllermanager.fence.WriteFence;
+import io.binnacle.controllermanager.time.TaskScope;
+import io.binnacle.controllermanager.time.VirtualThreadScope;
 import io.binnacle.kernel.time.BackgroundTasks;
-import io.binnacle.kernel.time.TaskScope;
-import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.spi.storage.Store;
 import java.util.function.BooleanSupplier;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.controllermanager.time.VirtualThreadScope;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;

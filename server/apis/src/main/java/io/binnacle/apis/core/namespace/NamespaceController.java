@@ -1,14 +1,14 @@
 package io.binnacle.apis.core.namespace;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.time.TaskScope;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.time.TaskScope;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;

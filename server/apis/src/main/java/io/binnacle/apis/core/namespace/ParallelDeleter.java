@@ -1,15 +1,15 @@
 package io.binnacle.apis.core.namespace;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.controllermanager.time.TaskScope;
 import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.kernel.time.TaskScope;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apis.engine.EngineFixture;
+import io.binnacle.controllermanager.time.VirtualThreadScope;
 import io.binnacle.kernel.engine.EngineClient;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.kernel.time.VirtualThreadScope;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;

@@ -1,4 +1,4 @@
-package io.binnacle.kernel.time;
+package io.binnacle.controllermanager.time;
 
 /// Runs tasks on threads of their own, all of which end before [#run] returns.
 @FunctionalInterface

@@ -1,5 +1,6 @@
-package io.binnacle.kernel.time;
+package io.binnacle.controllermanager.time;
 
+import io.binnacle.kernel.time.ServerTime;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
