@@ -37,9 +37,7 @@ public final class CsrSigningController implements TypedController {
     this.csrs = TypedInformer.of(context, CertificateSigningRequest.TYPE);
     this.clock = context.clock();
     this.random = context.random();
-    for (Signer signer : Signer.values()) {
-      var _ = settings.authority(signer, serverKeys);
-    }
+    settings.checkAuthorities(serverKeys);
   }
 
   @Override

@@ -5,7 +5,9 @@ import io.binnacle.spi.Default;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /// The settings, named as kube-controller-manager's flags. A signer without files of its own uses
 /// `clusterSigningCertFile` and `clusterSigningKeyFile`, which default to the server's own
@@ -46,37 +48,59 @@ public record SigningSettings(
     }
   }
 
+  private record CaFiles(Path certificate, Path key) {}
+
+  /// Checks that the authorities of all signers can be used. Reads each one once.
+  ///
+  /// @param serverKeys the directory with the server's own authority
+  void checkAuthorities(Optional<Path> serverKeys) throws SpiException {
+    Set<CaFiles> checked = new HashSet<>();
+    for (Signer signer : Signer.values()) {
+      Optional<CaFiles> files = filesOf(signer, serverKeys);
+      if (files.isPresent() && checked.add(files.get())) {
+        var _ = SigningCa.read(files.get().certificate(), files.get().key());
+      }
+    }
+  }
+
   /// Reads the authority of a signer; empty if it has none, so that other programs must sign its
   /// requests.
   ///
   /// @param serverKeys the directory with the server's own authority
   Optional<SigningCa> authority(Signer signer, Optional<Path> serverKeys) throws SpiException {
-    Optional<SigningCa> ownAuthority =
+    Optional<CaFiles> files = filesOf(signer, serverKeys);
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(SigningCa.read(files.get().certificate(), files.get().key()));
+  }
+
+  private Optional<CaFiles> filesOf(Signer signer, Optional<Path> serverKeys) throws SpiException {
+    Optional<CaFiles> ownAuthority =
         switch (signer) {
           case KUBELET_SERVING ->
-              read(
+              pair(
                   signer,
                   clusterSigningKubeletServingCertFile,
                   clusterSigningKubeletServingKeyFile);
           case KUBELET_CLIENT ->
-              read(signer, clusterSigningKubeletClientCertFile, clusterSigningKubeletClientKeyFile);
+              pair(signer, clusterSigningKubeletClientCertFile, clusterSigningKubeletClientKeyFile);
           case API_SERVER_CLIENT ->
-              read(
+              pair(
                   signer,
                   clusterSigningKubeApiserverClientCertFile,
                   clusterSigningKubeApiserverClientKeyFile);
           case LEGACY_UNKNOWN ->
-              read(signer, clusterSigningLegacyUnknownCertFile, clusterSigningLegacyUnknownKeyFile);
+              pair(signer, clusterSigningLegacyUnknownCertFile, clusterSigningLegacyUnknownKeyFile);
         };
     return ownAuthority.isPresent()
         ? ownAuthority
-        : read(
+        : pair(
             signer,
             clusterSigningCertFile.or(() -> serverKeys.map(keys -> keys.resolve("ca.crt"))),
             clusterSigningKeyFile.or(() -> serverKeys.map(keys -> keys.resolve("ca.key"))));
   }
 
-  private static Optional<SigningCa> read(
+  private static Optional<CaFiles> pair(
       Signer signer, Optional<Path> certificate, Optional<Path> key) throws SpiException {
     if (certificate.isEmpty() && key.isEmpty()) {
       return Optional.empty();
@@ -85,6 +109,6 @@ public record SigningSettings(
       throw SpiException.misconfigured(
           "the signer " + signer.signerName() + " needs both a certificate and a key file");
     }
-    return Optional.of(SigningCa.read(certificate.get(), key.get()));
+    return Optional.of(new CaFiles(certificate.get(), key.get()));
   }
 }
