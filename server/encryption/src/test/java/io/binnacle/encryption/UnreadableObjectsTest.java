@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -197,11 +198,15 @@ class UnreadableObjectsTest {
               List.of(new StoredResource(MAPS, StorageConversion.none())),
               new StorageMetrics(new MetricRegistry()),
               ServerTime.system());
+      AtomicInteger calls = new AtomicInteger();
+      elsewhere.onMore(calls::incrementAndGet);
       try (other) {
         other.start();
         create(other, MAPS, "a/unknown");
       }
       eventually(() -> hasEnded(watcher));
+      // The first call is that of `onMore`. After the second, an observer retries the object.
+      eventually(() -> calls.get() == 2);
       assertThat(hasEnded(elsewhere)).isFalse();
       assertThat(failure(() -> list(store, MAPS)).message()).endsWith(REASON.replace("old", "new"));
     }
