@@ -179,7 +179,7 @@ final class RequestComponentsFactory {
             auditLog,
             new StatusRendering(api.builtIn().schemas()),
             limits.limiter(),
-            MemoryBudget.ofProcess(),
+            MemoryBudget.ofProcess().withOwnClients(),
             usage.recording(runtime.environment().requests()),
             Tracing.start(
                 options.tracingFile(),

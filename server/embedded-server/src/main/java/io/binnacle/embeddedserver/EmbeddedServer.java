@@ -119,6 +119,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   public EmbeddedControlPlane fork() {
     return SeparateThread.call(
         () -> {
+          SharedHeap.ofProcess().requireRoom(server.dataBytes());
           // The fork gets fresh Leases.
           try (ServerTime.Work _ = instruments.beginUse()) {
             return start(
@@ -218,6 +219,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
               requests.close();
               server.close();
               settings.release();
+              SharedHeap.ofProcess().noteStopped();
               return true;
             });
       } finally {

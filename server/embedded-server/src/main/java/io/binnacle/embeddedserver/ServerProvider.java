@@ -28,6 +28,7 @@ public final class ServerProvider implements ControlPlaneProvider {
 
   private EmbeddedServer start(List<String> flags, Path jarFolder)
       throws SpiException, InterruptedException {
+    SharedHeap.ofProcess().requireRoom(0);
     ControlPlaneTemplate known = templates.get(flags);
     Configuration configuration =
         known == null ? EmbeddedSettings.parse(flags) : known.configuration();

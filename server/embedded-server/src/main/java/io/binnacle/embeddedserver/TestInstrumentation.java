@@ -63,7 +63,11 @@ final class TestInstrumentation implements RequestInterceptor {
         time,
         this,
         webhooks -> new ControlledWebhooks(webhooks, faults, time),
-        backend -> new WrappedBackend(backend, new ObservedStore(backend.store(), this::record)),
+        backend ->
+            new WrappedBackend(
+                backend,
+                new ObservedStore(
+                    new HeapLimitedStore(backend, SharedHeap.ofProcess()), this::record)),
         /* listensAtStart= */ false,
         /* runsNamespaceController= */ true);
   }

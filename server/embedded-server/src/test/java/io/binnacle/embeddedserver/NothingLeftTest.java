@@ -13,13 +13,19 @@ import io.binnacle.embedded.HttpReply;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
+import io.binnacle.tls.ClientTls;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -29,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -62,6 +69,49 @@ class NothingLeftTest {
           clearSoftReferences();
           return loader.get() == null;
         });
+  }
+
+  @Test
+  void neitherAProviderNorOtherControlPlanesKeepAClosedOneInMemory() throws Exception {
+    ControlPlaneProvider provider = new ServerProvider();
+    List<WeakReference<Object>> closed = new ArrayList<>();
+
+    try (EmbeddedControlPlane open = forkAndClose(provider, closed)) {
+      open.listen();
+      await(
+          "a closed control plane is in memory",
+          () -> closed.stream().allMatch(time -> time.get() == null));
+    } finally {
+      Reference.reachabilityFence(provider);
+    }
+  }
+
+  /// Closes the control plane that yields a template, and one from that template.
+  ///
+  /// @param closed receives their times, to which nearly all parts of a server refer
+  /// @return a fork of the second
+  private static EmbeddedControlPlane forkAndClose(
+      ControlPlaneProvider provider, List<WeakReference<Object>> closed) throws Exception {
+    List<String> flags = List.of("--default-controllers");
+    try (EmbeddedControlPlane first = provider.start(flags);
+        EmbeddedControlPlane second = provider.start(flags);
+        HttpClient client =
+            HttpClient.newBuilder()
+                .sslContext(ClientTls.unverifiedContext(Optional.empty()))
+                .build()) {
+      for (EmbeddedControlPlane each : List.of(first, second)) {
+        HttpRequest request = HttpRequest.newBuilder(each.listen().resolve("/version")).build();
+        assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+        closed.add(new WeakReference<>(field(field(each, "instruments"), "time")));
+      }
+      return second.fork();
+    }
+  }
+
+  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(owner);
   }
 
   /// Returns the class loader of the servers, to which the caller then has no reference.

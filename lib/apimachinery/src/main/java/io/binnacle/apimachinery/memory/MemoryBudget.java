@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 /// A client may hold at most twice as much as it leaves free. So one client gets two thirds of an
 /// idle server's budget, and however much the others hold, some is left for the next one.
 ///
-/// Thread-safe. A request takes this monitor after its own, never before.
+/// Thread-safe. A request takes the monitor of the totals after its own, never before.
 public final class MemoryBudget {
   private static final int HELD_PER_FREE = 2;
 
@@ -23,20 +23,38 @@ public final class MemoryBudget {
 
   private final long capacity;
   private final Duration wait;
+  private final Totals totals;
+
+  /// Guarded by [#totals].
   private final Map<String, Long> heldByClient = new HashMap<>();
-  private long reserved;
-  private long rejections;
-  private long releases;
+
+  /// Guarded by itself.
+  private static final class Totals {
+    private long reserved;
+    private long rejections;
+    private long releases;
+  }
 
   /// @param wait how long a request waits for memory before it is rejected
   public MemoryBudget(long capacity, Duration wait) {
+    this(capacity, wait, new Totals());
+  }
+
+  private MemoryBudget(long capacity, Duration wait, Totals totals) {
     this.capacity = capacity;
     this.wait = wait;
+    this.totals = totals;
   }
 
   /// Returns the budget of all servers and endpoints in this process, which share its heap.
   public static MemoryBudget ofProcess() {
     return OF_PROCESS;
+  }
+
+  /// Returns the same memory for another server, whose clients are not those of this one even if
+  /// they have the same names.
+  public MemoryBudget withOwnClients() {
+    return new MemoryBudget(capacity, wait, totals);
   }
 
   /// Starts the accounting for a request. The caller closes the result.
@@ -57,39 +75,49 @@ public final class MemoryBudget {
     return capacity / (HELD_PER_FREE + 1) * HELD_PER_FREE;
   }
 
-  public synchronized long reserved() {
-    return reserved;
+  public long reserved() {
+    synchronized (totals) {
+      return totals.reserved;
+    }
   }
 
   /// Returns how many requests have been rejected.
-  public synchronized long rejections() {
-    return rejections;
+  public long rejections() {
+    synchronized (totals) {
+      return totals.rejections;
+    }
   }
 
-  synchronized void countRejection() {
-    rejections++;
+  void countRejection() {
+    synchronized (totals) {
+      totals.rejections++;
+    }
   }
 
   /// Changes what a client holds, unless it would exceed its share.
   ///
   /// @param bytes negative to release memory
-  synchronized boolean tryAdd(String client, long bytes) {
-    long held = heldByClient.getOrDefault(client, 0L) + bytes;
-    if (bytes > 0 && held > HELD_PER_FREE * (capacity - reserved - bytes)) {
-      return false;
+  boolean tryAdd(String client, long bytes) {
+    synchronized (totals) {
+      long held = heldByClient.getOrDefault(client, 0L) + bytes;
+      if (bytes > 0 && held > HELD_PER_FREE * (capacity - totals.reserved - bytes)) {
+        return false;
+      }
+      totals.reserved += bytes;
+      heldByClient.compute(client, (_, _) -> held == 0 ? null : held);
+      if (bytes < 0) {
+        totals.releases++;
+        totals.notifyAll();
+      }
+      return true;
     }
-    reserved += bytes;
-    heldByClient.compute(client, (_, _) -> held == 0 ? null : held);
-    if (bytes < 0) {
-      releases++;
-      notifyAll();
-    }
-    return true;
   }
 
   /// Returns how often memory has been released.
-  synchronized long releases() {
-    return releases;
+  long releases() {
+    synchronized (totals) {
+      return totals.releases;
+    }
   }
 
   /// Waits until some memory is released.
@@ -97,16 +125,18 @@ public final class MemoryBudget {
   /// @param releasesSeen what [#releases] returned before the request's last attempt
   /// @param since when the request began to wait, by `System.nanoTime()`
   /// @return false if the request has waited long enough
-  synchronized boolean awaitRelease(long releasesSeen, long since) {
-    long remaining = wait.toNanos() - (System.nanoTime() - since);
-    try {
-      if (releases == releasesSeen) {
-        TimeUnit.NANOSECONDS.timedWait(this, remaining);
+  boolean awaitRelease(long releasesSeen, long since) {
+    synchronized (totals) {
+      long remaining = wait.toNanos() - (System.nanoTime() - since);
+      try {
+        if (totals.releases == releasesSeen) {
+          TimeUnit.NANOSECONDS.timedWait(totals, remaining);
+        }
+        return remaining > 0;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
       }
-      return remaining > 0;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
     }
   }
 }

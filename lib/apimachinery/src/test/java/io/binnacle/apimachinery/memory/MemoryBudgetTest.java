@@ -36,6 +36,16 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void aClientOfAnotherServerHasItsOwnShareOfTheSameMemory() {
+    budget.open("admin", 0).reserve(60 * MIB);
+    MemoryBudget other = budget.withOwnClients();
+
+    assertThat(other.open("admin", 0).tryReserve(21 * MIB)).isFalse();
+    assertThat(other.open("admin", 0).tryReserve(20 * MIB)).isTrue();
+    assertThat(budget.reserved()).isEqualTo(80 * MIB);
+  }
+
+  @Test
   void aClientThatTakesAllItCanLeavesRoomForOthers() {
     RequestMemory greedy = budget.open("greedy", 0);
     greedy.reserve(60 * MIB);

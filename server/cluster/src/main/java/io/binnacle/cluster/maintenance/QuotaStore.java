@@ -35,6 +35,8 @@ public final class QuotaStore implements DelegatingStore {
           "/registry/services/endpoints/default/kubernetes",
           "/registry/endpointslices/default/kubernetes");
 
+  private static final Bytes OBJECT_START = Bytes.utf8("{");
+
   /// The most by which a write that uses the reserve may enlarge an object.
   private static final int MAX_GROWTH = 16 << 10;
 
@@ -79,7 +81,10 @@ public final class QuotaStore implements DelegatingStore {
   public CommitResult commit(Commit commit) throws StorageException {
     long limit = quota.bytes();
     boolean hasPuts = commit.changes().stream().anyMatch(change -> change instanceof Change.Put);
-    if (limit > 0 && hasPuts && isFull(limit) && !mayUseReserve(commit)) {
+    if (limit > 0
+        && hasPuts
+        && isFull(limit)
+        && !isAllowedWhenFull(store, commit, /* hasReserve= */ true)) {
       throw new StorageException(
           StorageException.Code.NO_SPACE,
           "the store holds " + usedBytes + " bytes; its quota is " + limit);
@@ -121,16 +126,22 @@ public final class QuotaStore implements DelegatingStore {
     return usedBytes >= limit;
   }
 
-  private boolean mayUseReserve(Commit commit) throws StorageException {
+  /// Whether a commit is one of the exceptions.
+  ///
+  /// @param hasReserve false to allow only the exceptions that enlarge nothing
+  public static boolean isAllowedWhenFull(Store store, Commit commit, boolean hasReserve)
+      throws StorageException {
     for (Change change : commit.changes()) {
-      if (change instanceof Change.Put put && !mayUseReserve(put, commit.deadline())) {
+      if (change instanceof Change.Put put
+          && !isAllowed(store, put, commit.deadline(), hasReserve)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean mayUseReserve(Change.Put put, Deadline deadline) throws StorageException {
+  private static boolean isAllowed(
+      Store store, Change.Put put, Deadline deadline, boolean hasReserve) throws StorageException {
     ReadOptions newest = new ReadOptions(Consistency.LOCAL, OptionalLong.empty(), deadline);
     Optional<Entry> replaced = store.read(put.key(), newest).entry();
     int growth = put.value().length() - replaced.map(entry -> entry.value().length()).orElse(0);
@@ -138,13 +149,16 @@ public final class QuotaStore implements DelegatingStore {
       return true;
     }
     String key = put.key().utf8();
-    return growth <= MAX_GROWTH
+    return hasReserve
+        && growth <= MAX_GROWTH
         && (PRESENCE.stream().anyMatch(key::startsWith) || isBeingDeleted(put.value()));
   }
 
-  private static boolean isBeingDeleted(Bytes object) {
-    return JsonReader.readStored(object.unsafeArray())
-        .at("metadata", "deletionTimestamp")
-        .isPresent();
+  /// Returns false for a value that is no JSON object, such as an encrypted one.
+  private static boolean isBeingDeleted(Bytes value) {
+    return value.startsWith(OBJECT_START)
+        && JsonReader.readStored(value.unsafeArray())
+            .at("metadata", "deletionTimestamp")
+            .isPresent();
   }
 }

@@ -10,6 +10,7 @@ import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embedded.WebhookCertificate;
+import io.binnacle.embeddedserver.SharedHeap;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
@@ -132,7 +133,7 @@ final class ControlRoutes {
     } catch (UnsupportedOperationException e) {
       return Reply.error(409, String.valueOf(e.getMessage()));
     } catch (ControlPlaneException e) {
-      return Reply.error(422, String.valueOf(e.getMessage()));
+      return Reply.error(SharedHeap.isFull(e) ? 507 : 422, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Reply.error(503, "the control API is shutting down");

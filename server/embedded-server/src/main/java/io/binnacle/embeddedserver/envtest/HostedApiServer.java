@@ -6,6 +6,7 @@ import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embeddedserver.EmbeddedSettings;
 import io.binnacle.embeddedserver.MemoryDirectory;
 import io.binnacle.embeddedserver.ServerInstrumentation;
+import io.binnacle.embeddedserver.SharedHeap;
 import io.binnacle.embeddedserver.control.HostedControlPlanes.Registration;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -67,6 +68,7 @@ public final class HostedApiServer {
       CompletableFuture<Void> started) {
     try (EmbeddedSettings settings =
         EmbeddedSettings.of(flags, jarFolder, MemoryDirectory.create())) {
+      SharedHeap.ofProcess().requireRoom(0);
       PluginRegistry plugins = settings.plugins().withStorage(objects);
       ServerInstrumentation instruments = new ServerInstrumentation(settings, objects.time());
       ServerEnvironment environment = adapt(instruments.environment(), settings, started);
@@ -85,6 +87,7 @@ public final class HostedApiServer {
       Thread.currentThread().interrupt();
       return ProgramErrors.FAILURE;
     } finally {
+      SharedHeap.ofProcess().noteStopped();
       started.complete(null);
     }
   }
