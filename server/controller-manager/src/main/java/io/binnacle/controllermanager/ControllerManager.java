@@ -17,7 +17,7 @@ public final class ControllerManager {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(10);
+  private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(2);
   private static final String LEASE_PATH =
       "/apis/coordination.k8s.io/v1/namespaces/" + ControllerLease.NAMESPACE + "/leases/";
 
