@@ -92,8 +92,8 @@ public final class ServerTemplate {
     return forkable.fork(ticker).orElseThrow();
   }
 
-  /// Creates the keys of a server in an empty data directory. This takes about as long as the rest
-  /// of its startup, and can be done ahead of time.
+  /// Creates the keys of a server in an empty data directory. This is the slowest step of its
+  /// startup, and can be done ahead of time.
   public Prepared prepare(Path dataDirectory, Clock clock) throws SpiException {
     ServerOptions own = options.withDataDirectory(dataDirectory);
     return new Prepared(own, IssuedKeys.open(own, clock));
