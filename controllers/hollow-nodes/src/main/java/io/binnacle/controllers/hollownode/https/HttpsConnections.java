@@ -60,14 +60,14 @@ final class HttpsConnections implements AutoCloseable {
     try {
       LifeCycle.start(connections.server);
       return connections;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       connections.close();
       throw e;
     }
   }
 
   /// Takes over an accepted socket.
-  void add(SocketChannel channel) throws IOException {
+  void add(SocketChannel channel) {
     connector.serve(channel);
   }
 

@@ -29,7 +29,7 @@ public final class HttpsServer implements AutoCloseable {
   private final RequestHandler handler;
   private final int maxConnections;
   private final List<ServerSocketChannel> sockets = new CopyOnWriteArrayList<>();
-  private final List<CompletableFuture<Void>> acceptors = new CopyOnWriteArrayList<>();
+  private final List<CompletableFuture<Boolean>> acceptors = new CopyOnWriteArrayList<>();
 
   /// Guarded by this.
   private @Nullable HttpsConnections connections;
@@ -75,9 +75,18 @@ public final class HttpsServer implements AutoCloseable {
     ServerSocketChannel socket = ServerSocketChannel.open();
     sockets.add(socket);
     socket.bind(new InetSocketAddress(InetAddress.getByName(address), port), BACKLOG);
-    acceptors.add(
-        CompletableFuture.runAsync(
-            () -> acceptWhileOpen(socket), Thread.ofVirtual().name("hollow-kubelet-port")::start));
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    Thread.ofVirtual()
+        .name("hollow-kubelet-port")
+        .start(
+            () -> {
+              try {
+                acceptWhileOpen(socket);
+              } finally {
+                ended.complete(true);
+              }
+            });
+    acceptors.add(ended);
   }
 
   /// Returns the ports that the server listens on, in the requested order.
@@ -91,13 +100,21 @@ public final class HttpsServer implements AutoCloseable {
       try {
         channel = socket.accept();
         connections().add(channel);
-      } catch (IOException | SpiException | RuntimeException e) {
+      } catch (IOException | SpiException | RuntimeException | Error e) {
         IO.close(channel);
         if (socket.isOpen()) {
-          LOG.atWarn().setCause(e).log("hollow kubelet: cannot accept a connection; retrying");
+          logFailure(e);
           LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
       }
+    }
+  }
+
+  private static void logFailure(Throwable failure) {
+    try {
+      LOG.atWarn().setCause(failure).log("hollow kubelet: cannot accept a connection; retrying");
+    } catch (OutOfMemoryError stillFull) {
+      // The port must outlive a full heap, even if the message is lost.
     }
   }
 

@@ -20,6 +20,7 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +64,13 @@ final class TlsConnector extends AbstractConnector {
   }
 
   /// Takes over an accepted socket.
-  void serve(SocketChannel channel) throws IOException {
-    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    selector.accept(channel.configureBlocking(false));
+  void serve(SocketChannel channel) {
+    try {
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      selector.accept(channel.configureBlocking(false));
+    } catch (IOException clientLeft) {
+      IO.close(channel);
+    }
   }
 
   /// Never called, since Jetty runs no acceptor for this connector.

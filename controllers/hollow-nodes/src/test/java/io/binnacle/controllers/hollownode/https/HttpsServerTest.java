@@ -80,6 +80,28 @@ class HttpsServerTest {
   }
 
   @Test
+  void anErrorAtTheFirstConnectionClosesOnlyThatConnection() throws Exception {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    HttpsServer.TlsSource failingOnce =
+        () -> {
+          if (!hasFailed.getAndSet(true)) {
+            throw new OutOfMemoryError("unable to create native thread");
+          }
+          return tls();
+        };
+    try (HttpsServer server = HttpsServer.start(ADDRESS, List.of(0), failingOnce, ECHO_PORT, 10)) {
+      int port = server.ports().getFirst();
+      try (Socket first = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        first.setSoTimeout(30_000);
+        assertThat(first.getInputStream().read()).isNegative();
+      }
+      try (KubeletClient client = KubeletClient.anonymous(port)) {
+        assertThat(client.get("/").statusCode()).isEqualTo(200);
+      }
+    }
+  }
+
+  @Test
   void connectionsBeyondTheLimitAreClosed() throws Exception {
     try (HttpsServer server = start(List.of(0, 0), ECHO_PORT, 1);
         KubeletClient first = KubeletClient.anonymous(server.ports().getFirst())) {
