@@ -47,7 +47,7 @@ final class ApiListener implements AutoCloseable {
     HttpTimeouts timeouts =
         runtime.environment().listensAtStart()
             ? HttpTimeouts.defaults()
-            : HttpTimeouts.defaults().withoutLinger();
+            : HttpTimeouts.defaults().withoutIdleLinger();
     this.settings =
         new HttpSettings(
             options.bindAddress(),

@@ -9,18 +9,22 @@ import org.eclipse.jetty.util.IO;
 /// The open sockets of a port, including those for which Jetty is still setting up a connection.
 /// Thread-safe.
 final class AcceptedChannels {
-  private final List<ConnectionListener> listeners;
+  private final Runnable onFirstOpened;
+  private final Runnable onLastClosed;
 
   /// Guarded by this.
   private final Set<SelectableChannel> open = new HashSet<>();
 
-  AcceptedChannels(List<ConnectionListener> listeners) {
-    this.listeners = List.copyOf(listeners);
+  /// The two callbacks are called alternately, never at the same time. They must be quick, since
+  /// the port accepts no connection meanwhile.
+  AcceptedChannels(Runnable onFirstOpened, Runnable onLastClosed) {
+    this.onFirstOpened = onFirstOpened;
+    this.onLastClosed = onLastClosed;
   }
 
   synchronized void add(SelectableChannel channel) {
     if (open.add(channel) && open.size() == 1) {
-      listeners.forEach(ConnectionListener::firstConnectionOpened);
+      onFirstOpened.run();
     }
   }
 
@@ -28,7 +32,7 @@ final class AcceptedChannels {
   synchronized void close(SelectableChannel channel) {
     IO.close(channel);
     if (open.remove(channel) && open.isEmpty()) {
-      listeners.forEach(ConnectionListener::lastConnectionClosed);
+      onLastClosed.run();
     }
   }
 

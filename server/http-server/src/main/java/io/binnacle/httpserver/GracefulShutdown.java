@@ -59,10 +59,13 @@ final class GracefulShutdown {
   }
 
   /// Refuses all requests that come from now on.
-  void refuseRequests() {
+  ///
+  /// @return whether a request is still running
+  boolean refuseRequests() {
     lock.lock();
     try {
       refusing = true;
+      return running > 0;
     } finally {
       lock.unlock();
     }

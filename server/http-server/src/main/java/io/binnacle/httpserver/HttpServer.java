@@ -1,5 +1,6 @@
 package io.binnacle.httpserver;
 
+import io.binnacle.apimachinery.thread.ContextValue;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.x509.AnyClientTrustManager;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
@@ -73,6 +73,13 @@ public final class HttpServer implements AutoCloseable {
 
   private static final Duration GRACEFUL_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
+  /// How long a stopping server leaves idle connections open, so that clients can read the last
+  /// responses: HTTP/2 clients drop what they have not read when a connection closes.
+  static final Duration LINGER = Duration.ofMillis(250);
+
+  /// For Jetty, zero means forever.
+  private static final Duration NO_LINGER = Duration.ofMillis(1);
+
   private static final int UNLIMITED = 0;
   private static final int STREAMS_PER_CONNECTION = 1000;
 
@@ -88,6 +95,7 @@ public final class HttpServer implements AutoCloseable {
   private final PortConnector connector;
   private final GracefulShutdown shutdown;
   private final InetSocketAddress address;
+  private final boolean lingersWhenIdle;
 
   /// Guarded by this.
   private boolean closed;
@@ -96,19 +104,38 @@ public final class HttpServer implements AutoCloseable {
       SharedJetty jetty,
       PortConnector connector,
       GracefulShutdown shutdown,
-      InetSocketAddress address) {
+      InetSocketAddress address,
+      boolean lingersWhenIdle) {
     this.jetty = jetty;
     this.connector = connector;
     this.shutdown = shutdown;
     this.address = address;
+    this.lingersWhenIdle = lingersWhenIdle;
   }
 
-  /// Starts a server that listens for requests. Their threads inherit the thread-local values of
-  /// the caller.
+  /// Starts a server that listens for requests. Their threads have the [ContextValue]s of the
+  /// caller.
   ///
   /// @throws SpiException when the address cannot be bound; the message names it
   public static HttpServer start(HttpSettings settings, RequestHandler handler)
       throws SpiException {
+    try {
+      return listen(settings, handler, protocols(settings));
+    } catch (IOException | RuntimeException e) {
+      throw new SpiException(
+          ErrorKind.UNAVAILABLE,
+          "LISTEN",
+          "--secure-port: cannot listen on "
+              + settings.address()
+              + ": "
+              + rootCause(e).getMessage(),
+          e);
+    }
+  }
+
+  private static HttpServer listen(
+      HttpSettings settings, RequestHandler handler, ConnectionFactory[] protocols)
+      throws IOException {
     ClientTimeouts timeouts = new ClientTimeouts();
     GracefulShutdown shutdown = new GracefulShutdown();
     ServletAdapter adapter =
@@ -118,27 +145,23 @@ public final class HttpServer implements AutoCloseable {
             new ResponseWriter(settings.timeouts(), timeouts, shutdown),
             shutdown,
             settings.timeouts().request());
-    ConnectionFactory[] protocols = protocols(settings);
     SharedJetty jetty = SharedJetty.acquire();
-    PortConnector connector = new PortConnector(jetty, adapter, protocols);
-    connector.setIdleTimeout(settings.timeouts().idle().toMillis());
-    connector.setShutdownIdleTimeout(settings.timeouts().linger().toMillis());
-    HandshakeTimeouts handshakes = new HandshakeTimeouts(connector, settings.timeouts().headers());
-    TimeoutChecks checks = new TimeoutChecks(timeouts::check, handshakes::check);
     try {
-      int port = connector.listen(settings.bindAddress(), settings.port(), List.of(checks));
+      PortConnector connector = new PortConnector(jetty, adapter, protocols);
+      connector.setIdleTimeout(settings.timeouts().idle().toMillis());
+      connector.addTimeoutCheck(timeouts::check);
+      connector.addTimeoutCheck(
+          new HandshakeTimeouts(connector, settings.timeouts().headers())::check);
+      int port = connector.listen(settings.bindAddress(), settings.port());
       return new HttpServer(
-          jetty, connector, shutdown, new InetSocketAddress(settings.bindAddress(), port));
-    } catch (IOException | RuntimeException e) {
-      stop(connector, jetty);
-      throw new SpiException(
-          ErrorKind.UNAVAILABLE,
-          "LISTEN",
-          "--secure-port: cannot listen on "
-              + settings.address()
-              + ": "
-              + rootCause(e).getMessage(),
-          e);
+          jetty,
+          connector,
+          shutdown,
+          new InetSocketAddress(settings.bindAddress(), port),
+          settings.timeouts().lingersWhenIdle());
+    } catch (IOException | RuntimeException | Error e) {
+      jetty.release();
+      throw e;
     }
   }
 
@@ -266,16 +289,16 @@ public final class HttpServer implements AutoCloseable {
     // its new connection with a write on it.
     connector.stopListening();
     try {
-      shutdown.refuseRequests();
+      boolean wasBusy = shutdown.refuseRequests();
       endHttp2Connections();
       shutdown.drain();
-      closeConnections();
+      closeConnections(wasBusy || lingersWhenIdle ? LINGER : NO_LINGER);
     } finally {
-      stop(connector, jetty);
+      stop();
     }
   }
 
-  private static void stop(PortConnector connector, SharedJetty jetty) {
+  private void stop() {
     try {
       connector.close();
     } finally {
@@ -293,9 +316,10 @@ public final class HttpServer implements AutoCloseable {
     }
   }
 
-  /// Waits until clients have closed their connections. Those that are still open after the timeout
-  /// are closed by the stop.
-  private void closeConnections() {
+  /// Waits until each connection was closed by its client or has been idle for the linger time.
+  /// Those that are still open after the timeout are closed by the stop.
+  private void closeConnections(Duration linger) {
+    connector.setShutdownIdleTimeout(linger.toMillis());
     try {
       Graceful.shutdown(connector).get(GRACEFUL_CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException stillOpen) {

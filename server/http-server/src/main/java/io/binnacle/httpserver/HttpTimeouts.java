@@ -9,14 +9,14 @@ import java.time.Duration;
 /// @param request how long a request may take, from its start until the client has read the
 ///   response; watches and proxied responses are exempt
 /// @param stalled how long a client may stop reading a watch or another long response
-/// @param linger how long a stopping server leaves idle connections open, so that clients can read
-///   the last responses: HTTP/2 clients drop what they have not read when a connection closes
+/// @param lingersWhenIdle whether a stopping server gives clients a moment to read their last
+///   responses even if no request was running
 public record HttpTimeouts(
-    Duration headers, Duration idle, Duration request, Duration stalled, Duration linger) {
+    Duration headers, Duration idle, Duration request, Duration stalled, boolean lingersWhenIdle) {
 
-  /// The timeouts of a server with the default linger time.
+  /// The timeouts of a server that always lingers.
   public HttpTimeouts(Duration headers, Duration idle, Duration request, Duration stalled) {
-    this(headers, idle, request, stalled, Duration.ofMillis(250));
+    this(headers, idle, request, stalled, /* lingersWhenIdle= */ true);
   }
 
   /// kube-apiserver's timeouts, except `stalled`: kube-apiserver never closes a watch that the
@@ -29,9 +29,8 @@ public record HttpTimeouts(
         Duration.ofMinutes(5));
   }
 
-  /// Returns the same timeouts for a server that stops without waiting for idle connections.
-  public HttpTimeouts withoutLinger() {
-    // For Jetty, zero means forever.
-    return new HttpTimeouts(headers, idle, request, stalled, Duration.ofMillis(1));
+  /// Returns the same timeouts for a server that stops at once if no request is running.
+  public HttpTimeouts withoutIdleLinger() {
+    return new HttpTimeouts(headers, idle, request, stalled, /* lingersWhenIdle= */ false);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.httpserver;
 
+import io.binnacle.apimachinery.thread.ContextValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -7,8 +8,9 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.eclipse.jetty.io.EndPoint;
@@ -28,16 +30,17 @@ final class PortConnector extends AbstractConnector {
 
   private final SharedSelectors selectors;
   private final ServletAdapter adapter;
+  private final TimeoutChecks checks = new TimeoutChecks();
+  private final AcceptedChannels channels = new AcceptedChannels(checks::start, checks::stop);
   private volatile @Nullable ServerSocketChannel socket;
-  private volatile AcceptedChannels channels = new AcceptedChannels(List.of());
   private volatile CompletableFuture<?> accepting = CompletableFuture.completedFuture(true);
   private volatile int sendBufferSize = SYSTEM_DEFAULT;
 
-  /// The threads of the port inherit the thread-local values of the caller.
+  /// The threads of the port have the [ContextValue]s of the caller.
   PortConnector(SharedJetty jetty, ServletAdapter adapter, ConnectionFactory... protocols) {
     super(
         jetty.server(),
-        new InheritingExecutor(HttpServer.requestThreads()),
+        threadPerTask(),
         /* scheduler= */ null,
         /* bufferPool= */ null,
         /* acceptors= */ 0,
@@ -46,24 +49,51 @@ final class PortConnector extends AbstractConnector {
     this.adapter = adapter;
   }
 
-  /// Binds the port and accepts connections. Called at most once; [#close] must follow even if it
-  /// fails.
+  /// The selectors that submit most tasks belong to no server, so threads cannot inherit from them.
+  private static Executor threadPerTask() {
+    ThreadFactory threads = ContextValue.withCurrentContext(HttpServer.requestThreads());
+    return task -> threads.newThread(task).start();
+  }
+
+  /// Adds a check that runs periodically while the port has connections.
+  void addTimeoutCheck(Runnable check) {
+    checks.add(check);
+  }
+
+  /// Binds the port and accepts connections. Called at most once. A failure closes the connector.
   ///
   /// @param port 0 for a free one
   /// @return the port
-  int listen(String host, int port, List<ConnectionListener> listeners) throws IOException {
-    ServerSocketChannel opened = ServerSocketChannel.open();
-    socket = opened;
-    opened.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-    opened.bind(new InetSocketAddress(InetAddress.getByName(host), port));
-    channels = new AcceptedChannels(listeners);
-    LifeCycle.start(this);
-    // Jetty would interrupt an acceptor of its own. If a virtual thread has just accepted a socket
-    // by then, the JDK drops that socket without closing it.
-    accepting =
-        CompletableFuture.runAsync(
-            () -> acceptWhileOpen(opened), Thread.ofVirtual().name("http-acceptor")::start);
-    return opened.socket().getLocalPort();
+  int listen(String host, int port) throws IOException {
+    try {
+      ServerSocketChannel opened = ServerSocketChannel.open();
+      socket = opened;
+      opened.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+      opened.bind(new InetSocketAddress(InetAddress.getByName(host), port));
+      LifeCycle.start(this);
+      startAcceptor(opened);
+      return opened.socket().getLocalPort();
+    } catch (IOException | RuntimeException | Error e) {
+      close();
+      throw e;
+    }
+  }
+
+  /// Jetty would interrupt an acceptor of its own. If a virtual thread has just accepted a socket
+  /// by then, the JDK drops that socket without closing it.
+  private void startAcceptor(ServerSocketChannel opened) {
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    Thread.ofVirtual()
+        .name("http-acceptor")
+        .start(
+            () -> {
+              try {
+                acceptWhileOpen(opened);
+              } finally {
+                ended.complete(true);
+              }
+            });
+    accepting = ended;
   }
 
   private void acceptWhileOpen(ServerSocketChannel opened) {
@@ -72,10 +102,18 @@ final class PortConnector extends AbstractConnector {
         serve(opened.accept());
       } catch (IOException | RuntimeException | Error e) {
         if (opened.isOpen()) {
-          LOG.atWarn().setCause(e).log("cannot accept a connection; retrying");
+          logFailure(e);
           LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         }
       }
+    }
+  }
+
+  private static void logFailure(Throwable failure) {
+    try {
+      LOG.atWarn().setCause(failure).log("cannot accept a connection; retrying");
+    } catch (OutOfMemoryError stillFull) {
+      // The port must outlive a full heap, even if the message is lost.
     }
   }
 
@@ -125,7 +163,7 @@ final class PortConnector extends AbstractConnector {
     forget(((PortEndPoint) endPoint).getChannel());
   }
 
-  /// Forgets a closed socket, on a thread of the port, since that may call the listeners.
+  /// Forgets a closed socket, on a thread of the port, so that no selector waits for a lock.
   void forget(SelectableChannel channel) {
     getExecutor().execute(() -> channels.close(channel));
   }

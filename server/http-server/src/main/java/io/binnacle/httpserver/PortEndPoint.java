@@ -5,8 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,7 @@ final class PortEndPoint extends SocketChannelEndPoint {
 
   @Override
   public int fill(ByteBuffer buffer) throws IOException {
-    if (bytesInTurn.get() >= BYTES_PER_TURN && !isInputShutdown()) {
+    if (bytesInTurn.get() >= BYTES_PER_TURN && takesTurns() && !isInputShutdown()) {
       return 0;
     }
     int count = super.fill(buffer);
@@ -53,5 +55,13 @@ final class PortEndPoint extends SocketChannelEndPoint {
       bytesInTurn.addAndGet(count);
     }
     return count;
+  }
+
+  /// HTTP/1.1 requests and tunnels read on their own virtual threads, and keep no selector waiting.
+  /// HTTP/2 takes turns on any thread, since a flood of control frames never makes it block.
+  private boolean takesTurns() {
+    return !Thread.currentThread().isVirtual()
+        || (getConnection() instanceof SslConnection tls
+            && tls.getSslEndPoint().getConnection() instanceof HTTP2Connection);
   }
 }

@@ -1,34 +1,34 @@
 package io.binnacle.httpserver;
 
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks the timeouts of a server's clients periodically, but only while it has connections.
-final class TimeoutChecks implements ConnectionListener {
+/// Checks the timeouts of a server's clients periodically. [#start] and [#stop] must be called
+/// alternately, never at the same time.
+final class TimeoutChecks {
   private static final Logger LOG = LoggerFactory.getLogger(TimeoutChecks.class);
   private static final int INTERVAL_MILLIS = 500;
 
-  private final List<Runnable> checks;
+  private final List<Runnable> checks = new CopyOnWriteArrayList<>();
 
   /// Ends the current thread. An interrupt would also reach the callbacks of failed requests.
   private CountDownLatch stop = new CountDownLatch(0);
 
-  TimeoutChecks(Runnable... checks) {
-    this.checks = List.of(checks);
+  void add(Runnable check) {
+    checks.add(check);
   }
 
-  @Override
-  public void firstConnectionOpened() {
+  void start() {
     CountDownLatch stopped = new CountDownLatch(1);
     stop = stopped;
     Thread.ofVirtual().name("http-timeouts").start(() -> checkUntil(stopped));
   }
 
-  @Override
-  public void lastConnectionClosed() {
+  void stop() {
     stop.countDown();
   }
 

@@ -10,21 +10,10 @@ import org.junit.jupiter.api.Test;
 class AcceptedChannelsTest {
   private final List<String> events = new ArrayList<>();
 
-  private final class Recorder implements ConnectionListener {
-    @Override
-    public void firstConnectionOpened() {
-      events.add("first");
-    }
-
-    @Override
-    public void lastConnectionClosed() {
-      events.add("last");
-    }
-  }
-
   @Test
-  void aListenerLearnsOfTheFirstAndTheLastConnection() throws Exception {
-    AcceptedChannels channels = new AcceptedChannels(List.of(new Recorder()));
+  void theFirstAndTheLastConnectionAreReported() throws Exception {
+    AcceptedChannels channels =
+        new AcceptedChannels(() -> events.add("first"), () -> events.add("last"));
     try (SocketChannel one = SocketChannel.open();
         SocketChannel two = SocketChannel.open()) {
       channels.add(one);

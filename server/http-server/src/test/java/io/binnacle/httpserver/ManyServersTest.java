@@ -5,6 +5,7 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.thread.ContextValue;
 import java.lang.ref.WeakReference;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Servers in one process, which share Jetty's threads and nothing that a client can observe.
 @Timeout(60)
 class ManyServersTest {
-  private static final ThreadLocal<String> OWNER = new InheritableThreadLocal<>();
+  private static final ContextValue<String> OWNER = new ContextValue<>();
   private static final String GET = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
 
   @TempDir static Path directory;
@@ -40,10 +41,10 @@ class ManyServersTest {
       return new ServedFixture(
           directory.resolve(name),
           1000,
-          HttpTimeouts.defaults().withoutLinger(),
+          HttpTimeouts.defaults().withoutIdleLinger(),
           _ -> text(name + " " + OWNER.get() + "."));
     } finally {
-      OWNER.remove();
+      OWNER.set("test");
     }
   }
 
@@ -53,7 +54,7 @@ class ManyServersTest {
 
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void requestsReachTheirServerWithItsThreadLocalValues(Version version) throws Exception {
+  void requestsReachTheirServerWithItsContextValues(Version version) throws Exception {
     try (ServedFixture first = serve("first");
         ServedFixture second = serve("second");
         HttpClient ofFirst = first.client(version);
@@ -120,7 +121,10 @@ class ManyServersTest {
     RequestHandler handler = _ -> text(name);
     try (ServedFixture served =
             new ServedFixture(
-                directory.resolve(name), 1000, HttpTimeouts.defaults().withoutLinger(), handler);
+                directory.resolve(name),
+                1000,
+                HttpTimeouts.defaults().withoutIdleLinger(),
+                handler);
         SSLSocket http1 = served.socket();
         Http2Socket http2 = new Http2Socket(served.socket())) {
       ServedFixture.send(http1, GET);

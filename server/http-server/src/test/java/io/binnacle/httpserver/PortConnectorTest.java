@@ -1,15 +1,17 @@
 package io.binnacle.httpserver;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import org.eclipse.jetty.io.AbstractConnection;
@@ -17,6 +19,8 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +58,7 @@ class PortConnectorTest {
   }
 
   private static Socket connect(PortConnector connector) throws IOException {
-    int port = connector.listen("127.0.0.1", 0, List.of());
+    int port = connector.listen("127.0.0.1", 0);
     Socket client = new Socket(InetAddress.getLoopbackAddress(), port);
     client.setSoTimeout(30_000);
     return client;
@@ -82,7 +86,7 @@ class PortConnectorTest {
   }
 
   @Test
-  void aClientThatKeepsSendingIsReadInTurns() throws Exception {
+  void aSelectorReadsInTurnsFromAClientThatKeepsSending() throws Exception {
     BlockingQueue<Integer> turns = new LinkedBlockingQueue<>();
     PortConnector connector = connector(endPoint -> new Reader(endPoint, turns));
     try (Socket client = connect(connector)) {
@@ -98,7 +102,49 @@ class PortConnectorTest {
     }
   }
 
-  /// Reads until the socket appears empty, as Jetty's protocols do, and reports how much it read.
+  @Test
+  void aVirtualThreadReadsWithoutWaitingForTurns() throws Exception {
+    CompletableFuture<EndPoint> accepted = new CompletableFuture<>();
+    PortConnector connector =
+        connector(
+            endPoint -> {
+              accepted.complete(endPoint);
+              return new AbstractConnection(endPoint, Runnable::run) {
+                @Override
+                public void onFillable() {}
+              };
+            });
+    try (Socket client = connect(connector)) {
+      int length = 2 * PortEndPoint.BYTES_PER_TURN;
+      ByteBuffer received = ByteBuffer.allocate(length).limit(0);
+      EndPoint endPoint = accepted.get();
+      // The socket is never selected, so no further turn begins.
+      FutureTask<Integer> reading =
+          new FutureTask<>(
+              () -> {
+                eventually(() -> fill(endPoint, received) == length);
+                return received.remaining();
+              });
+      Thread.startVirtualThread(reading);
+      client.getOutputStream().write(new byte[length]);
+      assertThat(reading.get()).isEqualTo(length);
+    } finally {
+      connector.close();
+    }
+  }
+
+  /// Returns how many bytes the buffer holds after one more read.
+  private static int fill(EndPoint endPoint, ByteBuffer buffer) {
+    try {
+      endPoint.fill(buffer);
+      return buffer.remaining();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Reads on the selector until the socket appears empty, as HTTP/2 does, and reports how much it
+  /// read.
   private final class Reader extends AbstractConnection {
     private final BlockingQueue<Integer> turns;
 
@@ -111,6 +157,13 @@ class PortConnectorTest {
     public void onOpen() {
       super.onOpen();
       fillInterested();
+    }
+
+    @Override
+    public void fillInterested() {
+      getEndPoint()
+          .fillInterested(
+              Callback.from(InvocationType.NON_BLOCKING, this::onFillable, _ -> close()));
     }
 
     @Override

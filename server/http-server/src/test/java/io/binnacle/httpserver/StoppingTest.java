@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -155,6 +156,27 @@ class StoppingTest {
       finish.countDown();
       ServedFixture.through(first.getInputStream(), "finished");
       stop.join();
+    }
+  }
+
+  @Test
+  void aServerWithoutIdleLingerLingersAfterItHasEndedARequest() throws Exception {
+    ServedFixture.Frames frames = new ServedFixture.Frames();
+    frames.add("first");
+    try (ServedFixture served =
+            new ServedFixture(
+                directory,
+                1000,
+                HttpTimeouts.defaults().withoutIdleLinger(),
+                _ -> frames.response());
+        Http2Socket client = new Http2Socket(served.socket())) {
+      client.get(1, "/");
+      assertThat(client.readData(1).text()).isEqualTo("first");
+
+      long start = System.nanoTime();
+      served.server.close();
+      assertThat(Duration.ofNanos(System.nanoTime() - start))
+          .isGreaterThan(HttpServer.LINGER.dividedBy(2));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.apimachinery.thread.ContextValue;
 import io.binnacle.process.logging.ErrorStreamLogging;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 /// redirected the stream, and the threads that it starts, write to the process that they work for.
 /// All other threads write to the original stream. Thread-safe.
 final class ServerOutput extends OutputStream {
-  private static final ThreadLocal<OutputStream> OUTPUT = new InheritableThreadLocal<>();
-  private static final ThreadLocal<OutputStream> ERRORS = new InheritableThreadLocal<>();
+  private static final ContextValue<OutputStream> OUTPUT = new ContextValue<>();
+  private static final ContextValue<OutputStream> ERRORS = new ContextValue<>();
 
-  private final ThreadLocal<OutputStream> redirection;
+  private final ContextValue<OutputStream> redirection;
   private final OutputStream original;
 
-  private ServerOutput(ThreadLocal<OutputStream> redirection, OutputStream original) {
+  private ServerOutput(ContextValue<OutputStream> redirection, OutputStream original) {
     this.redirection = redirection;
     this.original = original;
   }

@@ -4,12 +4,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
+import io.binnacle.apimachinery.thread.ContextValue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Lets the servers in one process log at different levels. The loggers run at the most verbose of
 /// these levels, and this filter drops what is too verbose for the thread that logs. Thread-safe.
 final class ThreadLogLevels extends Filter<ILoggingEvent> {
-  private static final ThreadLocal<AtomicReference<Level>> LEVEL = new InheritableThreadLocal<>();
+  private static final ContextValue<AtomicReference<Level>> LEVEL = new ContextValue<>();
 
   /// Gives this thread and the threads that it starts a level of their own.
   void separate(Level level) {
