@@ -25,4 +25,26 @@ public interface ByteTunnel extends AutoCloseable {
   /// [#copyToClient] return. Thread-safe; may be called more than once.
   @Override
   void close();
+
+  /// Returns this tunnel with an action that follows each call of [#close].
+  default ByteTunnel afterClose(Runnable action) {
+    ByteTunnel tunnel = this;
+    return new ByteTunnel() {
+      @Override
+      public void copyFromClient(InputStream fromClient) throws IOException {
+        tunnel.copyFromClient(fromClient);
+      }
+
+      @Override
+      public void copyToClient(OutputStream toClient) throws IOException {
+        tunnel.copyToClient(toClient);
+      }
+
+      @Override
+      public void close() {
+        tunnel.close();
+        action.run();
+      }
+    };
+  }
 }

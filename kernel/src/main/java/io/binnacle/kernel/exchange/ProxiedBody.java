@@ -17,4 +17,21 @@ public interface ProxiedBody extends AutoCloseable {
   /// may be called more than once.
   @Override
   void close();
+
+  /// Returns this body with an action that follows each call of [#close].
+  default ProxiedBody afterClose(Runnable action) {
+    ProxiedBody body = this;
+    return new ProxiedBody() {
+      @Override
+      public List<byte[]> next() throws InterruptedException {
+        return body.next();
+      }
+
+      @Override
+      public void close() {
+        body.close();
+        action.run();
+      }
+    };
+  }
 }

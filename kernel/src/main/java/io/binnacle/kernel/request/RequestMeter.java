@@ -67,11 +67,11 @@ final class RequestMeter {
               proxied.status(),
               proxied.contentType(),
               proxied.headers(),
-              new MeasuredBody(proxied.body(), begin(requestLabels, trace, whenEnded)));
+              proxied.body().afterClose(begin(requestLabels, trace, whenEnded)::run));
       case Response.Upgrade upgrade ->
           new Response.Upgrade(
               upgrade.headers(),
-              new MeasuredTunnel(upgrade.tunnel(), begin(requestLabels, trace, whenEnded)));
+              upgrade.tunnel().afterClose(begin(requestLabels, trace, whenEnded)::run));
     };
   }
 

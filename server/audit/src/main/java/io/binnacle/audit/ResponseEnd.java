@@ -1,15 +1,9 @@
 package io.binnacle.audit;
 
-import io.binnacle.kernel.exchange.ByteTunnel;
 import io.binnacle.kernel.exchange.ClientConnection;
-import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.spi.model.Status;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Runs an action once when a response has ended: after its last byte, or when the connection
@@ -31,9 +25,12 @@ final class ResponseEnd {
               watch.status(), watch.contentType(), watch.headers(), end.of(watch.body()));
       case Response.Proxied proxied ->
           new Response.Proxied(
-              proxied.status(), proxied.contentType(), proxied.headers(), end.of(proxied.body()));
+              proxied.status(),
+              proxied.contentType(),
+              proxied.headers(),
+              proxied.body().afterClose(end::reach));
       case Response.Upgrade upgrade ->
-          new Response.Upgrade(upgrade.headers(), end.of(upgrade.tunnel()));
+          new Response.Upgrade(upgrade.headers(), upgrade.tunnel().afterClose(end::reach));
       case Response.Content _, Response.LargeContent _ -> {
         client.onResponseEnd(action);
         yield response;
@@ -74,41 +71,6 @@ final class ResponseEnd {
       @Override
       public void fail(Status why) {
         body.fail(why);
-      }
-    };
-  }
-
-  private ProxiedBody of(ProxiedBody body) {
-    return new ProxiedBody() {
-      @Override
-      public List<byte[]> next() throws InterruptedException {
-        return body.next();
-      }
-
-      @Override
-      public void close() {
-        body.close();
-        reach();
-      }
-    };
-  }
-
-  private ByteTunnel of(ByteTunnel tunnel) {
-    return new ByteTunnel() {
-      @Override
-      public void copyFromClient(InputStream fromClient) throws IOException {
-        tunnel.copyFromClient(fromClient);
-      }
-
-      @Override
-      public void copyToClient(OutputStream toClient) throws IOException {
-        tunnel.copyToClient(toClient);
-      }
-
-      @Override
-      public void close() {
-        tunnel.close();
-        reach();
       }
     };
   }

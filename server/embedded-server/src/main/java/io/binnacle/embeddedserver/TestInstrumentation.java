@@ -164,12 +164,31 @@ final class TestInstrumentation implements RequestInterceptor {
 
   private Response controlled(
       Response response, Optional<Effect> effect, Subject subject, RawRequest request) {
-    if (!(response instanceof Response.Watch watch)) {
-      return response;
-    }
+    return switch (response) {
+      case Response.Watch watch -> controlledWatch(watch, effect, subject, request);
+      case Response.Proxied proxied ->
+          new Response.Proxied(
+              proxied.status(),
+              proxied.contentType(),
+              proxied.headers(),
+              proxied.body().afterClose(beginStream(request)::close));
+      case Response.Upgrade upgrade ->
+          new Response.Upgrade(
+              upgrade.headers(), upgrade.tunnel().afterClose(beginStream(request)::close));
+      case Response.Content _, Response.LargeContent _ -> response;
+    };
+  }
+
+  /// A client's stream keeps the server from standing by until the result is closed.
+  private ServerTime.Work beginStream(RawRequest request) {
+    return request.client().isInternal() ? () -> {} : time.beginUse();
+  }
+
+  private Response controlledWatch(
+      Response.Watch watch, Optional<Effect> effect, Subject subject, RawRequest request) {
     // Without a network connection it is unknown when the program reads the events of a watch.
     boolean countsAsWork = !(request.client() instanceof ProgramConnection);
-    ServerTime.Work use = request.client().isInternal() ? () -> {} : time.beginUse();
+    ServerTime.Work use = beginStream(request);
     Runnable forget = faults.noteWatch(watch.body(), subject);
     Runnable onClose =
         () -> {
