@@ -51,17 +51,17 @@ final class LeaderElection {
   /// Present while the controllers run.
   private Optional<Term> term = Optional.empty();
 
-  private long renewedAt;
+  private final RenewalAge ownAge = new RenewalAge(RENEWAL_INTERVAL);
 
   /// When this server became the leader of the store.
   private long leaderSince;
 
   private boolean wasLeader;
 
-  /// The last renewal of another holder, and when it was seen.
+  /// The last renewal of another holder, and the time since it was seen.
   private String seenRenewal = "";
 
-  private long seenAt;
+  private final RenewalAge seenAge = new RenewalAge(RENEWAL_DEADLINE);
 
   /// @param start starts the controllers
   /// @param stop ends them, and returns when they have ended
@@ -156,6 +156,7 @@ final class LeaderElection {
       leaderSince = now;
     }
     wasLeader = isLeader;
+    ownAge.noteCheck(now);
     State state = lease.read();
     if (term.isPresent()) {
       renewOrEnd(state, isLeader, now);
@@ -179,7 +180,7 @@ final class LeaderElection {
   private void begin(Term begun, long now) {
     term = Optional.of(begun);
     begun.onEnd(this::wake);
-    renewedAt = now;
+    ownAge.reset(now);
     metrics.setHeld(lease.name(), /* isHeld= */ true);
     LOG.atInfo().addKeyValue("lease", lease.name()).log("running the controllers of a Lease");
     start.accept(begun);
@@ -188,13 +189,13 @@ final class LeaderElection {
   private void renewOrEnd(State state, boolean isLeader, long now) throws SpiException {
     if (!isLeader) {
       end("this server no longer leads the store");
-    } else if (!lease.isOwn(state) && now - renewedAt > HANDOVER.toNanos()) {
+    } else if (!lease.isOwn(state) && ownAge.reaches(HANDOVER, now)) {
       end("another holder has acquired the Lease");
     } else if (lease.isReserved(state)) {
       end("another process has requested the Lease");
       lease.release();
-    } else if (now - renewedAt >= RENEWAL_INTERVAL.toNanos() && lease.renew(state)) {
-      renewedAt = now;
+    } else if (ownAge.reaches(RENEWAL_INTERVAL, now) && lease.renew(state)) {
+      ownAge.reset(now);
     } else {
       // Not by a later reading of the clock, which a test may have advanced in the meantime.
       endIfExpiring(now);
@@ -202,7 +203,7 @@ final class LeaderElection {
   }
 
   private void endIfExpiring(long now) {
-    if (term.isPresent() && now - renewedAt > RENEWAL_DEADLINE.toNanos()) {
+    if (term.isPresent() && ownAge.reaches(RENEWAL_DEADLINE, now)) {
       end("the Lease could not be renewed");
     }
   }
@@ -235,7 +236,11 @@ final class LeaderElection {
   private boolean mayTake(State state, long now) {
     if (!state.renewTime().equals(seenRenewal)) {
       seenRenewal = state.renewTime();
-      seenAt = now;
+      seenAge.reset(now);
+    }
+    if (state.isHeldByServer()) {
+      // That server may share this one's time, and so its standby.
+      seenAge.noteCheck(now);
     }
     if (lease.isReserved(state) && !lease.isOwn(state)) {
       return false;
@@ -245,6 +250,6 @@ final class LeaderElection {
     }
     return (state.isHeldByServer() && leadership.choosesLeader())
         ? now - leaderSince >= HANDOVER.toNanos()
-        : now - seenAt > state.duration().toNanos();
+        : seenAge.reaches(state.duration(), now);
   }
 }
