@@ -18,4 +18,10 @@ public interface TimedWork {
   default boolean isUnderWay() {
     return false;
   }
+
+  /// Called after a test has advanced the clock. A thread that waits for the next due time must
+  /// then shorten its wait.
+  ///
+  /// @since 1.4
+  default void onAdvance() {}
 }

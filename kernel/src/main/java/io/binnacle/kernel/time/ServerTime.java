@@ -1,7 +1,6 @@
 package io.binnacle.kernel.time;
 
 import io.binnacle.spi.Ticker;
-import io.binnacle.spi.TimedWork;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
@@ -20,13 +19,6 @@ public interface ServerTime extends Ticker {
 
   Clock clock();
 
-  /// Like [#register], for work that repeats forever and has no deadline, such as a heartbeat.
-  /// While a test advances the time by a lot, such work runs late, and once for all the times that
-  /// it has missed.
-  default Runnable registerPeriodic(TimedWork work) {
-    return register(work);
-  }
-
   /// Calls an action once, when a delay has passed by this time. No thread waits meanwhile. The
   /// owner must cancel the timer when it stops.
   ///
@@ -34,7 +26,9 @@ public interface ServerTime extends Ticker {
   /// @return cancels the timer; an action that is about to run may still run
   Runnable schedule(Duration delay, Runnable action);
 
-  /// Like [#schedule], for the next round of [periodic work][#registerPeriodic].
+  /// Like [#schedule], for the next round of periodic work, such as a heartbeat. While a test
+  /// advances the time by a lot, such work runs late, and once for all the times that it has
+  /// missed.
   default Runnable schedulePeriodic(Duration delay, Runnable action) {
     return schedule(delay, action);
   }
@@ -52,14 +46,11 @@ public interface ServerTime extends Ticker {
   void pause(Duration longest) throws InterruptedException;
 
   /// Like [#pause], but never returns early.
-  ///
-  /// @return whether the server stood by meanwhile
-  default boolean rest(Duration duration) throws InterruptedException {
+  default void rest(Duration duration) throws InterruptedException {
     long end = nanoTime() + duration.toNanos();
     for (long left = duration.toNanos(); left > 0; left = end - nanoTime()) {
       pause(Duration.ofNanos(left));
     }
-    return false;
   }
 
   /// Keeps the server from standing by until the result is closed. After a standby, waits until the

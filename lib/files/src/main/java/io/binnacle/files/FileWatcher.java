@@ -77,6 +77,11 @@ public final class FileWatcher {
     return true;
   }
 
+  /// Whether a watched file is in the system's file system, where other programs can change it.
+  public boolean hasFilesOnDisk() {
+    return watched.stream().anyMatch(WatchedFiles::isOnDisk);
+  }
+
   /// Reloads the files that have changed, but not since the last call, so that no half-written file
   /// is read.
   public synchronized void reloadChanged() {

@@ -6,6 +6,7 @@ import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -63,6 +64,10 @@ final class WatchedFiles<T> implements Supplier<T> {
   /// Whether the files have content that cannot be used.
   boolean isBroken() {
     return failure.isPresent();
+  }
+
+  boolean isOnDisk() {
+    return files.stream().anyMatch(file -> file.getFileSystem().equals(FileSystems.getDefault()));
   }
 
   boolean dependsOnAny(List<Path> others) {

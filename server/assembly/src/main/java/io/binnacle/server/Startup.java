@@ -20,6 +20,7 @@ import io.binnacle.server.lifecycle.StartProgress;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.pki.SharedStoreCa;
 import io.binnacle.server.request.RequestComponents;
+import io.binnacle.server.runtime.FilePolling;
 import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
@@ -108,7 +109,9 @@ final class Startup {
     if (!options.isStoreOnly()) {
       new ControllerChecks(options.controllers(), extensions).atStartup();
     }
-    runtime.background().start("file-watcher", runtime::watchFiles);
+    runtime
+        .background()
+        .start("file-watcher", new FilePolling(runtime.fileWatcher(), runtime.time()));
     StorageComponents store = createStore(extensions);
 
     runtime.lifecycle().finishInBackground(() -> finish(api, keys, extensions, store));

@@ -16,6 +16,7 @@ record ControlledWebhooks(WebhookClient webhooks, FaultRules faults, ControlledT
   @Override
   public ObjectValue call(ObjectValue clientConfig, ObjectValue review, Duration timeout)
       throws CallFailure {
+    time.noteOutboundCall();
     return webhooks.call(clientConfig, review, timeout);
   }
 
@@ -27,7 +28,7 @@ record ControlledWebhooks(WebhookClient webhooks, FaultRules faults, ControlledT
     return switch (effect.orElse(null)) {
       case Effect.Refuse(int status) -> throw failure(status);
       case Effect.FailAfterCommit(int status) -> {
-        var _ = webhooks.call(webhook, clientConfig, review, timeout);
+        var _ = send(webhook, clientConfig, review, timeout);
         throw failure(status);
       }
       case Effect.Delay(Duration delay) -> {
@@ -40,10 +41,17 @@ record ControlledWebhooks(WebhookClient webhooks, FaultRules faults, ControlledT
                   + "\": context deadline exceeded",
               UNAVAILABLE);
         }
-        yield webhooks.call(webhook, clientConfig, review, timeout.minus(delay));
+        yield send(webhook, clientConfig, review, timeout.minus(delay));
       }
-      case null, default -> webhooks.call(webhook, clientConfig, review, timeout);
+      case null, default -> send(webhook, clientConfig, review, timeout);
     };
+  }
+
+  private ObjectValue send(
+      String webhook, ObjectValue clientConfig, ObjectValue review, Duration timeout)
+      throws CallFailure {
+    time.noteOutboundCall();
+    return webhooks.call(webhook, clientConfig, review, timeout);
   }
 
   private static CallFailure failure(int status) {

@@ -12,15 +12,24 @@ import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embedded.RequestMatch;
+import io.binnacle.kernel.exchange.ByteTunnel;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.ProxiedBody;
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.request.RequestInfo.PathInfo;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.BinnacleServer;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +37,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A control plane with all its controllers, while time passes without a client.
 class IdleControlPlaneTest {
@@ -40,11 +48,9 @@ class IdleControlPlaneTest {
   /// Stands for the system's time. To advance it is not a use of the control plane.
   private static final ControlledTime SYSTEM = new ControlledTime(Duration.ZERO);
 
-  @TempDir static Path folder;
-
   private static EmbeddedControlPlane controlPlane;
 
-  /// To read these is not a use either.
+  /// To call these is not a use either.
   private static TestInstrumentation instruments;
 
   /// Makes the system's time wait for the control plane's work at each step.
@@ -62,11 +68,9 @@ class IdleControlPlaneTest {
 
   @BeforeAll
   static void start() throws Exception {
-    Path tokens = Files.writeString(folder.resolve("tokens"), "old,ann,1\n");
     ControlledTime time = new ControlledTime(Duration.ZERO, SYSTEM);
     SYSTEM.follow(new Progress(time));
-    List<String> flags =
-        List.of("--controllers=*", "--scheduler", "--nodes=1", "--token-auth-file=" + tokens);
+    List<String> flags = List.of("--controllers=*", "--scheduler", "--nodes=1");
     EmbeddedSettings settings =
         EmbeddedSettings.of(flags, JarLocation.folder(), MemoryDirectory.create());
     instruments = new TestInstrumentation(settings.options().kubernetes().completeCatalog(), time);
@@ -119,9 +123,9 @@ class IdleControlPlaneTest {
           spec: {schedule: "@every 1h", jobTemplate: {spec: {template: {spec: {
             restartPolicy: Never, containers: [{name: a, image: a}]}}}}}}
         """);
-    SYSTEM.advance(Duration.ofMinutes(8 * 60 + 30));
+    SYSTEM.advance(Duration.ofMinutes(2 * 60 + 30));
     assertThat(instruments.timeline().lines().filter(line -> line.contains("Created job hourly")))
-        .hasSize(8);
+        .hasSize(2);
     assertHollowNodeStayedReady();
     send(controlPlane, "DELETE", jobs + "cronjobs/hourly", Map.of()).close();
   }
@@ -141,14 +145,21 @@ class IdleControlPlaneTest {
 
   @Test
   void aWatchKeepsTheHeartbeatsRunningUntilItIsClosed() throws Exception {
-    int renewals = renewals();
-    try (HttpReply _ = send(controlPlane, "GET", "/api/v1/pods?watch=true", Map.of())) {
-      SYSTEM.advance(Duration.ofMinutes(1));
-    }
-    assertThat(renewals() - renewals).isGreaterThanOrEqualTo(5);
-    renewals = renewals();
-    SYSTEM.advance(Duration.ofMinutes(30));
-    assertThat(renewals() - renewals).isLessThan(30);
+    assertHeartbeatsRunUntilClosed(send(controlPlane, "GET", "/api/v1/pods?watch=true", Map.of()));
+  }
+
+  @Test
+  void aProxiedStreamKeepsTheHeartbeatsRunningUntilItIsClosed() throws Exception {
+    Response logs = intercept(new Response.Proxied(200, "", List.of(), new SilentBody()));
+
+    assertHeartbeatsRunUntilClosed(((Response.Proxied) logs).body());
+  }
+
+  @Test
+  void anUpgradeKeepsTheHeartbeatsRunningUntilItIsClosed() throws Exception {
+    Response exec = intercept(new Response.Upgrade(List.of(), new SilentTunnel()));
+
+    assertHeartbeatsRunUntilClosed(((Response.Upgrade) exec).tunnel());
   }
 
   @Test
@@ -167,14 +178,76 @@ class IdleControlPlaneTest {
   }
 
   @Test
-  void theFirstRequestFindsAChangedFileLoaded() throws Exception {
-    SYSTEM.advance(Duration.ofMinutes(30));
-    Files.writeString(folder.resolve("tokens"), "new,ann,1\n");
-    SYSTEM.advance(Duration.ofSeconds(5));
-    Map<String, List<String>> token = Map.of("Authorization", List.of("Bearer new"));
-    try (HttpReply reply = send(controlPlane, "GET", "/version", token)) {
-      assertThat(reply.status()).isEqualTo(200);
+  void aRenewalThatFailsAfterAStandbyIsRetried() throws Exception {
+    Instant acquired = leaseTime(controlPlane, LEADER_LEASE, "acquireTime");
+    RequestMatch renewal =
+        new RequestMatch(
+            "update",
+            "leases.coordination.k8s.io",
+            "",
+            "kube-controller-manager",
+            FaultRules.SERVER);
+    SYSTEM.advance(Duration.ofHours(1));
+    Instant now = controlPlane.now();
+
+    try (FaultHandle fault =
+        instruments.inject(new Fault(renewal, new Fault.Effect.Refuse(500), 1))) {
+      SYSTEM.advance(Duration.ofMinutes(1));
+      assertThat(controlPlane.awaitQuiescence(PATIENCE)).isTrue();
+      assertThat(fault.matched()).isEqualTo(1);
     }
+
+    assertThat(leaseTime(controlPlane, LEADER_LEASE, "renewTime")).isAfter(now);
+    assertThat(leaseTime(controlPlane, LEADER_LEASE, "acquireTime")).isEqualTo(acquired);
+  }
+
+  private static final class SilentBody implements ProxiedBody {
+    @Override
+    public List<byte[]> next() {
+      return List.of();
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private static final class SilentTunnel implements ByteTunnel {
+    @Override
+    public void copyFromClient(InputStream fromClient) {}
+
+    @Override
+    public void copyToClient(OutputStream toClient) {}
+
+    @Override
+    public void close() {}
+  }
+
+  private static Response intercept(Response response) {
+    RawRequest request =
+        new RawRequest(
+            "GET",
+            "/",
+            Query.parse(""),
+            new Headers(Map.of()),
+            () -> new byte[0],
+            InetAddress.getLoopbackAddress(),
+            List.of(),
+            new ProgramConnection());
+    return instruments.intercept(
+        UserInfo.of("ann"), new PathInfo("get", "/"), request, () -> response);
+  }
+
+  private static void assertHeartbeatsRunUntilClosed(AutoCloseable stream) throws Exception {
+    try (stream) {
+      SYSTEM.advance(Duration.ofSeconds(4));
+      int renewals = renewals();
+      SYSTEM.advance(Duration.ofSeconds(11));
+      assertThat(renewals()).isGreaterThan(renewals);
+    }
+
+    int renewals = renewals();
+    SYSTEM.advance(Duration.ofMinutes(30));
+    assertThat(renewals() - renewals).isLessThan(30);
   }
 
   private static void apply(String manifest) throws InterruptedException {

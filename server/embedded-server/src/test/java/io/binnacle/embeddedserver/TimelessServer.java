@@ -87,6 +87,11 @@ public final class TimelessServer implements AutoCloseable {
     }
 
     @Override
+    public void rest(Duration duration) throws InterruptedException {
+      system.rest(duration);
+    }
+
+    @Override
     public void join(Thread thread) throws InterruptedException {
       system.join(thread);
     }

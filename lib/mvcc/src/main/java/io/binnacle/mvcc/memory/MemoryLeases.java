@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 /// The leases of a [MemoryBackend]. Thread-safe: the monitor of the state guards all fields.
 final class MemoryLeases implements Leases, TimedWork {
 
-  /// The longest wait for the next expiry, which comes sooner than expected if a test advances the
-  /// clock part of the way.
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+  /// Leases that expire within this time are deleted together, since each check reads all leases
+  /// and blocks writers.
+  private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
 
   private record ActiveLease(Duration ttl, long deadline) {}
 
@@ -116,6 +116,13 @@ final class MemoryLeases implements Leases, TimedWork {
     }
   }
 
+  @Override
+  public void onAdvance() {
+    synchronized (state) {
+      state.notifyAll();
+    }
+  }
+
   /// The caller holds the monitor.
   LeaseTable<?> table() {
     return leases;
@@ -129,7 +136,7 @@ final class MemoryLeases implements Leases, TimedWork {
           OptionalLong due = nextDue();
           if (due.isPresent()) {
             long remaining = due.getAsLong() - ticker.nanoTime();
-            TimeUnit.NANOSECONDS.timedWait(state, Math.min(remaining, LONGEST_WAIT.toNanos()));
+            TimeUnit.NANOSECONDS.timedWait(state, Math.max(remaining, SHORTEST_WAIT.toNanos()));
           } else {
             state.wait();
           }

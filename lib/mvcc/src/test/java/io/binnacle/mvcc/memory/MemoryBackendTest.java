@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.Ticker;
 import io.binnacle.spi.TimedWork;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Lease;
+import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.value.Bytes;
@@ -18,6 +20,8 @@ import io.binnacle.tck.storage.StorageFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +54,30 @@ class MemoryBackendTest extends StorageContract {
       ((TimedWork) fork.leases()).runDue();
       assertThat(fork.store().read(KEY, ReadOptions.latest()).entry()).isEmpty();
       assertThat(original.leases().list()).extracting(Lease::id).containsExactly(lease);
+    }
+  }
+
+  @Test
+  void anAdvanceShortensTheWaitForAnExpiryButNotBelowATenthOfASecond() throws Exception {
+    AtomicLong nanos = new AtomicLong();
+    Semaphore readings = new Semaphore(0);
+    Ticker ticker =
+        () -> {
+          readings.release();
+          return nanos.get();
+        };
+    try (MemoryFixture fixture = new MemoryFixture()) {
+      Leases leases = fixture.start(new MemoryBackend(ticker, Duration.ZERO)).leases();
+      var _ = leases.grant(Duration.ofHours(1));
+      // One for the grant, and three for the first check after it.
+      assertThat(readings.tryAcquire(4, 1, TimeUnit.MINUTES)).isTrue();
+
+      long start = System.nanoTime();
+      nanos.set(Duration.ofHours(1).toNanos() - 1);
+      ((TimedWork) leases).onAdvance();
+
+      assertThat(readings.tryAcquire(12, 1, TimeUnit.MINUTES)).isTrue();
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(99));
     }
   }
 

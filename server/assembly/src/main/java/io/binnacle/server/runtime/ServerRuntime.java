@@ -57,15 +57,4 @@ public record ServerRuntime(
   public Clock clock() {
     return time().clock();
   }
-
-  /// Reloads the watched files when they change, until interrupted.
-  public void watchFiles() throws InterruptedException {
-    while (true) {
-      if (time().rest(FileWatcher.PERIOD)) {
-        // A change takes two checks, and the client that has ended the standby must see it.
-        fileWatcher.reloadChanged();
-      }
-      fileWatcher.reloadChanged();
-    }
-  }
 }

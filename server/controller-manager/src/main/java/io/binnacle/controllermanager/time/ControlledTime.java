@@ -40,6 +40,9 @@ public final class ControlledTime implements ServerTime {
   /// How often to check for other work, whose end is signalled unless its thread has died.
   private static final long WORK_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+  /// How often a client that waits after a standby checks whether it still has to.
+  private static final long CATCH_UP_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   /// Polls at longer intervals do not run early.
   private static final Duration SHORT_POLL = Duration.ofSeconds(30);
 
@@ -53,7 +56,6 @@ public final class ControlledTime implements ServerTime {
 
   private final WorkCount work = new WorkCount();
   private final List<TimedWork> timed = new CopyOnWriteArrayList<>();
-  private final List<TimedWork> periodic = new CopyOnWriteArrayList<>();
   private final List<StoreProgress> stores = new CopyOnWriteArrayList<>();
   private final ServerTime system;
   private final Standby standby;
@@ -91,7 +93,6 @@ public final class ControlledTime implements ServerTime {
     this.polls = new Timers(this::nanoTime, system, work, standby::holdsBack);
     this.pauseEnd = new IdleCondition(pauseLock, work, polls);
     timed.add(deadlines);
-    periodic.add(rounds);
   }
 
   private static final class AdvancedClock extends Clock {
@@ -146,12 +147,6 @@ public final class ControlledTime implements ServerTime {
   }
 
   @Override
-  public Runnable registerPeriodic(TimedWork registered) {
-    periodic.add(registered);
-    return () -> periodic.remove(registered);
-  }
-
-  @Override
   public Runnable schedule(Duration delay, Runnable action) {
     return deadlines.add(
         TimeUnit.NANOSECONDS.convert(delay),
@@ -188,13 +183,6 @@ public final class ControlledTime implements ServerTime {
     }
   }
 
-  @Override
-  public boolean rest(Duration duration) throws InterruptedException {
-    long standbys = standby.ended();
-    var _ = ServerTime.super.rest(duration);
-    return standby.ended() != standbys;
-  }
-
   /// Lets the server stand by from now on, whenever nobody has used it for a few seconds.
   public void allowStandby() {
     standby.allow();
@@ -205,7 +193,7 @@ public final class ControlledTime implements ServerTime {
     entrance.lock();
     try {
       wake();
-      standby.takeCatchUpTime().ifPresent(this::awaitIdleInTurn);
+      awaitCatchUp();
     } finally {
       entrance.unlock();
     }
@@ -215,6 +203,21 @@ public final class ControlledTime implements ServerTime {
         standby.endUse();
       }
     };
+  }
+
+  private void awaitCatchUp() {
+    while (standby.isCatchingUp() && !Thread.currentThread().isInterrupted()) {
+      if (awaitIdleInTurn(CATCH_UP_CHECK_NANOS)) {
+        standby.endCatchUp();
+      }
+    }
+  }
+
+  /// Reports that the server is about to wait for another program, such as a webhook. Clients then
+  /// stop waiting for the work that a standby has held back, since that program may be one of them,
+  /// or may never respond.
+  public void noteOutboundCall() {
+    standby.endCatchUp();
   }
 
   /// Counts as a use that ends at once and waits for nothing, so the server may have stopped.
@@ -444,7 +447,7 @@ public final class ControlledTime implements ServerTime {
   }
 
   /// Advances the time. Stops at each moment at which something falls due, does it, and waits until
-  /// the work of that moment has ended. Stops for [periodic work][#registerPeriodic] less and less
+  /// the work of that moment has ended. Stops for [periodic work][#schedulePeriodic] less and less
   /// often, but leaves none overdue.
   ///
   /// @throws IllegalArgumentException if the duration is negative or longer than 200 years
@@ -475,6 +478,7 @@ public final class ControlledTime implements ServerTime {
       }
       advanceTo(target);
       polls.runShort(SHORT_POLL);
+      timed.forEach(TimedWork::onAdvance);
       List.of(deadlines, rounds, polls).forEach(Timers::catchUp);
     } finally {
       control.unlock();
@@ -486,7 +490,7 @@ public final class ControlledTime implements ServerTime {
     long lateness = Math.max(0, now - start - EXACT_PERIOD.toNanos()) / LATENESS_DIVISOR;
     long notBefore = now + Math.min(lateness, target - now);
     Optional<Long> forPeriodic =
-        earliest(dueTimes(periodic)).map(due -> due - notBefore < 0 ? notBefore : due);
+        earliest(dueTimes(List.of(rounds))).map(due -> due - notBefore < 0 ? notBefore : due);
     return earliest(Stream.concat(dueTimes(timed), forPeriodic.stream()));
   }
 
@@ -498,7 +502,7 @@ public final class ControlledTime implements ServerTime {
 
   /// Returns when postponed work is due next, as a value of [#nanoTime]; empty if there is none.
   public Optional<Long> nextDue() {
-    return earliest(Stream.concat(dueTimes(timed), dueTimes(periodic)));
+    return earliest(Stream.concat(dueTimes(timed), dueTimes(List.of(rounds))));
   }
 
   private static Stream<Long> dueTimes(List<TimedWork> candidates) {
@@ -518,7 +522,7 @@ public final class ControlledTime implements ServerTime {
   }
 
   private void runDue() {
-    Stream.concat(timed.stream(), periodic.stream()).filter(this::isDue).forEach(TimedWork::runDue);
+    Stream.concat(timed.stream(), Stream.of(rounds)).filter(this::isDue).forEach(TimedWork::runDue);
   }
 
   /// Waits until no work is left, not even work that was only postponed for a moment, such as a

@@ -23,10 +23,7 @@ final class Standby {
   private long lastUse;
   private boolean isOn;
 
-  /// How many standbys have ended.
-  private long ended;
-
-  /// When the last one ended, unless a client has waited for its work since.
+  /// When the last standby ended, while clients must wait for the work that it has held back.
   private OptionalLong catchUpStart = OptionalLong.empty();
 
   Standby(Ticker system, WorkCount work) {
@@ -55,27 +52,22 @@ final class Standby {
       return false;
     }
     isOn = false;
-    ended++;
     catchUpStart = OptionalLong.of(system.nanoTime());
     return true;
   }
 
-  /// Returns how many nanoseconds the caller should wait for the work that the last standby has
-  /// held back. Only the first caller after a standby gets a result.
-  synchronized OptionalLong takeCatchUpTime() {
-    OptionalLong start = catchUpStart;
+  /// Whether clients must wait for the work that the last standby has held back.
+  synchronized boolean isCatchingUp() {
+    return catchUpStart.isPresent()
+        && system.nanoTime() - catchUpStart.getAsLong() < MAX_CATCH_UP.toNanos();
+  }
+
+  synchronized void endCatchUp() {
     catchUpStart = OptionalLong.empty();
-    return start.isEmpty()
-        ? start
-        : OptionalLong.of(start.getAsLong() + MAX_CATCH_UP.toNanos() - system.nanoTime());
   }
 
   synchronized void endUse() {
     users--;
     lastUse = system.nanoTime();
-  }
-
-  synchronized long ended() {
-    return ended;
   }
 }

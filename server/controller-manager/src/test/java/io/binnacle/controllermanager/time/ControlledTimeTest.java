@@ -185,6 +185,11 @@ class ControlledTimeTest {
       count++;
       log.add(name + Duration.ofNanos(time.nanoTime() - start).toMinutes());
     }
+
+    @Override
+    public void onAdvance() {
+      log.add(name + " advanced");
+    }
   }
 
   @Test
@@ -193,7 +198,7 @@ class ControlledTimeTest {
     var _ = time.register(new Schedule("a", Duration.ofMinutes(20), log));
     var _ = time.register(new Schedule("b", Duration.ofMinutes(25), log));
     time.advance(Duration.ofMinutes(61));
-    assertThat(log).containsExactly("a20", "b25", "a40", "b50", "a60");
+    assertThat(log).containsExactly("a20", "b25", "a40", "b50", "a60", "a advanced", "b advanced");
   }
 
   @Test

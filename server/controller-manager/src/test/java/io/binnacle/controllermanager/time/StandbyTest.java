@@ -3,7 +3,11 @@ package io.binnacle.controllermanager.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.time.ServerTime;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,5 +107,35 @@ class StandbyTest {
     }
     letPass(2);
     assertThat(heartbeats).hasValue(2);
+  }
+
+  @Test
+  void clientsStopWaitingForOverdueWorkWhenItCallsAWebhook() throws Exception {
+    ControlledTime server = new ControlledTime(Duration.ZERO, passingOnlyByAdvances());
+    server.allowStandby();
+    CompletableFuture<ServerTime.Work> heartbeat = new CompletableFuture<>();
+    var _ = server.schedulePeriodic(INTERVAL, () -> heartbeat.complete(server.beginWork()));
+    letPass(1);
+    FutureTask<ServerTime.Work> client = new FutureTask<>(server::beginUse);
+    Thread.startVirtualThread(client);
+
+    try (ServerTime.Work _ = heartbeat.get(1, TimeUnit.MINUTES)) {
+      assertThat(client).isNotDone();
+      server.noteOutboundCall();
+
+      assertThat(client).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  /// By this time, no wait ends because of its limit.
+  private ServerTime passingOnlyByAdvances() {
+    return (ServerTime)
+        Proxy.newProxyInstance(
+            ServerTime.class.getClassLoader(),
+            new Class<?>[] {ServerTime.class},
+            (_, method, arguments) ->
+                method.getName().equals("nanoTime")
+                    ? system.advanced().toNanos()
+                    : method.invoke(system, arguments));
   }
 }

@@ -1,0 +1,37 @@
+package io.binnacle.server.runtime;
+
+import io.binnacle.files.FileWatcher;
+import io.binnacle.kernel.time.BackgroundTasks;
+import io.binnacle.kernel.time.ServerTime;
+import java.util.concurrent.CountDownLatch;
+
+/// Reloads the watched files when they change, until interrupted.
+///
+/// Files on disk are checked by the system's time, even while the server stands by: a client that
+/// trusts only a new serving certificate could not end the standby. Files in memory change only
+/// while the server works, so their checks can wait.
+public record FilePolling(FileWatcher watcher, ServerTime time) implements BackgroundTasks.Task {
+
+  @Override
+  public void run() throws InterruptedException {
+    while (true) {
+      if (watcher.hasFilesOnDisk()) {
+        Thread.sleep(FileWatcher.PERIOD);
+      } else {
+        awaitPoll();
+      }
+      watcher.reloadChanged();
+    }
+  }
+
+  /// After [ServerTime#pause], the thread would count as busy during any later sleep.
+  private void awaitPoll() throws InterruptedException {
+    CountDownLatch due = new CountDownLatch(1);
+    Runnable cancel = time.schedulePoll(FileWatcher.PERIOD, due::countDown);
+    try {
+      due.await();
+    } finally {
+      cancel.run();
+    }
+  }
+}
