@@ -97,7 +97,8 @@ class DebianPackageIT {
         .contains("good");
     assertThat(machine.shell("HOME=/tmp/root binnacle cluster list -o json")).contains("clusters");
     machine.shell("test \"$(stat -c %U /tmp/root/.local)\" = root");
-    assertThat(machine.shell("binnacle with-cluster -- id -un")).startsWith("root");
+    assertThat(machine.shell("binnacle with-cluster -- sh -c 'id -un && binnacle status'"))
+        .startsWith("root");
     assertThat(machine.shell("BINNACLE_CONFIG= binnacle config print")).contains("binnacle-data");
   }
 
