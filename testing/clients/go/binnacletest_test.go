@@ -166,6 +166,12 @@ func TestAHostThatCannotStartIsExplained(t *testing.T) {
 	write(t, program, "#!/bin/sh\necho 'no Java' >&2; exit 3")
 	_, err = startHost()
 	contains(t, fmt.Sprint(err), "exit status 3\nno Java")
+
+	for _, versions := range []string{"all", "1.35,1.36"} {
+		t.Setenv(versionVariable, versions)
+		_, err = startHost()
+		contains(t, fmt.Sprint(err), versions, "binnacle with-cluster -- go test")
+	}
 }
 
 // recorder is a test whose failures are recorded instead of reported.

@@ -16,9 +16,10 @@ import (
 )
 
 const (
-	urlVariable   = "BINNACLE_CONTROL_URL"
-	tokenVariable = "BINNACLE_CONTROL_TOKEN"
-	controlPlanes = "/v1/control-planes"
+	urlVariable     = "BINNACLE_CONTROL_URL"
+	tokenVariable   = "BINNACLE_CONTROL_TOKEN"
+	versionVariable = "BINNACLE_KUBERNETES_VERSION"
+	controlPlanes   = "/v1/control-planes"
 
 	// holder is the command of a host that this package starts. It ends with its standard input,
 	// which the operating system closes when this process exits.
@@ -67,6 +68,10 @@ func environmentHost() *host {
 }
 
 func startHost() (*host, error) {
+	// The host would run its command once for each version, but the tests would see only the first.
+	if versions := os.Getenv(versionVariable); strings.Contains(versions, ",") || strings.TrimSpace(versions) == "all" {
+		return nil, fmt.Errorf(`%s is %q; to test several versions, run "binnacle with-cluster -- go test"`, versionVariable, versions)
+	}
 	program, err := exec.LookPath(cmp.Or(os.Getenv("BINNACLE"), "binnacle"))
 	if err != nil {
 		return nil, fmt.Errorf("%w; install Binnacle, or set BINNACLE to the path of its program", err)

@@ -77,6 +77,18 @@ def test_no_host_starts_unless_a_test_needs_it(pytester: pytest.Pytester, launch
     assert launches.read_text() == ""
 
 
+@pytest.mark.parametrize("versions", ["all", "1.35,1.36"])
+def test_several_versions_need_with_cluster(
+    pytester: pytest.Pytester, launches: Path, monkeypatch: pytest.MonkeyPatch, versions: str
+) -> None:
+    monkeypatch.setenv("BINNACLE_KUBERNETES_VERSION", versions)
+    pytester.makepyfile(PASSING)
+    result = pytester.runpytest()
+    result.assert_outcomes(errors=1)
+    result.stdout.fnmatch_lines(["*binnacle with-cluster -- pytest*"])
+    assert launches.read_text() == ""
+
+
 def test_uses_the_host_of_the_environment_without_a_proxy(
     pytester: pytest.Pytester, launches: Path, binnacle_host: Host, closed_port: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

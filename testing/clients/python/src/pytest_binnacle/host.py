@@ -82,6 +82,13 @@ class HostProvider:
         self._process = None
 
     def _start(self) -> Host | str:
+        # The host would run its command once for each version, but the tests would see only the first.
+        versions = os.environ.get("BINNACLE_KUBERNETES_VERSION", "")
+        if "," in versions or versions.strip() == "all":
+            return (
+                f"BINNACLE_KUBERNETES_VERSION is {versions}. "
+                "To test several versions, run `binnacle with-cluster -- pytest`."
+            )
         configured = os.environ.get("BINNACLE")
         program = shutil.which(configured or "binnacle")
         if program is None and configured:
