@@ -50,6 +50,7 @@ public final class ObjectStore implements AutoCloseable {
   private final ObjectCommitter committer;
 
   private final WatchCache cache;
+  private final Runnable unfollow;
   private final StorageMetrics metrics;
   private final List<WriteListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -101,7 +102,7 @@ public final class ObjectStore implements AutoCloseable {
             cache::cacheOf,
             resources);
     metrics.showCaches(cache::states);
-    time.follow(cache);
+    this.unfollow = time.follow(cache);
   }
 
   /// Leaves out resources whose objects are never stored, such as access reviews.
@@ -174,6 +175,7 @@ public final class ObjectStore implements AutoCloseable {
   @Override
   public void close() {
     cache.close();
+    unfollow.run();
   }
 
   /// The write that an update makes.

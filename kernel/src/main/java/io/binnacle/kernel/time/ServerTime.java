@@ -73,7 +73,9 @@ public interface ServerTime extends Ticker {
   Runnable asWork(Runnable task);
 
   /// Adds the store, whose changes count as work until the server's caches contain them.
-  void follow(StoreProgress store);
+  ///
+  /// @return removes the store again; the time may outlive the server
+  Runnable follow(StoreProgress store);
 
   /// Work that the server is doing. The thread that began it closes it at its end.
   interface Work extends AutoCloseable {

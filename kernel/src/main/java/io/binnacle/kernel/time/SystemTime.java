@@ -70,5 +70,7 @@ final class SystemTime implements ServerTime {
   }
 
   @Override
-  public void follow(StoreProgress store) {}
+  public Runnable follow(StoreProgress store) {
+    return () -> {};
+  }
 }

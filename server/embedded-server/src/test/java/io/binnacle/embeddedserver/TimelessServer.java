@@ -107,8 +107,8 @@ public final class TimelessServer implements AutoCloseable {
     }
 
     @Override
-    public void follow(StoreProgress store) {
-      system.follow(store);
+    public Runnable follow(StoreProgress store) {
+      return system.follow(store);
     }
   }
 }

@@ -442,8 +442,11 @@ public final class ControlledTime implements ServerTime {
   }
 
   @Override
-  public void follow(StoreProgress store) {
+  public Runnable follow(StoreProgress store) {
+    // After a restart, they would keep the previous server in memory.
+    work.removeEndedThreads();
     stores.add(store);
+    return () -> stores.remove(store);
   }
 
   /// Advances the time. Stops at each moment at which something falls due, does it, and waits until

@@ -55,11 +55,15 @@ final class WorkCount {
   boolean isIdle(BooleanSupplier condition) {
     long before = ended.get();
     if (before != begun.get()) {
-      // A thread that has ended cannot mark itself as idle.
-      busy.stream().filter(thread -> !thread.isAlive()).forEach(this::setIdle);
+      removeEndedThreads();
       return false;
     }
     return condition.getAsBoolean() && begun.get() == before;
+  }
+
+  /// A thread that has ended cannot mark itself as idle.
+  void removeEndedThreads() {
+    busy.stream().filter(thread -> !thread.isAlive()).forEach(this::setIdle);
   }
 
   /// How much work has ended so far.
