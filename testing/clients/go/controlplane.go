@@ -71,9 +71,6 @@ func (c *ControlPlane) Now() time.Time {
 // Advance moves the control plane's clock forward. Everything that is due in between happens in
 // order: CronJobs start, Leases and tokens expire, and finished Jobs are deleted. Timers in the
 // test's own process, such as those of RequeueAfter, are not affected.
-//
-// The client certificates that envtest issues expire after a week by this clock. To advance
-// further, create the clients from [ControlPlane.Kubeconfig].
 func (c *ControlPlane) Advance(duration time.Duration) {
 	c.t.Helper()
 	c.must("advance the clock", http.MethodPost, "/clock/advance", fields{"seconds": duration.Seconds()}, nil)

@@ -25,8 +25,7 @@ func TestEnvtestGetsFaultsAndTheClock(t *testing.T) {
 	plane.Inject(binnacletest.Fault{
 		Verb: "create", Resource: "cronjobs.batch", Times: 1, Effect: binnacletest.FailAfterCommit(500),
 	})
-	// The certificate in cfg is valid for only a week.
-	cluster := startOperator(t, restConfig(t, plane))
+	cluster := startOperator(t, cfg)
 	createBackup(t, cluster, "@every 720h")
 
 	plane.Advance(721 * time.Hour)

@@ -18,6 +18,7 @@ import io.binnacle.discovery.DiscoveryHandler;
 import io.binnacle.discovery.OpenApiHandler;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
+import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
@@ -56,6 +57,7 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.tls.ClientCertificates;
 import java.net.URI;
+import java.time.Clock;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,11 +117,7 @@ final class RequestComponentsFactory {
     Optional<AuditLog> auditLog = openAuditLog();
     AuthenticationChain authentication =
         new AuthenticationChain(
-            new ClientCertificates(
-                keys.certificates().clientAuthorities(),
-                runtime.clock(),
-                runtime.metrics()::recordClientCertificate,
-                storage::noteClient),
+            clientCertificates(),
             extensions.start(ExtensionPoint.AUTHENTICATION, options.authenticators()),
             options.tokens().audiences());
     NodeAuthorization nodes = startAuthorizers();
@@ -280,5 +278,26 @@ final class RequestComponentsFactory {
 
   private boolean isEnabled(FeatureGate gate) {
     return gate.isEnabledIn(options.kubernetes().features());
+  }
+
+  private CertificateVerifier clientCertificates() {
+    CertificateVerifier own = clientCertificates(runtime.clock());
+    Optional<Clock> issuerClock = runtime.environment().issuerClock();
+    if (issuerClock.isEmpty()) {
+      return own;
+    }
+    CertificateVerifier ofIssuer = clientCertificates(issuerClock.get());
+    return presented -> {
+      CertificateVerifier.Verdict verdict = own.verify(presented);
+      return verdict instanceof CertificateVerifier.Refused ? ofIssuer.verify(presented) : verdict;
+    };
+  }
+
+  private CertificateVerifier clientCertificates(Clock clock) {
+    return new ClientCertificates(
+        keys.certificates().clientAuthorities(),
+        clock,
+        runtime.metrics()::recordClientCertificate,
+        storage::noteClient);
   }
 }

@@ -4,6 +4,7 @@ import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.server.BinnacleServer;
+import java.time.Clock;
 
 /// The instrumentation of an embedded control plane, for a server that the caller starts and stops
 /// itself. Thread-safe.
@@ -18,9 +19,10 @@ public final class ServerInstrumentation {
         new TestInstrumentation(settings.options().kubernetes().completeCatalog(), time);
   }
 
-  /// The environment with which the server must start. The server listens from the start.
+  /// The environment with which the server must start. The server listens from the start, and an
+  /// advance of its time does not expire the client certificates that the caller has issued.
   public ServerEnvironment environment() {
-    return instruments.environment().withListening();
+    return instruments.environment().withListening().withIssuerClock(Clock.systemUTC());
   }
 
   /// Returns the server as a control plane, which need not be closed. To be called once, when the

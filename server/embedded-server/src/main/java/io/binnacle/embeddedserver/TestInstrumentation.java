@@ -69,7 +69,8 @@ final class TestInstrumentation implements RequestInterceptor {
                 new ObservedStore(
                     new HeapLimitedStore(backend, SharedHeap.ofProcess()), this::record)),
         /* listensAtStart= */ false,
-        /* runsNamespaceController= */ true);
+        /* runsNamespaceController= */ true,
+        /* issuerClock= */ Optional.empty());
   }
 
   Instant now() {

@@ -10,6 +10,7 @@ import io.binnacle.server.BinnacleServer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,7 +37,8 @@ public final class TimelessServer implements AutoCloseable {
                 UnaryOperator.identity(),
                 UnaryOperator.identity(),
                 /* listensAtStart= */ false,
-                /* runsNamespaceController= */ true));
+                /* runsNamespaceController= */ true,
+                /* issuerClock= */ Optional.empty()));
     requests = new RequestSender(server);
     time.stop();
   }

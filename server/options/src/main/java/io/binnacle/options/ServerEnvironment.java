@@ -4,6 +4,8 @@ import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.webhook.WebhookClient;
+import java.time.Clock;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// What a program that embeds the server can customize.
@@ -16,13 +18,16 @@ import java.util.function.UnaryOperator;
 ///   `BinnacleServer.listen` is called
 /// @param runsNamespaceController whether the server runs the namespace controller, which deletes
 ///   the objects of deleted namespaces; kube-apiserver does not
+/// @param issuerClock the clock of a program that issues client certificates without knowing
+///   `time`; a certificate is also accepted if it is valid by this clock
 public record ServerEnvironment(
     ServerTime time,
     RequestInterceptor requests,
     UnaryOperator<WebhookClient> webhooks,
     UnaryOperator<StorageBackend> storage,
     boolean listensAtStart,
-    boolean runsNamespaceController) {
+    boolean runsNamespaceController,
+    Optional<Clock> issuerClock) {
   /// Returns the environment of a server that runs in its own process.
   public static ServerEnvironment ofProcess() {
     return new ServerEnvironment(
@@ -31,30 +36,61 @@ public record ServerEnvironment(
         UnaryOperator.identity(),
         UnaryOperator.identity(),
         /* listensAtStart= */ true,
-        /* runsNamespaceController= */ true);
+        /* runsNamespaceController= */ true,
+        Optional.empty());
   }
 
   /// Returns the same environment with another interceptor of requests.
   public ServerEnvironment withRequests(RequestInterceptor interceptor) {
     return new ServerEnvironment(
-        time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController);
+        time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController, issuerClock);
   }
 
   /// Returns the same environment for a server that opens its port at startup.
   public ServerEnvironment withListening() {
     return new ServerEnvironment(
-        time, requests, webhooks, storage, /* listensAtStart= */ true, runsNamespaceController);
+        time,
+        requests,
+        webhooks,
+        storage,
+        /* listensAtStart= */ true,
+        runsNamespaceController,
+        issuerClock);
   }
 
   /// Returns the same environment for a server that opens no port at startup.
   public ServerEnvironment withoutListening() {
     return new ServerEnvironment(
-        time, requests, webhooks, storage, /* listensAtStart= */ false, runsNamespaceController);
+        time,
+        requests,
+        webhooks,
+        storage,
+        /* listensAtStart= */ false,
+        runsNamespaceController,
+        issuerClock);
   }
 
   /// Returns the same environment without the namespace controller.
   public ServerEnvironment withoutNamespaceController() {
     return new ServerEnvironment(
-        time, requests, webhooks, storage, listensAtStart, /* runsNamespaceController= */ false);
+        time,
+        requests,
+        webhooks,
+        storage,
+        listensAtStart,
+        /* runsNamespaceController= */ false,
+        issuerClock);
+  }
+
+  /// Returns the same environment with an [#issuerClock].
+  public ServerEnvironment withIssuerClock(Clock clock) {
+    return new ServerEnvironment(
+        time,
+        requests,
+        webhooks,
+        storage,
+        listensAtStart,
+        runsNamespaceController,
+        Optional.of(clock));
   }
 }

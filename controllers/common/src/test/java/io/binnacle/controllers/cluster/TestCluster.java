@@ -105,7 +105,8 @@ public final class TestCluster implements AutoCloseable {
                 UnaryOperator.identity(),
                 writes::observe,
                 /* listensAtStart= */ true,
-                /* runsNamespaceController= */ true));
+                /* runsNamespaceController= */ true,
+                /* issuerClock= */ Optional.empty()));
 
     MissedTriggerExtension.started(this);
   }
