@@ -16,6 +16,7 @@ import io.binnacle.server.BinnacleServer;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -25,18 +26,16 @@ public final class HostedApiServer {
   private static final long WAIT_AFTER_HEALTH_CHECK_SECONDS = 10;
 
   private final Path jarFolder;
-  private final Registry registry;
+  private final Optional<Registry> registry;
 
   /// Makes a ready server available to tests, until the result is closed.
   @FunctionalInterface
   interface Registry {
-    /// For a process without the control API.
-    Registry NONE = (_, _) -> () -> {};
-
     Registration register(EmbeddedControlPlane plane, KubernetesRelease release);
   }
 
-  HostedApiServer(Path jarFolder, Registry registry) {
+  /// @param registry empty in a process without the control API, whose servers then record nothing
+  HostedApiServer(Path jarFolder, Optional<Registry> registry) {
     this.jarFolder = jarFolder;
     this.registry = registry;
   }
@@ -46,7 +45,7 @@ public final class HostedApiServer {
     CompletableFuture<Void> started = new CompletableFuture<>();
     try (SharedMemoryStore objects = new SharedMemoryStore()) {
       int _ =
-          new HostedApiServer(jarFolder, Registry.NONE)
+          new HostedApiServer(jarFolder, Optional.of((_, _) -> () -> {}))
               .run(List.of("--authorization-mode=RBAC"), objects, started, started);
     }
   }
@@ -70,8 +69,15 @@ public final class HostedApiServer {
         EmbeddedSettings.of(flags, jarFolder, MemoryDirectory.create())) {
       SharedHeap.ofProcess().requireRoom(0);
       PluginRegistry plugins = settings.plugins().withStorage(objects);
-      ServerInstrumentation instruments = new ServerInstrumentation(settings, objects.time());
-      ServerEnvironment environment = adapt(instruments.environment(), settings, started);
+      Optional<ServerInstrumentation> instruments =
+          registry.map(_ -> new ServerInstrumentation(settings, objects.time()));
+      ServerEnvironment environment =
+          adapt(
+              instruments
+                  .map(ServerInstrumentation::environment)
+                  .orElseGet(ServerEnvironment::ofProcess),
+              settings,
+              started);
       try (BinnacleServer server = BinnacleServer.begin(settings.options(), plugins, environment)) {
         // The thread is created here so that it logs to this server's output.
         Thread stopping = Thread.ofVirtual().name("stop").unstarted(server::close);
@@ -93,11 +99,13 @@ public final class HostedApiServer {
   }
 
   /// Registers nothing if the server stops first.
-  private Registration registerWhenReady(BinnacleServer server, ServerInstrumentation instruments)
+  private Registration registerWhenReady(
+      BinnacleServer server, Optional<ServerInstrumentation> instruments)
       throws SpiException, InterruptedException {
     try {
-      if (server.awaitReady()) {
-        return registry.register(instruments.controlPlane(server), server.kubernetesRelease());
+      if (server.awaitReady() && instruments.isPresent()) {
+        EmbeddedControlPlane plane = instruments.get().controlPlane(server);
+        return registry.orElseThrow().register(plane, server.kubernetesRelease());
       }
     } catch (ControlPlaneException stopped) {
       // The registry needs the address, which a server that is stopping does not have.
@@ -108,9 +116,8 @@ public final class HostedApiServer {
   /// Leaves out the namespace controller unless controllers were asked for: envtest has none, so
   /// its tests finalize namespaces themselves.
   private static ServerEnvironment adapt(
-      ServerEnvironment instrumented, EmbeddedSettings settings, CompletableFuture<Void> started) {
-    ServerEnvironment usual =
-        instrumented.withRequests(delayHealthCheck(instrumented.requests(), started));
+      ServerEnvironment base, EmbeddedSettings settings, CompletableFuture<Void> started) {
+    ServerEnvironment usual = base.withRequests(delayHealthCheck(base.requests(), started));
     return settings.options().controllers().isEmpty() ? usual.withoutNamespaceController() : usual;
   }
 

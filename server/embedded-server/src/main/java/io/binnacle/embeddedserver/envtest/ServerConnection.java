@@ -1,6 +1,5 @@
 package io.binnacle.embeddedserver.envtest;
 
-import io.binnacle.embeddedserver.envtest.HostedApiServer.Registry;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Runs an API server in the process `etcd` for one process `kube-apiserver`, over the connection
@@ -43,7 +43,7 @@ final class ServerConnection {
     // Ends when the channel is closed. An interrupt would close it before the status is sent.
     Thread.ofVirtual().name("kube-apiserver").start(() -> awaitEnd(stop));
     ServerOutput.redirectErrors(new Log());
-    return new HostedApiServer(jarFolder, Registry.NONE).run(flags, objects, stop);
+    return new HostedApiServer(jarFolder, Optional.empty()).run(flags, objects, stop);
   }
 
   /// Waits for [ConnectionProtocol#STOP] or the end of the process.

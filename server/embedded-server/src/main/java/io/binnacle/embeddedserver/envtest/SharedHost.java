@@ -48,7 +48,7 @@ public final class SharedHost {
 
   /// @param planes lists each API server while it is ready
   public SharedHost(HostedControlPlanes planes) {
-    this.servers = new HostedApiServer(jarFolder, planes::register);
+    this.servers = new HostedApiServer(jarFolder, Optional.of(planes::register));
   }
 
   /// Starts to serve the scripts, and continues until the process ends. Can be called again with
