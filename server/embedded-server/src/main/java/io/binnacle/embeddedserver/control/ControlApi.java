@@ -11,6 +11,7 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,9 @@ public final class ControlApi implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int BACKLOG = 1024;
   private static final int TOKEN_BYTES = 32;
+
+  /// Any local user can connect, so a connection without the token must not stay for long.
+  private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(30);
 
   private final ServerSocketChannel socket;
   private final Selector firstConnection;
@@ -98,7 +102,7 @@ public final class ControlApi implements AutoCloseable {
   private synchronized void start(Supplier<ControlRoutes> routes) {
     if (!isClosed) {
       ServerPreload.start().await();
-      server = Optional.of(ControlServer.start(socket, token, routes.get()));
+      server = Optional.of(ControlServer.start(socket, token, routes.get(), ADMISSION_TIMEOUT));
     }
   }
 

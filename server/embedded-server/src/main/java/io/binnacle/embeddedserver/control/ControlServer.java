@@ -4,14 +4,21 @@ import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
@@ -30,23 +37,42 @@ final class ControlServer implements AutoCloseable {
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("control-request").factory());
   private final Javalin javalin;
 
-  private ControlServer(ServerSocketChannel socket, String token, ControlRoutes routes) {
+  private ControlServer(
+      ServerSocketChannel socket, String token, ControlRoutes routes, Duration admissionTimeout) {
     AccessFilter access = new AccessFilter(socket.socket().getLocalPort(), token);
     this.javalin =
         Javalin.create(
             config -> {
               configure(config);
-              config.jetty.addConnector((server, http) -> connector(server, http, socket));
+              config.jetty.addConnector(
+                  (server, http) -> connector(server, http, socket, admissionTimeout));
               config.jetty.modifyServletContextHandler(
-                  context -> context.addFilter(access, "/*", EnumSet.of(DispatcherType.REQUEST)));
+                  context -> {
+                    for (Filter filter : List.<Filter>of(access, ControlServer::keepConnection)) {
+                      context.addFilter(filter, "/*", EnumSet.of(DispatcherType.REQUEST));
+                    }
+                  });
               routes.addTo(config);
             });
   }
 
-  static ControlServer start(ServerSocketChannel socket, String token, ControlRoutes routes) {
-    ControlServer server = new ControlServer(socket, token, routes);
+  /// @param admissionTimeout how long a connection may be idle until a request on it is admitted
+  static ControlServer start(
+      ServerSocketChannel socket, String token, ControlRoutes routes, Duration admissionTimeout) {
+    ControlServer server = new ControlServer(socket, token, routes, admissionTimeout);
     server.javalin.start();
     return server;
+  }
+
+  private static void keepConnection(
+      ServletRequest admitted, ServletResponse response, FilterChain routes)
+      throws IOException, ServletException {
+    ServletContextRequest.getServletContextRequest(admitted)
+        .getConnectionMetaData()
+        .getConnection()
+        .getEndPoint()
+        .setIdleTimeout(IDLE_TIMEOUT.toMillis());
+    routes.doFilter(admitted, response);
   }
 
   private void configure(JavalinConfig config) {
@@ -61,14 +87,14 @@ final class ControlServer implements AutoCloseable {
   }
 
   private static ServerConnector connector(
-      Server server, HttpConfiguration http, ServerSocketChannel socket) {
+      Server server, HttpConfiguration http, ServerSocketChannel socket, Duration idleTimeout) {
     http.setSendServerVersion(false);
     // Otherwise a token would be replaced by an earlier one that differs only in case.
     http.setHeaderCacheCaseSensitive(true);
     ServerConnector connector =
         new ServerConnector(
             server, /* acceptors= */ 0, /* selectors= */ 1, new HttpConnectionFactory(http));
-    connector.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+    connector.setIdleTimeout(idleTimeout.toMillis());
     try {
       connector.open(socket);
     } catch (IOException e) {
