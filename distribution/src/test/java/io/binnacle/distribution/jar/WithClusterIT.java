@@ -57,10 +57,15 @@ class WithClusterIT {
     }
 
     ObjectValue call(String method, String path) throws Exception {
+      return call(method, path, "");
+    }
+
+    ObjectValue call(String method, String path, String json) throws Exception {
       HttpRequest request =
           HttpRequest.newBuilder(URI.create(url + "/v1/control-planes" + path))
               .header("Authorization", "Bearer " + token)
-              .method(method, HttpRequest.BodyPublishers.noBody())
+              .header("Content-Type", "application/json")
+              .method(method, HttpRequest.BodyPublishers.ofString(json))
               .build();
       try (HttpClient client = HttpClient.newHttpClient()) {
         HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
@@ -92,7 +97,7 @@ class WithClusterIT {
         directory.resolve("a.yaml"), "{apiVersion: v1, kind: Namespace, metadata: {name: loaded}}");
     Files.writeString(
         directory.resolve("config.yaml"),
-        "{data-dir: data, manifests: [a.yaml], controllers: {hollow-nodes: {count: 2}}}");
+        "{data-dir: data, log-level: info, manifests: [a.yaml], controllers: {hollow-nodes: {count: 2}}}");
     Process host = start("with-cluster", "--kubernetes-version=1.35,1.36", "--config=config.yaml");
 
     Run first = Run.next(host);
@@ -120,6 +125,11 @@ class WithClusterIT {
         .singleElement()
         .matches(cluster -> cluster.hasTextAt("1.36", "kubernetesVersion"));
 
+    assertThat(errors).content().doesNotContain(" INFO ", " WARN ", " ERROR ");
+    assertThat(Files.readAllLines(errors))
+        .filteredOn(line -> line.startsWith("binnacle: "))
+        .allMatch(line -> line.contains("(run "));
+
     List<ProcessHandle> descendants = host.descendants().toList();
     // Unlike the method of Process, this leaves the command's input open.
     host.toHandle().destroyForcibly();
@@ -128,13 +138,6 @@ class WithClusterIT {
     assertThat(temporary).isEmptyDirectory();
     assertThat(ownKubeconfig).hasContent("own");
     assertThat(directory.resolve("data")).doesNotExist();
-  }
-
-  @Test
-  void passesOnTheExitStatusAndPrintsNothing() throws Exception {
-    Process host = start("with-cluster");
-    Run.next(host).exit(7);
-    assertEndsQuietly(host, 7);
   }
 
   @Test
@@ -147,17 +150,25 @@ class WithClusterIT {
   }
 
   @Test
-  void envtestServesTheControlApiWithItsVersion() throws Exception {
+  void envtestServesTheControlApiAndEndsQuietlyWithACompleteAuditLog() throws Exception {
+    Files.writeString(
+        directory.resolve("policy.yaml"),
+        "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
+    String audited =
+        """
+        {"flags": ["--audit-policy-file=policy.yaml", "--audit-log-path=audit.log",
+                   "--audit-log-mode=batch", "--audit-log-batch-max-size=10000",
+                   "--audit-log-batch-max-wait=1h"],
+         "manifests": [{"text": "{apiVersion: v1, kind: Namespace, metadata: {name: audited}}"}]}
+        """;
     Process host = start("envtest", "--kubernetes-version=1.35");
     Run run = Run.next(host);
     assertThat(run.kubeconfig()).isEqualTo(ownKubeconfig);
-    assertThat(run.call("POST", "").text("kubernetesVersion")).contains("1.35");
-    run.exit(0);
-    assertEndsQuietly(host, 0);
-  }
+    assertThat(run.call("POST", "", audited).text("kubernetesVersion")).contains("1.35");
+    run.exit(7);
 
-  private void assertEndsQuietly(Process host, int status) throws Exception {
-    assertThat(exitStatus(host)).isEqualTo(status);
+    assertThat(exitStatus(host)).isEqualTo(7);
+    assertThat(directory.resolve("audit.log")).content().contains("namespaces/audited");
     assertThat(host.inputReader().lines()).isEmpty();
     assertThat(errors).content().doesNotContain("binnacle: ", " INFO ", " WARN ", " ERROR ");
     assertThat(temporary).isEmptyDirectory();

@@ -111,6 +111,13 @@ public final class Configuration {
     return isSet(setting) && !text(setting).equals(setting.defaultValue());
   }
 
+  /// Whether a setting [#isChanged], or a flag or variable sets it to its default. This is for a
+  /// command that has another default, which a file made by `config print` must not replace.
+  public boolean isChosen(Setting<?> setting) {
+    boolean isVariable = value(setting).origin().equals(setting.variable());
+    return isChanged(setting) || (isSet(setting) && (isFlag(setting) || isVariable));
+  }
+
   public String text(Setting<?> setting) {
     return value(setting).text();
   }

@@ -421,7 +421,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
                   + " controller and -NAME disables it. Defaults to *, or to none with"
                   + " --ephemeral.");
   public static final Setting<Boolean> DEFAULT_CONTROLLERS =
-      flag(Topic.CONTROLLERS, "default-controllers", OFF)
+      flag(Topic.CONTROLLERS, "default-controllers", BOOLEAN)
           .help(
               "With --ephemeral, run the controllers, scheduler and hollow node that dev runs without it."
                   + " The with-cluster command enables this by default.");

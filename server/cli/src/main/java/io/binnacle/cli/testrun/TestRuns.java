@@ -63,7 +63,7 @@ public final class TestRuns {
   /// Sets the log level, unless `--log-level` specifies another.
   static void setLogLevel(Configuration configuration, String level) {
     ErrorStreamLogging.setLevel(
-        configuration.isSet(Setting.LOG_LEVEL) ? configuration.text(Setting.LOG_LEVEL) : level);
+        configuration.isChosen(Setting.LOG_LEVEL) ? configuration.text(Setting.LOG_LEVEL) : level);
   }
 
   HostedControlPlanes planes() {
@@ -78,9 +78,13 @@ public final class TestRuns {
   int run(TestFixture fixture) throws SpiException {
     LauncherMonitor.start();
     try {
-      return matrix.isEmpty()
-          ? runOnce(fixture, KubernetesSettings.release(configuration, environment::warn)).status()
-          : runEach(fixture);
+      if (!matrix.isEmpty()) {
+        return runEach(fixture);
+      }
+      TestCommandResult result =
+          runOnce(fixture, KubernetesSettings.release(configuration, environment::warn));
+      planes.prepareExit();
+      return result.status();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitStatus.FAILURE;

@@ -69,7 +69,7 @@ public final class WithClusterCommand implements TestFixture {
     ServerPreload.start().await();
     try {
       EmbeddedControlPlane cluster = provider.start(arguments);
-      HostedControlPlanes.Registration listed = planes.registerDefault(cluster, flags.release());
+      HostedControlPlanes.Registration listed = planes.registerDefault(cluster, flags);
       stopCluster =
           () -> {
             listed.close();

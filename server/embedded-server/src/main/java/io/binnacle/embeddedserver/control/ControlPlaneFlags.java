@@ -35,6 +35,10 @@ public final class ControlPlaneFlags {
           Setting.CONTEXT);
   private static final Set<Setting<?>> LOGGING = Set.of(Setting.LOG_LEVEL, Setting.LOGGING_FORMAT);
 
+  private static final Set<Setting<?>> OUTPUTS =
+      Set.of(
+          Setting.AUDIT_LOG_PATH, Setting.AUDIT_WEBHOOK_CONFIG_FILE, Setting.TRACING_CONFIG_FILE);
+
   /// Words that the parser of the command line accepts, but that set nothing by themselves.
   private static final Pattern NO_SETTING =
       Pattern.compile("@.*|-[hV]+|--(help|help-all|version)(=.*)?", Pattern.DOTALL);
@@ -48,7 +52,9 @@ public final class ControlPlaneFlags {
   private ControlPlaneFlags(Map<Setting<?>, String> values, KubernetesRelease release) {
     this.values = new TreeMap<>(values);
     this.release = release;
-    this.values.putIfAbsent(Setting.DEFAULT_CONTROLLERS, "true");
+    if (values.getOrDefault(Setting.DEFAULT_CONTROLLERS, "").isEmpty()) {
+      this.values.put(Setting.DEFAULT_CONTROLLERS, "true");
+    }
     this.values.put(Setting.KUBERNETES_VERSION, release.toString());
   }
 
@@ -143,6 +149,11 @@ public final class ControlPlaneFlags {
 
   public KubernetesRelease release() {
     return release;
+  }
+
+  /// Whether the control plane writes audit events or traces, which it may buffer until it stops.
+  boolean hasOutput() {
+    return OUTPUTS.stream().anyMatch(output -> !values.getOrDefault(output, "").isEmpty());
   }
 
   /// Returns the flags in a fixed order, so that equal settings have equal lists.

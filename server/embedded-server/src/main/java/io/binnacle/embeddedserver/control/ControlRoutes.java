@@ -187,7 +187,7 @@ final class ControlRoutes {
     } catch (SpiException e) {
       throw ControlErrors.badRequest(String.valueOf(e.getMessage()));
     }
-    return add(start(flags), flags.release(), manifests);
+    return add(start(flags), flags.release(), flags.hasOutput(), manifests);
   }
 
   private EmbeddedControlPlane start(ControlPlaneFlags flags) {
@@ -203,18 +203,21 @@ final class ControlRoutes {
 
   private Reply fork(HostedControlPlane parent, ControlRequest request) {
     var _ = request.fields();
-    return add(parent.plane().fork(), parent.release(), List.of());
+    return add(parent.plane().fork(), parent.release(), parent.hasOutput(), List.of());
   }
 
   /// Stops the new control plane if this fails, since no client would know its ID.
   private Reply add(
-      EmbeddedControlPlane plane, KubernetesRelease release, List<Manifest> manifests) {
+      EmbeddedControlPlane plane,
+      KubernetesRelease release,
+      boolean hasOutput,
+      List<Manifest> manifests) {
     try {
       if (!manifests.isEmpty()) {
         plane.apply(manifests);
       }
       String kubeconfig = plane.kubeconfig();
-      return describe(201, planes.add(plane, release), kubeconfig);
+      return describe(201, planes.add(plane, release, hasOutput), kubeconfig);
     } catch (RuntimeException e) {
       plane.close();
       throw e;

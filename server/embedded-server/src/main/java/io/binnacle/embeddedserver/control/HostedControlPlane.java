@@ -22,6 +22,7 @@ final class HostedControlPlane {
   private final EmbeddedControlPlane plane;
   private final KubernetesRelease release;
   private final boolean isDeletable;
+  private final boolean hasOutput;
   private final URI server;
 
   /// Guarded by itself.
@@ -38,12 +39,19 @@ final class HostedControlPlane {
   }
 
   /// Makes the control plane listen.
+  ///
+  /// @param hasOutput see [ControlPlaneFlags#hasOutput]; a fork has that of its parent
   HostedControlPlane(
-      String id, EmbeddedControlPlane plane, KubernetesRelease release, boolean isDeletable) {
+      String id,
+      EmbeddedControlPlane plane,
+      KubernetesRelease release,
+      boolean isDeletable,
+      boolean hasOutput) {
     this.id = id;
     this.plane = plane;
     this.release = release;
     this.isDeletable = isDeletable;
+    this.hasOutput = hasOutput;
     this.server = plane.listen();
   }
 
@@ -65,6 +73,10 @@ final class HostedControlPlane {
 
   boolean isDeletable() {
     return isDeletable;
+  }
+
+  boolean hasOutput() {
+    return hasOutput;
   }
 
   URI server() {

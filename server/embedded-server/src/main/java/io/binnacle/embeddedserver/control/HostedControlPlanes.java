@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /// The control planes that the [ControlApi] lists: those that it has created, and those that other
 /// parts of this process own. An ID is never used for a second control plane, apart from
@@ -30,17 +31,18 @@ public final class HostedControlPlanes {
   /// Lists a control plane that the caller owns, and makes it listen. The API cannot delete it, and
   /// responds to an [UnsupportedOperationException] of it with 409 and the exception's message.
   public Registration register(EmbeddedControlPlane plane, KubernetesRelease release) {
-    return register(nextId(), plane, release);
+    return register(nextId(), plane, release, /* hasOutput= */ false);
   }
 
   /// Does the same with the ID [#DEFAULT_ID].
-  public Registration registerDefault(EmbeddedControlPlane plane, KubernetesRelease release) {
-    return register(DEFAULT_ID, plane, release);
+  public Registration registerDefault(EmbeddedControlPlane plane, ControlPlaneFlags flags) {
+    return register(DEFAULT_ID, plane, flags.release(), flags.hasOutput());
   }
 
-  private Registration register(String id, EmbeddedControlPlane plane, KubernetesRelease release) {
+  private Registration register(
+      String id, EmbeddedControlPlane plane, KubernetesRelease release, boolean hasOutput) {
     HostedControlPlane hosted =
-        new HostedControlPlane(id, plane, release, /* isDeletable= */ false);
+        new HostedControlPlane(id, plane, release, /* isDeletable= */ false, hasOutput);
     put(hosted);
     return () -> {
       boolean _ = remove(hosted);
@@ -48,9 +50,9 @@ public final class HostedControlPlanes {
   }
 
   /// Lists a control plane that the API has started, and makes it listen.
-  HostedControlPlane add(EmbeddedControlPlane plane, KubernetesRelease release) {
+  HostedControlPlane add(EmbeddedControlPlane plane, KubernetesRelease release, boolean hasOutput) {
     HostedControlPlane hosted =
-        new HostedControlPlane(nextId(), plane, release, /* isDeletable= */ true);
+        new HostedControlPlane(nextId(), plane, release, /* isDeletable= */ true, hasOutput);
     put(hosted);
     return hosted;
   }
@@ -103,13 +105,23 @@ public final class HostedControlPlanes {
 
   /// Deletes the control planes that the API has created.
   public void reset() {
-    for (HostedControlPlane hosted : list()) {
-      if (hosted.isDeletable() && remove(hosted)) {
-        hosted.plane().close();
-      }
-    }
+    deleteCreated(_ -> true);
     synchronized (this) {
       hasCreated = false;
+    }
+  }
+
+  /// Deletes those of them whose audit events or traces the exit of the process could lose. To stop
+  /// the others would only delay the exit.
+  public void prepareExit() {
+    deleteCreated(HostedControlPlane::hasOutput);
+  }
+
+  private void deleteCreated(Predicate<HostedControlPlane> selected) {
+    for (HostedControlPlane hosted : list()) {
+      if (hosted.isDeletable() && selected.test(hosted) && remove(hosted)) {
+        hosted.plane().close();
+      }
     }
   }
 }

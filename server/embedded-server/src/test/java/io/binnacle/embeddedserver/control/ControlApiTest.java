@@ -11,9 +11,19 @@ import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.RequestMatch;
 import io.binnacle.embeddedserver.control.ControlClient.Response;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -222,9 +232,58 @@ class ControlApiTest {
   }
 
   @Test
+  void onlyAControlPlaneWithOutputDelaysTheExit() throws Exception {
+    String plain = create();
+    client.post(PLANES, "{'flags': ['--audit-log-path=audit.log']}").expect(201);
+    client.planes.prepareExit();
+    assertThat(closed).hasSize(1);
+    client.get(plain).expect(200);
+  }
+
+  @Test
+  void onlyAnAdmittedConnectionMayStayIdle() throws Exception {
+    ServerSocketChannel port =
+        ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    int number = port.socket().getLocalPort();
+    ControlRoutes routes =
+        new ControlRoutes(client.planes, _ -> fake("unused"), ControlClient.inherited());
+    try (port;
+        ControlServer _ = ControlServer.start(port, "secret", routes, Duration.ofMillis(200))) {
+      // On a busy machine, a first request can miss so short a timeout.
+      Polling.eventually(() -> outlastsASilentConnection(number));
+    }
+  }
+
+  private static boolean outlastsASilentConnection(int port) throws IOException {
+    byte[] request =
+        "GET %s HTTP/1.1\r\nHost: 127.0.0.1:%s\r\nAuthorization: Bearer secret\r\n\r\n"
+            .formatted(PLANES, port)
+            .getBytes(StandardCharsets.UTF_8);
+    try (Socket admitted = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      BufferedReader responses =
+          new BufferedReader(
+              new InputStreamReader(admitted.getInputStream(), StandardCharsets.UTF_8));
+      admitted.getOutputStream().write(request);
+      if (responses.lines().noneMatch(line -> line.contains("200 OK"))) {
+        return false;
+      }
+      try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        silent.setSoTimeout(60_000);
+        assertThat(silent.getInputStream().read()).isEqualTo(-1);
+      }
+      admitted.getOutputStream().write(request);
+      return responses.lines().anyMatch(line -> line.contains("200 OK"));
+    } catch (SocketException | UncheckedIOException reset) {
+      return false;
+    }
+  }
+
+  @Test
   void aRegisteredControlPlaneBelongsToItsOwner() throws Exception {
     String path = PLANES + "/default";
-    try (var _ = client.planes.registerDefault(fake("registered"), KubernetesRelease.LATEST)) {
+    ControlPlaneFlags flags =
+        ControlClient.inherited().with(List.of("--kubernetes-version=latest"));
+    try (var _ = client.planes.registerDefault(fake("registered"), flags)) {
       assertThat(client.planes.hasCreated()).isFalse();
       String other = create();
       assertThat(client.planes.hasCreated()).isTrue();

@@ -49,6 +49,13 @@ class ControlPlaneFlagsTest {
   }
 
   @Test
+  void thePrintedDefaultKeepsTheControllers() throws Exception {
+    Setting<?> setting = Setting.DEFAULT_CONTROLLERS;
+    Configuration command = command(Map.of(), Map.of(setting.variable(), setting.defaultValue()));
+    assertThat(ControlPlaneFlags.of(command, RELEASE).toList()).contains(CONTROLLERS);
+  }
+
+  @Test
   void theClusterOfACommandRejectsTheFlagsOfOtherServers() throws Exception {
     Configuration command = command(Map.of(Setting.DATA_DIR, "data"), Map.of());
     assertThatThrownBy(() -> ControlPlaneFlags.of(command, RELEASE))
