@@ -58,7 +58,7 @@ public interface ObjectReader {
 
   /// The subscription that [#follow] returns; closing it ends the reports.
   interface Following extends AutoCloseable {
-    /// Whether [Observer#synced] was called.
+    /// Whether [Observer#synced] was called, and no [Error] has ended the reports since.
     boolean synced();
 
     @Override

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -36,6 +37,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 10_000;
   private static final long MAX_DELIVERY_SECONDS = 5;
+  private static final long MAX_CLOSE_SECONDS = 3;
 
   private final Supplier<ResourceCatalog> catalog;
   private final ServerTime time;
@@ -52,6 +54,12 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private final List<RestartingWatch> awaited = new CopyOnWriteArrayList<>();
 
   private final List<RestartingWatch> watches = new CopyOnWriteArrayList<>();
+
+  /// The threads of all watches, including watches that have been closed.
+  private final AtomicInteger threadCount = new AtomicInteger();
+
+  /// Signalled when the last thread ends after [#close].
+  private final Condition threadsEnded = lock.newCondition();
 
   private volatile @Nullable ObjectStore store;
   private volatile boolean closed;
@@ -200,10 +208,38 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     }
   }
 
+  /// Counts a thread that is about to start, until its task ends.
+  private Runnable counted(Runnable task) {
+    Runnable work = time.asWork(task);
+    threadCount.incrementAndGet();
+    return () -> {
+      try {
+        work.run();
+      } finally {
+        if (threadCount.decrementAndGet() == 0 && closed) {
+          signalAll(threadsEnded);
+        }
+      }
+    };
+  }
+
+  /// Ends all watches, and waits a few seconds for the calls of observers that are under way: the
+  /// store and the plugins are closed next.
   @Override
   public void close() {
     closed = true;
     watches.forEach(RestartingWatch::close);
+    lock.lock();
+    try {
+      long remaining = TimeUnit.SECONDS.toNanos(MAX_CLOSE_SECONDS);
+      while (threadCount.get() > 0 && remaining > 0) {
+        remaining = threadsEnded.awaitNanos(remaining);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Reports the objects of one resource and their changes to an observer, and starts again after
@@ -232,7 +268,8 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       this.resource = resource;
       this.observer = observer;
       this.thread =
-          new OnDemandThreads("follow-" + resource.resource(), 1, time::asWork, this::report);
+          new OnDemandThreads(
+              "follow-" + resource.resource(), 1, CachedObjectReader.this::counted, this::report);
     }
 
     /// Tries to start, unless there is a watcher: that ends by itself if its resource changes.
@@ -256,7 +293,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
         }
       } catch (ApiException unavailable) {
         restartAfterPause();
-      } catch (RuntimeException defect) {
+      } catch (RuntimeException | StackOverflowError defect) {
         // Starts again: otherwise the observer would get no further changes.
         LOG.atError()
             .setCause(defect)
@@ -264,7 +301,8 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
             .log("an object observer failed; resending all objects to it");
         restartAfterPause();
       } catch (Error fatal) {
-        // The observer has missed events, so it must not get later ones.
+        // The observer has missed events, so it must not get later ones, nor be relied on.
+        synced = false;
         close();
         throw fatal;
       }
@@ -286,6 +324,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
         return;
       }
       Watcher watcher = watch(loaded, served.get());
+      watcher.markInternal();
       current = watcher;
       failures = 0;
       // After `current` is set, so that either this thread or `close` ends the watcher.
@@ -347,9 +386,12 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     /// Passes all events that wait on to the observer.
     private void deliver(ObjectStore loaded, Watcher watcher, boolean first) {
       Watcher.Batch batch = watcher.take(Integer.MAX_VALUE);
-      for (int i = 0; i < batch.events().size(); i++) {
+      for (int i = 0; i < batch.events().size() && !isEnded(); i++) {
         CooperativeYield.giveWayAt(i);
         notifyObserver(batch.events().get(i));
+      }
+      if (isEnded()) {
+        return;
       }
       if (first) {
         reportSynced();
@@ -414,6 +456,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       return synced;
     }
 
+    /// Does not wait for the thread, since the observer itself may call this.
     @Override
     public void close() {
       ended = true;

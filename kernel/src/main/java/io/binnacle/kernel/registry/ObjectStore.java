@@ -167,7 +167,7 @@ public final class ObjectStore implements AutoCloseable {
     return cache.isFollowing();
   }
 
-  /// Ends all watches; reads and writes continue.
+  /// Ends the watches of clients. Reads and writes continue, and so do the observers they rely on.
   public void endWatches() {
     cache.endWatches();
   }

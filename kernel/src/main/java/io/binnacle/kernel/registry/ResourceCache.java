@@ -11,7 +11,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -296,7 +298,15 @@ final class ResourceCache {
   /// Records that a commit has written an object that cannot be decrypted.
   void markUnreadable(ObjectKey key, String reason) {
     unreadable.add(key, reason);
-    forEachWatcher(watcher -> watcher.noticeUnreadable(key));
+    forEachWatcher(watcher -> watcher.noticeUnreadable(Set.of(key)));
+  }
+
+  /// Records which objects a [#load] has left out. New watches may have begun since that load.
+  void replaceUnreadable(Map<ObjectKey, String> reasons) {
+    unreadable.replace(reasons);
+    if (!reasons.isEmpty()) {
+      forEachWatcher(watcher -> watcher.noticeUnreadable(reasons.keySet()));
+    }
   }
 
   /// Returns the change in the served version; empty if the object cannot be converted, which then
@@ -468,11 +478,11 @@ final class ResourceCache {
   void close() {
     closed = true;
     conversions.ifPresent(ConversionQueue::close);
-    endWatches();
+    forEachWatcher(Watcher::close);
   }
 
   void endWatches() {
-    forEachWatcher(Watcher::close);
+    forEachWatcher(Watcher::closeUnlessInternal);
   }
 
   private void forEachWatcher(Consumer<Watcher> action) {

@@ -195,7 +195,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     }
     for (ResourceCache cache : caches) {
       cache.load(objects, page.revision());
-      cache.unreadable().replace(unreadableObjects);
+      cache.replaceUnreadable(unreadableObjects);
     }
   }
 
@@ -417,7 +417,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       }
     }
     byCache.forEach((cache, objects) -> cache.load(objects, page.revision()));
-    unreadableObjects.forEach((cache, reasons) -> cache.unreadable().replace(reasons));
+    unreadableObjects.forEach(ResourceCache::replaceUnreadable);
   }
 
   private static void logUndecryptable(Entry entry, String reason) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -47,6 +48,7 @@ public final class Watcher implements AutoCloseable {
   private int newEvents;
 
   private volatile Runnable listener = () -> {};
+  private volatile boolean isInternal;
   private boolean overflowed;
   private boolean ended;
   private @Nullable Future<?> scheduled;
@@ -76,10 +78,23 @@ public final class Watcher implements AutoCloseable {
     return filter.indexedField();
   }
 
+  /// Marks the watch as the server's own, which [ObjectStore#endWatches] does not end.
+  void markInternal() {
+    isInternal = true;
+  }
+
+  void closeUnlessInternal() {
+    if (!isInternal) {
+      close();
+    }
+  }
+
   /// Ends the watch if it [may select][ObjectFilter#maySelect] an object that cannot be decrypted.
-  /// Otherwise calls the listener, whose owner may want to retry the object later.
-  void noticeUnreadable(ObjectKey key) {
-    if ((namespace.isEmpty() || namespace.equals(key.namespace())) && filter.maySelect(key)) {
+  /// Otherwise calls the listener, whose owner may want to retry the objects later.
+  void noticeUnreadable(Set<ObjectKey> keys) {
+    if (keys.stream()
+        .filter(key -> namespace.isEmpty() || namespace.equals(key.namespace()))
+        .anyMatch(filter::maySelect)) {
       close();
     } else {
       listener.run();

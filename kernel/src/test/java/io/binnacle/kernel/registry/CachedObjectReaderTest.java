@@ -11,16 +11,20 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.TestRun;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class CachedObjectReaderTest {
@@ -91,12 +95,16 @@ class CachedObjectReaderTest {
     }
   }
 
-  @Test
-  void anObserverThatFailsGetsAllObjectsAgain() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anObserverThatFailsGetsAllObjectsAgain(boolean overflowsStack) throws Exception {
     Recorder observer =
         new Recorder() {
           @Override
           public void removed(ObjectKey key) {
+            if (overflowsStack) {
+              throw new StackOverflowError();
+            }
             throw new IllegalStateException("broken");
           }
         };
@@ -110,6 +118,76 @@ class CachedObjectReaderTest {
       registry.delete("ns/a");
 
       observer.expect("restarted", "b=2", "synced");
+    }
+  }
+
+  @Test
+  void anObserverThatAnErrorHasEndedIsNoLongerSynced() throws Exception {
+    Recorder observer =
+        new Recorder() {
+          @Override
+          public void removed(ObjectKey key) {
+            Thread.currentThread().setUncaughtExceptionHandler((_, _) -> calls.add("uncaught"));
+            throw new InternalError();
+          }
+        };
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
+      registry.create("ns/a", "1");
+      ObjectReader.Following following = objects.follow(GIZMOS, observer);
+      observer.expect("a=1", "synced");
+
+      registry.delete("ns/a");
+
+      observer.expect("uncaught");
+      assertThat(following.synced()).isFalse();
+    }
+  }
+
+  @Test
+  void anObserverGoesOnWithoutARestartWhenTheWatchesOfClientsEnd() throws Exception {
+    Recorder observer = new Recorder();
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG);
+        ObjectReader.Following _ = objects.follow(GIZMOS, observer)) {
+      observer.expect("synced");
+
+      registry.store.endWatches();
+      registry.create("ns/a", "1");
+
+      observer.expect("a=1");
+    }
+  }
+
+  @Test
+  void closingWaitsForTheCallUnderWayAndDropsTheRestOfItsBatch() throws Exception {
+    Thread closer = Thread.currentThread();
+    AtomicBoolean isClosing = new AtomicBoolean();
+    AtomicBoolean isClosed = new AtomicBoolean();
+    Recorder observer =
+        new Recorder() {
+          @Override
+          public void changed(ObjectKey key, ObjectValue object) {
+            super.changed(key, object);
+            RegistryFixture.eventually(
+                () -> isClosing.get() && closer.getState() == Thread.State.TIMED_WAITING);
+            calls.add(isClosed.get() ? "returned late" : "returned");
+          }
+        };
+    try (RegistryFixture registry = new RegistryFixture()) {
+      registry.create("ns/a", "1");
+      registry.create("ns/b", "2");
+      CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG);
+      ObjectReader.Following following = objects.follow(GIZMOS, observer);
+      observer.expect("a=1");
+      following.close();
+
+      isClosing.set(true);
+      objects.close();
+      isClosed.set(true);
+
+      assertThat(observer.thread.join(Duration.ofSeconds(30))).isTrue();
+      assertThat(observer.calls).containsExactly("returned");
     }
   }
 
