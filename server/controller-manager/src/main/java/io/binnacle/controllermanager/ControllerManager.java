@@ -152,15 +152,11 @@ public final class ControllerManager {
     starts.forEach(
         (runner, start) -> {
           start.interrupt();
-          stops.add(
-              startThread(
-                  start.getName(),
-                  () -> {
-                    start.join();
-                    runner.stop();
-                  }));
+          stops.add(startThread(start.getName(), () -> runner.stopAfter(start)));
         });
     awaitThreads(stops);
+    // Those that are left may be blocked in a controller's `start` or `close`.
+    stops.forEach(Thread::interrupt);
   }
 
   @FunctionalInterface

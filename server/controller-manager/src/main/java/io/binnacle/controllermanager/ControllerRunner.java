@@ -152,6 +152,19 @@ final class ControllerRunner {
     }
   }
 
+  /// Stops the controller once the thread that runs [#start] has ended. An interrupt is passed on
+  /// to that thread, since a controller that starts late must still be closed.
+  void stopAfter(Thread start) throws InterruptedException {
+    while (start.isAlive()) {
+      try {
+        start.join();
+      } catch (InterruptedException late) {
+        start.interrupt();
+      }
+    }
+    stop();
+  }
+
   /// Ends the reconciliations and closes the controller, if it has started.
   void stop() throws InterruptedException {
     ControllerWorkers current = workers;
@@ -177,13 +190,13 @@ final class ControllerRunner {
   private static boolean isUrgent(Controller controller, ObjectKey key) {
     try {
       return controller.isUrgent(key);
-    } catch (RuntimeException | LinkageError | AssertionError defect) {
+    } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError defect) {
       // The plugin's boundary has logged it, and the key must still be reconciled.
       return false;
     }
   }
 
-  /// Closes a controller. Its failure must not replace the interrupt that ends this thread.
+  /// Closes a controller. Its failure must not replace an exception of the start or the stop.
   private void close(Lifecycle controller) {
     try {
       controller.close();

@@ -111,6 +111,10 @@ final class ControllerWorkers {
       // The queue is closed, unless the controller has interrupted itself.
       queue.retry(key);
       Thread.currentThread().interrupt();
+    } catch (Error fatal) {
+      // An embedded server outlives the error, and nobody else could take the key.
+      queue.retry(key);
+      throw fatal;
     }
   }
 

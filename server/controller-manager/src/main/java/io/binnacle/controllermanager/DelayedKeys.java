@@ -50,7 +50,7 @@ final class DelayedKeys {
     }
   }
 
-  /// Keys in the order of their times, with a timer that is due no later than the first one.
+  /// Keys in the order of their times, with a timer for the first one.
   private final class Timeline {
     private final TreeSet<Delayed> entries = new TreeSet<>();
     private final BiFunction<Duration, Runnable, Runnable> schedule;
@@ -69,10 +69,10 @@ final class DelayedKeys {
       }
     }
 
-    /// Keeps a timer that is too early: the first key changes far more often than it falls due.
+    /// Replaces also a timer that is too early, which would wake a server that stands by.
     void updateTimer(long now) {
       if (cancelTimer != null
-          && (entries.isEmpty() || timerDue - now <= 0 || entries.first().due() - timerDue < 0)) {
+          && (entries.isEmpty() || timerDue - now <= 0 || entries.first().due() != timerDue)) {
         cancelTimer.run();
         cancelTimer = null;
       }

@@ -8,10 +8,14 @@ import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
+import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 
 /// Runs the API server's own controllers, each on a [WorkQueue]. Thread-safe.
 public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) {
+  /// Only a limit: starting the thread of a key does not block.
+  private static final Duration DISPATCH_TIMEOUT = Duration.ofSeconds(10);
+
   /// Runs a controller until interrupted.
   ///
   /// @param name the name of the controller in logs and in the `workqueue_*` metrics
@@ -42,6 +46,7 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
             queue.close();
             dispatcher.close();
             metrics.unregister(name);
+            var _ = dispatcher.awaitEnd(DISPATCH_TIMEOUT);
           }
         });
   }
@@ -52,7 +57,7 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
     try {
       queue.poll().ifPresent(key -> threads.start(() -> reconcile(name, controller, queue, key)));
     } catch (RejectedExecutionException stopped) {
-      // The scope has ended since the key was taken.
+      // A second interrupt has ended the scope without waiting for this thread.
     }
   }
 
@@ -72,6 +77,10 @@ public record ServerControllerRunner(WorkQueueMetrics metrics, ServerTime time) 
       ControllerWorkers.logFailure(name, key, e, queue.retry(key));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
+    } catch (Error fatal) {
+      // An embedded server outlives the error, and nobody else could take the key.
+      queue.retry(key);
+      throw fatal;
     }
   }
 }

@@ -89,7 +89,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     void notify(Optional<ObjectValue> before, Optional<ObjectValue> after) {
       try {
         trigger.of(before, after).forEach(queue::add);
-      } catch (RuntimeException | LinkageError | AssertionError defect) {
+      } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError defect) {
         LOG.atLevel(PluginFailureLog.hasReported(defect) ? Level.DEBUG : Level.ERROR)
             .setCause(defect)
             .log("a controller's trigger failed; the change is not reconciled");
@@ -127,7 +127,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     private Set<String> valuesOf(ObjectValue object) {
       try {
         return Set.copyOf(values.apply(object));
-      } catch (RuntimeException | LinkageError | AssertionError defect) {
+      } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError defect) {
         LOG.atLevel(hasFailed.getAndSet(true) ? Level.DEBUG : Level.ERROR)
             .setCause(defect)
             .log("a controller's index function failed; an object is missing from the index");

@@ -24,10 +24,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -239,6 +241,63 @@ class ControllerRunnerTest {
 
     assertThat(attempts.await(20, TimeUnit.SECONDS)).isTrue();
     runner.stop();
+  }
+
+  @Test
+  void anErrorIsReportedAndItsKeyIsRetried() throws Exception {
+    CountDownLatch reported = new CountDownLatch(2);
+    class Failing implements Controller {
+      @Override
+      public void setQueue(ReconcileQueue queue) {
+        queue.add(new ObjectKey("default", "a"));
+      }
+
+      @Override
+      public Result reconcile(ObjectKey key, ControllerClient client) {
+        Thread.currentThread().setUncaughtExceptionHandler((_, _) -> reported.countDown());
+        throw new InternalError();
+      }
+    }
+    ControllerRunner runner = started(new Failing());
+
+    assertThat(reported.await(20, TimeUnit.SECONDS)).isTrue();
+    runner.stop();
+  }
+
+  @Test
+  void anInterruptedStopStillClosesAControllerThatStartsLate() throws Exception {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    class Late implements Controller, Lifecycle {
+      @Override
+      public void start() {
+        while (!Thread.interrupted()) {
+          LockSupport.park();
+        }
+      }
+
+      @Override
+      public Result reconcile(ObjectKey key, ControllerClient client) {
+        return new Result.Done();
+      }
+
+      @Override
+      public void close() {
+        isClosed.set(true);
+      }
+    }
+    ControllerRunner runner = runnerOf(new Late());
+    Thread start =
+        Thread.startVirtualThread(
+            new FutureTask<>(
+                () -> {
+                  runner.start();
+                  return true;
+                }));
+
+    Thread.currentThread().interrupt();
+    runner.stopAfter(start);
+
+    assertThat(isClosed).isTrue();
   }
 
   @Test

@@ -1,9 +1,14 @@
 package io.binnacle.controllermanager;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.controllermanager.time.ControlledTime;
+import io.binnacle.controllermanager.time.TaskScope;
+import io.binnacle.controllermanager.time.VirtualThreadScope;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
@@ -14,6 +19,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +130,63 @@ class ServerControllerRunnerTest {
     assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8))
         .contains("workqueue_retries_total{name=\"fake\"} 2.0")
         .contains("workqueue_work_duration_seconds_count{name=\"fake\"} 4");
+  }
+
+  @Test
+  void anErrorIsReportedAndItsKeyIsRetried() throws Exception {
+    Set<ObjectKey> attempted = ConcurrentHashMap.newKeySet();
+    CountDownLatch reported = new CountDownLatch(2);
+    CountDownLatch retried = new CountDownLatch(2);
+    start(
+        new FakeController(
+            /* resyncs= */ false,
+            key -> {
+              if (attempted.add(key)) {
+                Thread.currentThread().setUncaughtExceptionHandler((_, _) -> reported.countDown());
+                throw new InternalError();
+              }
+              retried.countDown();
+              return ServerController.Outcome.DONE;
+            }));
+
+    assertThat(reported.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(retried.await(30, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void theScopeEndsOnlyAfterTheKeyThatIsBeingDispatched() {
+    Thread owner = Thread.currentThread();
+    AtomicBoolean isDispatched = new AtomicBoolean();
+    TaskScope.TaskStarter slowStarter =
+        _ -> {
+          owner.interrupt();
+          assertThatNoException()
+              .isThrownBy(
+                  () ->
+                      eventually(
+                          () ->
+                              !owner.isInterrupted()
+                                  && owner.getState() == Thread.State.TIMED_WAITING));
+          isDispatched.set(true);
+        };
+    ServerController controller =
+        new FakeController(/* resyncs= */ false, _ -> ServerController.Outcome.DONE);
+
+    assertThatThrownBy(() -> runner.run("fake", controller, work -> work.run(slowStarter)))
+        .isInstanceOf(InterruptedException.class);
+
+    assertThat(isDispatched).isTrue();
+  }
+
+  @Test
+  void aTaskThatAScopeRejectsIsNoWork() throws Exception {
+    List<TaskScope.TaskStarter> ended = new ArrayList<>();
+    new VirtualThreadScope(time).run(ended::add);
+
+    assertThatThrownBy(() -> ended.getFirst().start(() -> {}))
+        .isInstanceOf(RejectedExecutionException.class);
+
+    assertThat(time.awaitIdle(Duration.ofSeconds(30))).isTrue();
   }
 
   @Test

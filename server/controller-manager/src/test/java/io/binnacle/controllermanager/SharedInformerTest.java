@@ -114,7 +114,7 @@ class SharedInformerTest {
         () ->
             informer.index(
                 _ -> {
-                  throw new StackOverflowError();
+                  throw new InternalError();
                 });
 
     List<Future<?>> outcomes = admitTogether(List.of(this::subscribe, failingIndex));
@@ -146,6 +146,24 @@ class SharedInformerTest {
     report("a", 1, "red");
     assertThat(defective.get("")).isEmpty();
     assertThat(byColour.get("red")).hasSize(1);
+    assertThat(changes).hasSize(1);
+  }
+
+  @Test
+  void aStackOverflowInAnIndexOrATriggerDoesNotDisturbOthers() {
+    var _ =
+        informer.index(
+            _ -> {
+              throw new StackOverflowError();
+            });
+    var _ =
+        informer.subscribe(
+            (_, _) -> {
+              throw new StackOverflowError();
+            },
+            new NoQueue());
+    var _ = subscribe();
+    report("a", 1, "red");
     assertThat(changes).hasSize(1);
   }
 

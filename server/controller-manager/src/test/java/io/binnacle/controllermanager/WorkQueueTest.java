@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,26 @@ class WorkQueueTest {
     timed.addAfter(A, Duration.ofHours(1));
     timed.add(A);
     assertThat(take(timed)).as("a change does not wait for the delay").isEqualTo(A);
+  }
+
+  @Test
+  void aDeadlineThatNoLongerAppliesDoesNotEndAStandby() throws Exception {
+    ControlledTime system = new ControlledTime(Duration.ZERO);
+    ControlledTime time = new ControlledTime(Duration.ZERO, system);
+    WorkQueue timed = new WorkQueue(queueMetrics.recorder("timed"), time);
+    timed.addAfter(A, Duration.ofHours(1));
+    timed.addAfter(B, Duration.ofHours(3));
+    timed.add(A);
+    timed.finish(take(timed));
+    AtomicBoolean hasWoken = new AtomicBoolean();
+    Runnable cancel = time.schedulePeriodic(Duration.ofMinutes(30), () -> hasWoken.set(true));
+    time.allowStandby();
+
+    system.advance(Duration.ofHours(2));
+
+    assertThat(hasWoken).isFalse();
+    cancel.run();
+    timed.close();
   }
 
   /// One timer stands for all delayed keys. None must be forgotten for that.

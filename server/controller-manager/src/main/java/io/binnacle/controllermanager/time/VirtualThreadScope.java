@@ -3,6 +3,7 @@ package io.binnacle.controllermanager.time;
 import io.binnacle.kernel.time.ServerTime;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 
 /// Runs each task on a virtual thread. Thread-safe.
 ///
@@ -10,13 +11,47 @@ import java.util.concurrent.Executors;
 public record VirtualThreadScope(ServerTime time) implements TaskScope {
   @Override
   public void run(Work work) throws InterruptedException {
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (Tasks tasks = new Tasks(time)) {
       try {
-        work.run(task -> threads.execute(time.asWork(task)));
+        work.run(tasks);
       } catch (InterruptedException ended) {
-        threads.shutdownNow();
+        tasks.interrupt();
         throw ended;
       }
+    }
+  }
+
+  /// Rejects a task before it is counted as work, since only running it ends that work.
+  private static final class Tasks implements TaskStarter, AutoCloseable {
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ServerTime time;
+    private boolean hasEnded;
+
+    Tasks(ServerTime time) {
+      this.time = time;
+    }
+
+    @Override
+    public synchronized void start(Runnable task) {
+      if (hasEnded) {
+        throw new RejectedExecutionException("the scope has ended");
+      }
+      threads.execute(time.asWork(task));
+    }
+
+    private synchronized void rejectFurther() {
+      hasEnded = true;
+    }
+
+    void interrupt() {
+      rejectFurther();
+      threads.shutdownNow();
+    }
+
+    @Override
+    public void close() {
+      rejectFurther();
+      threads.close();
     }
   }
 }
