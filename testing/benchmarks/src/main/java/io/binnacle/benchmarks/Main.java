@@ -2,6 +2,7 @@ package io.binnacle.benchmarks;
 
 import io.binnacle.benchmarks.failover.FailoverBenchmark;
 import io.binnacle.benchmarks.load.CompareBenchmark;
+import io.binnacle.benchmarks.load.ControlPlanesBenchmark;
 import io.binnacle.benchmarks.load.LoadBenchmark;
 import io.binnacle.benchmarks.load.MemoryBenchmark;
 import io.binnacle.benchmarks.load.ScaleBenchmark;
@@ -13,11 +14,12 @@ public final class Main {
       """
       usage: java -jar benchmarks.jar BENCHMARK [OPTION VALUE]...
 
-        compare   Binnacle compared with upstream Kubernetes: startup, requests and controllers
-        scale     one server with 5,000 nodes and 150,000 pods
-        load      CPU time for each type of request
-        memory    heap per stored byte
-        failover  how long writes fail after a cluster loses its leader
+        compare         Binnacle compared with upstream Kubernetes: startup, requests and controllers
+        scale           one server with 5,000 nodes and 150,000 pods
+        load            CPU time for each type of request
+        memory          heap per stored byte
+        control-planes  time, memory and CPU time of each control plane in a test host
+        failover        how long writes fail after a cluster loses its leader
       """;
 
   private Main() {}
@@ -33,6 +35,7 @@ public final class Main {
       case "scale" -> ScaleBenchmark.main(options);
       case "load" -> LoadBenchmark.main(options);
       case "memory" -> MemoryBenchmark.main(options);
+      case "control-planes" -> ControlPlanesBenchmark.main(options);
       case "failover" -> FailoverBenchmark.main(options);
       default -> {
         System.err.print(USAGE);

@@ -28,7 +28,10 @@ public final class AdminTlsContext {
   private AdminTlsContext() {}
 
   public static SSLContext of(Path kubeconfig) throws IOException, GeneralSecurityException {
-    String text = Files.readString(kubeconfig);
+    return ofText(Files.readString(kubeconfig));
+  }
+
+  static SSLContext ofText(String text) throws IOException, GeneralSecurityException {
     Certificate authority = certificate(data(text, "certificate-authority-data"));
     Certificate certificate = certificate(data(text, "client-certificate-data"));
     KeyStore clientKeys = KeyStore.getInstance("PKCS12");

@@ -29,8 +29,7 @@ final class ServerProcess implements ControlPlane {
   static final List<String> API_SERVER_ONLY =
       List.of("--controllers=-*", "--scheduler=false", "--nodes=0");
 
-  private static final Map<String, String> WITHOUT_USER_CACHE =
-      Map.of("XDG_CACHE_HOME", "/dev/null");
+  static final Map<String, String> WITHOUT_USER_CACHE = Map.of("XDG_CACHE_HOME", "/dev/null");
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
   private static final long TRAINING_MINUTES = 3;
@@ -72,7 +71,7 @@ final class ServerProcess implements ControlPlane {
     return start(program, store, List.of(), WITHOUT_USER_CACHE);
   }
 
-  private static List<String> java(Path jar, List<String> jvmFlags) {
+  static List<String> java(Path jar, List<String> jvmFlags) {
     List<String> command = new ArrayList<>(List.of(tool("java")));
     command.addAll(jvmFlags);
     command.addAll(List.of("-jar", jar.toString()));
