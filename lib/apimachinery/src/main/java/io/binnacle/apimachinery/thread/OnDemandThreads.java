@@ -3,9 +3,9 @@ package io.binnacle.apimachinery.thread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /// Runs a task after each signal, on virtual threads that end when no signal is left. Thread-safe.
 ///
@@ -13,20 +13,19 @@ import org.jspecify.annotations.Nullable;
 /// one of several items therefore signals again before it works on that item. With a limit of 1,
 /// each run sees the effects of the previous one.
 ///
-/// The threads have the context class loader and the inheritable thread locals of the thread that
-/// called the constructor, not those of the thread that signals, which may belong to a plugin or to
-/// another server in this process. They have no scoped values.
+/// The threads have the context class loader and the [ContextValue]s of the thread that called the
+/// constructor, not those of the thread that signals, which may belong to a plugin or to another
+/// server in this process. They have no scoped values.
 public final class OnDemandThreads implements AutoCloseable {
-  private final String name;
+  private final ThreadFactory factory;
   private final int limit;
   private final UnaryOperator<Runnable> counting;
   private final Runnable task;
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Thread> running = new ArrayList<>(1);
 
-  /// The thread to start next. A thread inherits its context when it is created, so each one
-  /// creates its successor before it runs the task. Null until it has done so.
-  private @Nullable Thread next;
+  /// Whether a thread was started that has not yet looked for a signal.
+  private boolean isStarting;
 
   /// What the thread that was started last runs.
   private Runnable counted = () -> {};
@@ -37,15 +36,12 @@ public final class OnDemandThreads implements AutoCloseable {
   /// @param limit how many runs may overlap
   /// @param counting wraps the work of each thread just before that thread is started
   public OnDemandThreads(String name, int limit, UnaryOperator<Runnable> counting, Runnable task) {
-    this.name = name;
+    this.factory =
+        ContextValue.withCurrentContext(
+            Thread.ofVirtual().name(name).inheritInheritableThreadLocals(false).factory());
     this.limit = limit;
     this.counting = counting;
     this.task = task;
-    this.next = newThread();
-  }
-
-  private Thread newThread() {
-    return Thread.ofVirtual().name(name).unstarted(() -> counted.run());
   }
 
   /// Makes a run of the task begin after this call, as soon as the limit allows. Does not block.
@@ -62,11 +58,13 @@ public final class OnDemandThreads implements AutoCloseable {
   /// If this starts no thread for a signal, one that is starting or running takes the signal, or
   /// calls this method again when it ends.
   private void startIfNeeded() {
-    if (isSignalled && !isClosed && next != null && running.size() < limit) {
+    if (isSignalled && !isClosed && !isStarting && running.size() < limit) {
+      // First, so that no work is counted if the heap has no room for the thread.
+      Thread thread = factory.newThread(() -> counted.run());
       counted = counting.apply(this::runWhileSignalled);
-      next.start();
-      running.add(next);
-      next = null;
+      thread.start();
+      isStarting = true;
+      running.add(thread);
     }
   }
 
@@ -91,10 +89,9 @@ public final class OnDemandThreads implements AutoCloseable {
   }
 
   private boolean takeFirstSignal() {
-    Thread successor = newThread();
     lock.lock();
     try {
-      next = successor;
+      isStarting = false;
       return takeSignal();
     } finally {
       lock.unlock();

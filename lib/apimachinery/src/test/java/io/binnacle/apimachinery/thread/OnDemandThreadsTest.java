@@ -9,12 +9,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class OnDemandThreadsTest {
-  private static final ThreadLocal<String> OWNER = new InheritableThreadLocal<>();
+  private static final ContextValue<String> OWNER = new ContextValue<>();
 
   private final BlockingQueue<Thread> runs = new LinkedBlockingQueue<>();
   private final Semaphore proceed = new Semaphore(0);
@@ -62,7 +63,7 @@ class OnDemandThreadsTest {
 
   @Test
   void eachThreadHasTheContextOfTheOwner() throws Exception {
-    record Context(String owner, ClassLoader loader, boolean isInterrupted) {}
+    record Context(@Nullable String owner, ClassLoader loader, boolean isInterrupted) {}
     BlockingQueue<Context> seen = new LinkedBlockingQueue<>();
     Thread self = Thread.currentThread();
     ClassLoader loader = self.getContextClassLoader();
@@ -86,7 +87,6 @@ class OnDemandThreadsTest {
       }
     } finally {
       self.setContextClassLoader(loader);
-      OWNER.remove();
     }
   }
 
