@@ -38,13 +38,14 @@ class JavaScriptIT {
   /// The recipe is copied to where the cases' packages are installed.
   @Test
   void theRecipePasses() throws Exception {
-    List<String> script = CaseProgram.JAVASCRIPT.script("example.test.js");
+    List<String> script = CaseProgram.JAVASCRIPT.script("example.test.mjs");
     Path installed = Path.of(script.getLast()).resolveSibling(".");
-    for (String file : List.of("control-plane.js", "example.test.js")) {
+    for (String file : List.of("control-plane.mjs", "example.test.mjs")) {
       Path source = ClientRecipe.SOURCES.resolve("node").resolve(file);
       Files.copy(source, installed.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
-    List<String> command = List.of(script.getFirst(), "--test", "--test-reporter=tap");
+    List<String> command =
+        List.of(script.getFirst(), "--test", "--test-reporter=tap", "example.test.mjs");
     assertThat(ClientRecipe.run(installed, command)).contains("# pass 2");
   }
 }

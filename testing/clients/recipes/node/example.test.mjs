@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { BatchV1Api, CoreV1Api } from '@kubernetes/client-node';
-import { controlPlane } from './control-plane.js';
+import { controlPlane } from './control-plane.mjs';
 
 test('a write succeeds after a conflict', async (t) => {
   const { config, control } = await controlPlane(t);
