@@ -3,12 +3,21 @@
 set -euo pipefail
 : "${BINNACLE_CONTROL_URL:?run this script with binnacle with-cluster}"
 
-# Usage: control PATH JSON
+# Usage: control PATH [JSON]
 # The token goes through standard input, because other users can read a process's arguments.
 control() {
-  curl --silent --show-error --fail-with-body --noproxy '*' --header @- --json "$2" \
+  curl --silent --show-error --fail-with-body --noproxy '*' --header @- ${2:+--json "$2"} \
     "$BINNACLE_CONTROL_URL/v1/control-planes/default/$1" <<< "Authorization: Bearer $BINNACLE_CONTROL_TOKEN"
 }
+
+# The inherited KUBECONFIG can be that of a real cluster, for example under `binnacle envtest`.
+KUBECONFIG=$(mktemp)
+export KUBECONFIG
+trap 'rm -f "$KUBECONFIG"' EXIT
+if ! control kubeconfig > "$KUBECONFIG"; then
+  echo 'run this script with binnacle with-cluster' >&2
+  exit 1
+fi
 
 kubectl create cronjob backup --image=example.com/backup:1 --schedule='@every 1h'
 control clock/advance '{"seconds": 3660}'
