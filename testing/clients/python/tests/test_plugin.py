@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from kubernetes import client, config
 
-from pytest_binnacle import ControlPlane, Host, default_cluster
+from pytest_binnacle import BinnacleError, ControlPlane, Host, default_cluster
 
 pytest_plugins = ["pytester"]
 
@@ -103,11 +103,48 @@ def test_uses_the_host_of_the_environment_without_a_proxy(
 
 def test_says_why_there_is_no_host(pytester: pytest.Pytester, launches: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     pytester.makepyfile(PASSING)
-    pytester.makefile("", binnacle="#!/bin/sh\necho no Java >&2\nexit 3")
-    pytester.runpytest().stdout.fnmatch_lines(["*did not start (exit code 3):", "no Java"])
+    pytester.makefile("", binnacle="#!/bin/sh\necho no heap\necho no Java >&2\nexit 3")
+    pytester.runpytest().stdout.fnmatch_lines(["*did not start (exit code 3):", "no heap", "no Java"])
     monkeypatch.delenv("BINNACLE")
     monkeypatch.setenv("PATH", str(pytester.mkdir("empty")))
     pytester.runpytest().stdout.fnmatch_lines(["*binnacle is not on the PATH. Install it*"])
+
+
+def test_the_host_can_print_more_than_a_pipe_holds(pytester: pytest.Pytester, launches: Path) -> None:
+    pytester.makefile(
+        "",
+        binnacle=f"""
+        #!/bin/sh
+        shift 2
+        BINNACLE_CONTROL_URL=http://unused.invalid BINNACLE_CONTROL_TOKEN=unused "$@" < /dev/null
+        head -c 2000000 /dev/zero
+        echo printed > '{launches}'
+        read -r _
+        """,
+    )
+    pytester.makepyfile(f"""
+        import pathlib, time
+
+        def test_waits(binnacle_host):
+            deadline = time.monotonic() + 60
+            while not pathlib.Path({str(launches)!r}).read_text():
+                assert time.monotonic() < deadline, "the host is blocked"
+                time.sleep(0.02)
+    """)
+    pytester.runpytest().assert_outcomes(passed=1)
+
+
+def test_a_request_fails_if_the_host_does_not_respond(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("pytest_binnacle.host._RESPONSE_SECONDS", 0.02)
+    with socket.create_server(("127.0.0.1", 0)) as silent, pytest.raises(BinnacleError, match="within 0.05 seconds"):
+        Host(f"http://127.0.0.1:{silent.getsockname()[1]}", "unused").request("GET", "", extra_seconds=0.03)
+
+
+def test_a_traceback_does_not_show_the_token(binnacle_host: Host, closed_port: str) -> None:
+    for host in (binnacle_host, Host(f"http://{closed_port}", binnacle_host.token)):
+        with pytest.raises(BinnacleError) as failure:
+            host.request("GET", "/missing")
+        assert host.token not in str(failure.getrepr(showlocals=True, funcargs=True, truncate_locals=False))
 
 
 def test_a_marker_replaces_the_flags_and_adds_manifests(pytester: pytest.Pytester, launches: Path) -> None:
@@ -154,6 +191,15 @@ def test_replaces_the_default_cluster_during_the_test(
     assert subprocess.check_output(["sh", "-c", 'cat "$KUBECONFIG"'], text=True) == plane.kubeconfig
 
 
+def test_configures_a_client_that_the_test_imports(pytester: pytest.Pytester, launches: Path) -> None:
+    pytester.makepyfile("""
+        def test_imports(control_plane):
+            from kubernetes import client
+            assert client.ApiClient().configuration.host == control_plane.server
+    """)
+    pytester.runpytest_subprocess().assert_outcomes(passed=1)
+
+
 def test_restores_the_default_cluster(control_plane: ControlPlane) -> None:
     with pytest.MonkeyPatch.context() as patch:
         default_cluster.make_default(control_plane.fork().kubeconfig_path, patch)
@@ -166,6 +212,6 @@ def test_fails_if_kopf_would_use_the_service_account(tmp_path: Path, monkeypatch
     token = tmp_path / "token"
     token.touch()
     monkeypatch.setattr(default_cluster, "SERVICE_ACCOUNT_TOKEN", token)
-    monkeypatch.setitem(sys.modules, "kubernetes", None)
+    monkeypatch.setitem(sys.modules, "kubernetes.config.kube_config", None)
     with pytest.raises(pytest.fail.Exception, match="service account of this Pod"):
         default_cluster.make_default(tmp_path / "kubeconfig", monkeypatch)

@@ -17,6 +17,9 @@ from urllib.parse import urlencode
 from pytest_binnacle.host import BinnacleError, Host
 from pytest_binnacle.manifests import read_manifests
 
+# The longest wait for quiescence that the control API accepts. Also ample for the work that a new time causes.
+_LONGEST_WAIT_SECONDS = 3600
+
 
 class UnmatchedFaultWarning(UserWarning):
     """No request matched a fault rule, so the test may not have tested what it was meant to."""
@@ -163,11 +166,13 @@ class ControlPlane:
 
     def advance(self, duration: timedelta) -> None:
         """Advances the control plane's clock: CronJobs start, and Leases and tokens expire."""
-        self._request("POST", "clock/advance", {"seconds": duration.total_seconds()})
+        self._request("POST", "clock/advance", {"seconds": duration.total_seconds()}, _LONGEST_WAIT_SECONDS)
 
     def await_quiescence(self, timeout: timedelta = timedelta(seconds=30)) -> None:
         """Waits for requests, watch events and the built-in controllers, but not for your operator."""
-        if not self._request("POST", "quiescence", {"timeoutSeconds": timeout.total_seconds()})["quiescent"]:
+        seconds = timeout.total_seconds()
+        wait = min(max(seconds, 0), _LONGEST_WAIT_SECONDS)
+        if not self._request("POST", "quiescence", {"timeoutSeconds": seconds}, wait)["quiescent"]:
             last = "\n".join(self.timeline().splitlines()[-50:])
             raise BinnacleError(f"the control plane was still busy after {timeout}; the last requests:\n{last}")
 
@@ -232,8 +237,8 @@ class ControlPlane:
     def _open_forks(self) -> list["ControlPlane"]:
         return [fork for fork in self._forks if not fork._closed]
 
-    def _request(self, method: str, path: str, body: object = None) -> Any:
-        return self._host.request(method, f"{self._path}/{path}", body)
+    def _request(self, method: str, path: str, body: object = None, extra_seconds: float = 0) -> Any:
+        return self._host.request(method, f"{self._path}/{path}", body, extra_seconds=extra_seconds)
 
     def _write(self, name: str, text: str) -> Path:
         file = self._directory / name

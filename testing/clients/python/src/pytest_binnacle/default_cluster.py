@@ -3,6 +3,7 @@
 import os
 import re
 import sys
+from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -21,6 +22,8 @@ _KUBECONFIG = ("KUBECONFIG", "KUBE_CONFIG_PATH", "K8S_AUTH_KUBECONFIG", "BINNACL
 def make_default(kubeconfig: Path, patch: pytest.MonkeyPatch) -> None:
     """Changes the environment and the imported clients until `patch` is undone."""
     _check_kopf()
+    # A test may import the client later. Before KUBECONFIG changes, it reads the value to which `patch` returns.
+    has_official_client = _import_client("kubernetes")
     for name in list(filter(_OTHER_CLUSTER.fullmatch, os.environ)):
         patch.delenv(name)
     for name in _KUBECONFIG:
@@ -30,8 +33,17 @@ def make_default(kubeconfig: Path, patch: pytest.MonkeyPatch) -> None:
     _bypass_proxies(patch)
     for package in ("kubernetes", "kubernetes.aio", "kubernetes_asyncio"):
         _reset_client(package, kubeconfig, patch)
-    if config := sys.modules.get("kubernetes.config"):
-        config.load_kube_config()
+    if has_official_client:
+        sys.modules["kubernetes.config"].load_kube_config()
+
+
+def _import_client(package: str) -> bool:
+    """Returns whether the client is installed. A directory of manifests with its name does not count."""
+    try:
+        import_module(f"{package}.config.kube_config")
+    except ImportError:
+        return False
+    return True
 
 
 def _check_kopf() -> None:
@@ -39,7 +51,7 @@ def _check_kopf() -> None:
     if (
         os.path.exists(SERVICE_ACCOUNT_TOKEN)
         and find_spec("kopf")
-        and not any(map(find_spec, ("kubernetes", "kubernetes_asyncio")))
+        and not any(map(_import_client, ("kubernetes", "kubernetes_asyncio")))
     ):
         pytest.fail(
             "kopf would ignore KUBECONFIG and use the service account of this Pod. "

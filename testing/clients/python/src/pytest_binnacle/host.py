@@ -3,18 +3,21 @@
 import http.client
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
 import tempfile
 import threading
+import time
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import Any
+from typing import IO, Any
 from urllib.parse import urlsplit
 
 _START_SECONDS = 120
 _STOP_SECONDS = 30
+_RESPONSE_SECONDS = 120
 _READY = "binnacle-control-api"
 # The host exits with this command, which reads from a pipe that closes even if pytest is killed.
 _HOLDER = f'echo "{_READY} $BINNACLE_CONTROL_URL $BINNACLE_CONTROL_TOKEN"; read -r _; exit 0'
@@ -31,15 +34,26 @@ class Host:
     url: str
     token: str = field(repr=False)
 
-    def request(self, method: str, path: str, body: object = None) -> Any:
-        """Sends a request to a path below `/v1/control-planes`, and returns the decoded response, if any."""
-        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}
+    def request(self, method: str, path: str, body: object = None, *, extra_seconds: float = 0) -> Any:
+        """Sends a request to a path below `/v1/control-planes`, and returns the decoded response, if any.
+
+        Fails if there is no response within two minutes and `extra_seconds`.
+        """
+        timeout = _RESPONSE_SECONDS + extra_seconds
         # Unlike urllib, http.client ignores proxy variables and redirects, so only the host sees the token.
-        connection = http.client.HTTPConnection(urlsplit(self.url).netloc)
+        connection = http.client.HTTPConnection(urlsplit(self.url).netloc, timeout=timeout)
         try:
-            connection.request(method, f"/v1/control-planes{path}", None if body is None else json.dumps(body), headers)
+            connection.request(
+                method,
+                f"/v1/control-planes{path}",
+                None if body is None else json.dumps(body),
+                # Not in a variable, which `pytest --showlocals` would print.
+                {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"},
+            )
             response = connection.getresponse()
             content = response.read()
+        except TimeoutError:
+            raise BinnacleError(f"Binnacle at {self.url} did not respond within {timeout:g} seconds") from None
         except (OSError, http.client.HTTPException) as error:
             raise BinnacleError(f"cannot reach Binnacle at {self.url}: {error}. Is it still running?") from None
         finally:
@@ -60,7 +74,7 @@ class HostProvider:
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._result: Host | str | None = None
-        self._process: subprocess.Popen[str] | None = None
+        self._process: subprocess.Popen[bytes] | None = None
 
     def get(self) -> Host | str:
         """Returns the host, or the reason why there is none."""
@@ -75,7 +89,7 @@ class HostProvider:
             return
         try:
             # A line also works if a child that a test has forked keeps the pipe open.
-            self._process.communicate("\n", _STOP_SECONDS)
+            self._process.communicate(b"\n", _STOP_SECONDS)
         except subprocess.TimeoutExpired:
             _kill(self._process)
             self._process.wait()
@@ -95,24 +109,23 @@ class HostProvider:
             return f"cannot start Binnacle: BINNACLE is {configured}, which is not an executable file"
         if program is None:
             return "cannot start Binnacle: binnacle is not on the PATH. Install it, or set BINNACLE to its path."
-        with tempfile.TemporaryFile("a+", errors="replace") as log:
+        # The JVM can log to standard output at any time, and would block on a pipe that nobody reads.
+        with tempfile.TemporaryFile("a+b") as log:
             try:
                 # In its own session, the host does not get Ctrl-C, after which fixtures still need it.
                 process = self._process = subprocess.Popen(
                     [program, "with-cluster", "--", "sh", "-c", _HOLDER],
                     stdin=subprocess.PIPE,
-                    stdout=subprocess.PIPE,
+                    stdout=log,
                     stderr=log,
-                    errors="replace",
                     start_new_session=True,
                 )
             except OSError as error:
                 return f"cannot start {program}: {error}"
-            if host := _await_address(process):
+            if host := _await_address(process, log):
                 return host
             self.close()
-            log.seek(0)
-            return f"`{program} with-cluster` did not start (exit code {process.returncode}):\n{log.read()}"
+            return f"`{program} with-cluster` did not start (exit code {process.returncode}):\n{_read(log)}"
 
 
 def _from_environment() -> Host | str | None:
@@ -124,21 +137,24 @@ def _from_environment() -> Host | str | None:
     return Host(url, token)
 
 
-def _await_address(process: subprocess.Popen[str]) -> Host | None:
-    deadline = threading.Timer(_START_SECONDS, _kill, [process])
-    deadline.start()
-    try:
-        # The JVM prints its own warnings to standard output.
-        for line in process.stdout or ():
-            match line.split():
-                case [word, url, token] if word == _READY:
-                    return Host(url, token)
-        return None
-    finally:
-        deadline.cancel()
+def _await_address(process: subprocess.Popen[bytes], log: IO[bytes]) -> Host | None:
+    deadline = time.monotonic() + _START_SECONDS
+    while process.poll() is None:
+        if ready := re.search(rf"{_READY} (http://\S+) (\S+)\n", _read(log)):
+            return Host(ready[1], ready[2])
+        if time.monotonic() > deadline:
+            _kill(process)
+            break
+        time.sleep(0.01)
+    return None
 
 
-def _kill(process: subprocess.Popen[str]) -> None:
+def _read(log: IO[bytes]) -> str:
+    """Does not use the file's position, which the host moves."""
+    return os.pread(log.fileno(), os.fstat(log.fileno()).st_size, 0).decode(errors="replace")
+
+
+def _kill(process: subprocess.Popen[bytes]) -> None:
     """Also kills the JVM that the launcher may have started."""
     with suppress(ProcessLookupError):
         os.killpg(process.pid, signal.SIGKILL)
