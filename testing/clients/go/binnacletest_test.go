@@ -174,6 +174,21 @@ func TestAHostThatCannotStartIsExplained(t *testing.T) {
 	}
 }
 
+func TestAHostCanPrintMoreThanAPipeHolds(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "binnacle")
+	t.Setenv("BINNACLE", program)
+	write(t, program, "#!/bin/sh\necho '"+marker+"url token'; head -c 2000000 /dev/zero")
+	h, err := startHost()
+	if err != nil {
+		t.Fatal(err)
+	}
+	deadline := time.AfterFunc(time.Minute, func() { _ = h.process.Process.Kill() })
+	defer deadline.Stop()
+	if err := h.process.Wait(); err != nil {
+		t.Fatal("the host was blocked:", err)
+	}
+}
+
 // recorder is a test whose failures are recorded instead of reported.
 type recorder struct {
 	*testing.T

@@ -95,7 +95,11 @@ func startHost() (*host, error) {
 	for lines := bufio.NewScanner(stdout); lines.Scan(); {
 		if values, found := strings.CutPrefix(lines.Text(), marker); found {
 			h.url, h.token, _ = strings.Cut(values, " ")
-			return h, nil
+			// The JVM can log to standard output at any time, and would block if nobody read it. Unlike
+			// a goroutine, cat is invisible to leak detectors. It exits with the host.
+			drain := exec.Command("cat")
+			drain.Stdin, drain.Stdout = stdout, log
+			return h, drain.Start()
 		}
 	}
 	_ = h.process.Wait() // ProcessState also describes an exit with status 0.
