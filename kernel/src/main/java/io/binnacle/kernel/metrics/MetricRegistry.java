@@ -25,10 +25,14 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Registers metrics with the Prometheus client. Exemplars are disabled: they cost time on every
 /// request, and the text format has none. Register each name once. Thread-safe.
 public final class MetricRegistry {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricRegistry.class);
+
   /// By name. A `PrometheusRegistry` would take more memory than the metrics themselves.
   private final Map<String, Collector> collectors = new ConcurrentHashMap<>();
 
@@ -36,6 +40,7 @@ public final class MetricRegistry {
   private final List<MetricRegistry> children = new CopyOnWriteArrayList<>();
   private final List<Runnable> updates = new CopyOnWriteArrayList<>();
   private final Map<Class<?>, Object> groups = new ConcurrentHashMap<>();
+  private final Set<String> reportedDuplicates = ConcurrentHashMap.newKeySet();
 
   /// Returns bucket bounds of which each is twice the previous one.
   public static double[] doublingBuckets(double first, int count) {
@@ -164,9 +169,15 @@ public final class MetricRegistry {
     List<MetricSnapshot> snapshots = new ArrayList<>();
     collectors.values().forEach(collector -> snapshots.add(collector.collect()));
     Set<String> names = snapshots.stream().map(MetricRegistry::nameOf).collect(Collectors.toSet());
-    prometheus.scrape().stream()
-        .filter(other -> !names.contains(nameOf(other)))
-        .forEach(snapshots::add);
+    for (MetricSnapshot other : prometheus.scrape()) {
+      if (!names.contains(nameOf(other))) {
+        snapshots.add(other);
+      } else if (reportedDuplicates.add(nameOf(other))) {
+        LOG.atWarn()
+            .addKeyValue("metric", nameOf(other))
+            .log("a metric has the name of a built-in one; omitting it");
+      }
+    }
     return new MetricSnapshots(snapshots);
   }
 
