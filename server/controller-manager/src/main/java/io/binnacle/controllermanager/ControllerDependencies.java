@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.BootstrapObjects;
@@ -18,12 +19,14 @@ import java.util.function.BiFunction;
 /// @param informerSource reports the objects of a resource and their changes; the resource need not
 ///   be served yet
 /// @param bootstrap creates the objects that a controller needs
+/// @param memory limits the memory of reconciliations
 public record ControllerDependencies(
     ControllerClient self,
     Clients clients,
     BiFunction<GroupVersionResource, Observer, Following> informerSource,
     Bootstrap bootstrap,
     WorkQueueMetrics metrics,
+    MemoryBudget memory,
     ServerTime time) {
 
   /// Creates the clients of controllers.

@@ -271,7 +271,14 @@ final class ControllerRunner {
             enabled.eventComponent());
     ControllerWorkers created =
         new ControllerWorkers(
-            enabled, controller, queue, expectations, client, term, dependencies.time());
+            enabled,
+            controller,
+            queue,
+            expectations,
+            client,
+            term,
+            dependencies.memory(),
+            dependencies.time());
     created.start();
     return created;
   }

@@ -1,6 +1,7 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.kernel.plugin.PluginFailureLog;
@@ -38,6 +39,7 @@ final class ControllerWorkers {
   private final WriteExpectations expectations;
   private final RecordingClient client;
   private final Term term;
+  private final MemoryBudget memory;
   private final OnDemandThreads threads;
 
   ControllerWorkers(
@@ -47,6 +49,7 @@ final class ControllerWorkers {
       WriteExpectations expectations,
       RecordingClient client,
       Term term,
+      MemoryBudget memory,
       ServerTime time) {
     this.enabled = enabled;
     this.controller = controller;
@@ -54,6 +57,7 @@ final class ControllerWorkers {
     this.expectations = expectations;
     this.client = client;
     this.term = term;
+    this.memory = memory;
     this.threads =
         new OnDemandThreads(
             enabled.name(), controller.workers(), time::asWork, this::reconcileNext);
@@ -126,7 +130,7 @@ final class ControllerWorkers {
     Result result =
         enabled.isPaused().getAsBoolean()
             ? new Result.Again(PAUSE_CHECK_INTERVAL)
-            : ReconcileMemory.reconcile(controller, key, client);
+            : ReconcileMemory.reconcile(memory, controller, key, client);
     queue.finish(key);
     switch (result) {
       case Result.Done() -> {}

@@ -16,10 +16,10 @@ final class ReconcileMemory {
 
   private ReconcileMemory() {}
 
-  static Result reconcile(Controller controller, ObjectKey key, ControllerClient client)
+  static Result reconcile(
+      MemoryBudget budget, Controller controller, ObjectKey key, ControllerClient client)
       throws SpiException, InterruptedException {
-    try (RequestMemory memory =
-        MemoryBudget.ofProcess().open("controllers of " + key.namespace(), ALLOWANCE)) {
+    try (RequestMemory memory = budget.open("controllers of " + key.namespace(), ALLOWANCE)) {
       return memory.<Result, Exception>during(() -> controller.reconcile(key, client));
     } catch (SpiException | InterruptedException | RuntimeException e) {
       throw e;

@@ -3,6 +3,8 @@ package io.binnacle.controllermanager;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.metrics.Metrics;
@@ -21,6 +23,7 @@ import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -41,6 +44,7 @@ class ControllerRunnerTest {
   private final WrittenObjects client = new WrittenObjects();
 
   private final AtomicBoolean isPaused = new AtomicBoolean();
+  private final MemoryBudget memory = new MemoryBudget(64 << 20, Duration.ZERO);
   private final Term term = new Term(Condition.absent(Bytes.utf8("/term")), () -> true);
 
   @AfterEach
@@ -67,6 +71,7 @@ class ControllerRunnerTest {
             client::follow,
             (_, _) -> {},
             queueMetrics,
+            memory,
             ServerTime.system());
     return new ControllerRunner(
         enabled,
@@ -136,6 +141,29 @@ class ControllerRunnerTest {
     controller.released.countDown();
     awaitIdle(runner);
     assertThat(controller.failure).isCompletedWithValue("none");
+    runner.stop();
+  }
+
+  @Test
+  void aReconciliationReservesFromTheBudgetOfItsOwnServer() throws Exception {
+    CompletableFuture<Long> reserved = new CompletableFuture<>();
+    class Reserving implements Controller {
+      @Override
+      public void setQueue(ReconcileQueue queue) {
+        queue.add(new ObjectKey("default", "a"));
+      }
+
+      @Override
+      public Result reconcile(ObjectKey key, ControllerClient client) {
+        RequestMemory.current().reserve(8 << 20);
+        reserved.complete(memory.reserved());
+        return new Result.Done();
+      }
+    }
+
+    ControllerRunner runner = started(new Reserving());
+
+    assertThat(reserved.get()).isPositive();
     runner.stop();
   }
 

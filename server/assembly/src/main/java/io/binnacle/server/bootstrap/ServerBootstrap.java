@@ -1,6 +1,7 @@
 package io.binnacle.server.bootstrap;
 
 import io.binnacle.aggregation.BuiltInApiServices;
+import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apis.bootstrap.LegacyTokenTracking;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
 import io.binnacle.apis.bootstrap.SystemObjectUpkeep;
@@ -197,6 +198,7 @@ public final class ServerBootstrap {
             api.objects()::followWhenServed,
             (wanted, fence) -> fencedReconciler(fence).reconcile(wanted),
             runtime.featureMetrics().workQueues(),
+            MemoryBudget.ofProcess().withOwnClients(),
             runtime.time());
     return new ControllerManagerFactory(extensions, api.catalog())
         .create(

@@ -29,7 +29,8 @@ public final class HollowKubelet implements RequestHandler {
   private final HollowCluster cluster;
   private final KubeletAccess access;
   private final ContainerUsage usage;
-  private final SessionMemory sessions = new SessionMemory(MemoryBudget.ofProcess());
+  private final SessionMemory sessions =
+      new SessionMemory(MemoryBudget.ofProcess().withOwnClients());
   private final Clock clock;
 
   public HollowKubelet(HollowCluster cluster, KubeletAccess access, Clock clock) {
