@@ -79,7 +79,9 @@ public final class ServerTemplate {
         copy.leases().revoke(lease.id());
       }
       // A fork has no history, so the deleted objects cannot be read at older revisions.
-      return new ServerTemplate(options, plugins, fork(copy, System::nanoTime));
+      StorageBackend store = fork(copy, System::nanoTime);
+      // A directory in memory would stay there with its keys. Each server gets its own anyway.
+      return new ServerTemplate(options.withDataDirectory(Path.of("unused")), plugins, store);
     }
   }
 
@@ -92,8 +94,7 @@ public final class ServerTemplate {
     return forkable.fork(ticker).orElseThrow();
   }
 
-  /// Creates the keys of a server in an empty data directory. This is the slowest step of its
-  /// startup, and can be done ahead of time.
+  /// Creates the keys of a server in an empty data directory. This can be done ahead of time.
   public Prepared prepare(Path dataDirectory, Clock clock) throws SpiException {
     ServerOptions own = options.withDataDirectory(dataDirectory);
     return new Prepared(own, IssuedKeys.open(own, clock));

@@ -39,11 +39,13 @@ class ControlPlaneTemplateTest {
 
   private static EmbeddedControlPlane first;
   private static EmbeddedControlPlane second;
+  private static Map<String, ObjectValue> ofSecond;
 
   @BeforeAll
-  static void start() {
+  static void start() throws Exception {
     first = PROVIDER.start(FLAGS);
     second = PROVIDER.start(FLAGS);
+    ofSecond = objects(second);
   }
 
   @AfterAll
@@ -55,7 +57,6 @@ class ControlPlaneTemplateTest {
   @Test
   void hasTheObjectsOfTheFirstButSharesOnlyThoseThatAreAlwaysTheSame() throws Exception {
     Map<String, ObjectValue> ofFirst = objects(first);
-    Map<String, ObjectValue> ofSecond = objects(second);
 
     assertThat(ofSecond.keySet()).isEqualTo(ofFirst.keySet());
     assertThat(
@@ -83,7 +84,7 @@ class ControlPlaneTemplateTest {
   @Test
   void publishesOnlyItsOwnCas() throws Exception {
     String path = "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication";
-    String all = objects(second).toString();
+    String all = ofSecond.toString();
 
     for (String key : List.of("client-ca-file", "requestheader-client-ca-file")) {
       assertThat(all)

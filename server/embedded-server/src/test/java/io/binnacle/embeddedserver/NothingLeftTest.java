@@ -88,7 +88,8 @@ class NothingLeftTest {
 
   /// Closes the control plane that yields a template, and one from that template.
   ///
-  /// @param closed receives their times, to which nearly all parts of a server refer
+  /// @param closed receives their times, to which nearly all parts of a server refer, and the files
+  ///   of the first
   /// @return a fork of the second
   private static EmbeddedControlPlane forkAndClose(
       ControlPlaneProvider provider, List<WeakReference<Object>> closed) throws Exception {
@@ -104,6 +105,8 @@ class NothingLeftTest {
         assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
         closed.add(new WeakReference<>(field(field(each, "instruments"), "time")));
       }
+      EmbeddedSettings settings = (EmbeddedSettings) field(field(first, "settings"), "settings");
+      closed.add(new WeakReference<>(settings.options().dataDirectory().getFileSystem()));
       return second.fork();
     }
   }
