@@ -137,10 +137,10 @@ public final class ObjectStore implements AutoCloseable {
     cache.onCommit(commitListener);
   }
 
-  /// Parses the objects that are loaded from now on only once for all servers of the process that
-  /// load them from copies of one store. Their parsed values then stay in memory.
-  public void shareLoadedObjects() {
-    cache.shareLoadedObjects();
+  /// Sets whether the objects that are loaded from now on are parsed only once for all servers of
+  /// the process that load them from copies of one store.
+  public void shareLoadedObjects(boolean shares) {
+    cache.shareLoadedObjects(shares);
   }
 
   /// Loads the watch cache and starts to follow the store. After a failure it may be called again.

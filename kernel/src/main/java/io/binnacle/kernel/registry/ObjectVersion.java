@@ -124,7 +124,9 @@ public final class ObjectVersion implements ObjectHandle {
       ObjectKey key, long revision, Bytes stored, SharedObject shared, VersionContext context) {
     requireReadable(stored);
     ObjectValue fields =
-        shared.isShared() ? parse(stored, shared) : context.readSelectorFields(stored);
+        shared.isShared() && stored.length() <= LARGE_BYTES
+            ? parse(stored, shared)
+            : context.readSelectorFields(stored, shared);
     ObjectKey sharedKey = shared.derive(key, () -> key);
     return new ObjectVersion(
         sharedKey, revision, fields, stored, shared, /* outdated= */ false, context);

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.apimachinery.cache.SharedValues;
 import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
@@ -43,8 +44,8 @@ final class VersionContext {
   }
 
   /// Parses only the labels and the indexed fields of an object.
-  ObjectValue readSelectorFields(Bytes stored) {
-    return selectorReader.read(stored.unsafeArray());
+  ObjectValue readSelectorFields(Bytes stored, SharedObject shared) {
+    return shared.derive(fields, () -> selectorReader.read(stored.unsafeArray()));
   }
 
   /// Returns the position of a field among the indexed ones; -1 for any other field.

@@ -250,8 +250,8 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     follow(loadAll(ListOptions.latest()));
   }
 
-  void shareLoadedObjects() {
-    sharesLoadedObjects = true;
+  void shareLoadedObjects(boolean shares) {
+    sharesLoadedObjects = shares;
   }
 
   void onCommit(LongConsumer listener) {

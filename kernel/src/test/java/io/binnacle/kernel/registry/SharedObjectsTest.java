@@ -27,6 +27,19 @@ class SharedObjectsTest {
   }
 
   @Test
+  void aLargeObjectIsNotParsedUntilItIsRead() throws Exception {
+    try (RegistryFixture fixture = new RegistryFixture()) {
+      fixture.create("ns/a", "x".repeat(100_000));
+
+      ObjectVersion loaded = load(fixture, /* shares= */ true);
+
+      assertThat(loaded.sharedObject().isShared()).isTrue();
+      assertThat(loaded.sharedObject().derive(ObjectValue.class, ObjectValue::empty))
+          .isEqualTo(ObjectValue.empty());
+    }
+  }
+
+  @Test
   void aWriteDoesNotChangeWhatIsShared() throws Exception {
     try (RegistryFixture fixture = new RegistryFixture()) {
       fixture.create("ns/a", "old");
@@ -57,9 +70,7 @@ class SharedObjectsTest {
             List.of(new StoredResource(GIZMOS, StorageConversion.none())),
             new StorageMetrics(new MetricRegistry()),
             ServerTime.system())) {
-      if (shares) {
-        store.shareLoadedObjects();
-      }
+      store.shareLoadedObjects(shares);
       store.start();
       return store.get(GIZMOS, key("ns/a"), ResourceVersions.NEWEST, soon()).orElseThrow();
     }

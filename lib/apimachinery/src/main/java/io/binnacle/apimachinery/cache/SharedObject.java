@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.cache;
 
+import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.spi.value.Bytes;
 import java.lang.ref.SoftReference;
 import java.util.Map;
@@ -11,31 +12,63 @@ import java.util.function.Supplier;
 /// process whose stores are copies of one another.
 ///
 /// Such stores have the same array for an object until one of them writes it, so the array's
-/// identity is the key. The results are released when no store has the array, or when memory is
-/// short. Thread-safe.
+/// identity is the key. The results are released when memory is short, and by the first call of
+/// [#of] after the array was collected. Thread-safe.
 public final class SharedObject {
   /// Stands for an object that is not shared, and caches nothing.
-  public static final SharedObject NONE = new SharedObject();
+  public static final SharedObject NONE = new SharedObject(0);
 
-  private static final int MAX_OBJECTS = 20_000;
+  /// The limit for the estimated size of all shared objects when they are parsed.
+  static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
 
   /// Guarded by itself.
   private static final Map<byte[], SharedObject> BY_ARRAY = new WeakHashMap<>();
 
+  // The number of entries and the sum of their sizes. Guarded by BY_ARRAY.
+  private static int countedObjects;
+  private static long countedBytes;
+
+  private final long parsedBytes;
   private final Map<Object, SoftReference<Object>> results = new ConcurrentHashMap<>();
 
-  private SharedObject() {}
+  private SharedObject(long parsedBytes) {
+    this.parsedBytes = parsedBytes;
+  }
 
-  /// Returns the cache for a stored value; [#NONE] if too many objects are shared already, or if
-  /// the store does not keep the value in memory.
+  /// Returns the cache for a stored value; [#NONE] if it does not fit into the limit, or if the
+  /// store does not keep the value in memory.
   public static SharedObject of(Bytes stored) {
     if (stored.lengthInMemory() == 0) {
       return NONE;
     }
     synchronized (BY_ARRAY) {
-      return BY_ARRAY.size() < MAX_OBJECTS
-          ? BY_ARRAY.computeIfAbsent(stored.unsafeArray(), _ -> new SharedObject())
-          : BY_ARRAY.getOrDefault(stored.unsafeArray(), NONE);
+      SharedObject known = BY_ARRAY.get(stored.unsafeArray());
+      return known == null ? add(stored.unsafeArray()) : known;
+    }
+  }
+
+  private static SharedObject add(byte[] stored) {
+    if (BY_ARRAY.size() != countedObjects) {
+      // The map has dropped entries, which it does not report.
+      countedObjects = BY_ARRAY.size();
+      countedBytes = 0;
+      BY_ARRAY.values().forEach(each -> countedBytes += each.parsedBytes);
+    }
+    long size = HeapSize.ofText(stored, /* isJson= */ true);
+    if (countedBytes + size > MAX_BYTES) {
+      return NONE;
+    }
+    SharedObject added = new SharedObject(size);
+    BY_ARRAY.put(stored, added);
+    countedObjects++;
+    countedBytes += size;
+    return added;
+  }
+
+  /// Releases the results of all objects, which compute them again when they are needed.
+  public static void releaseResults() {
+    synchronized (BY_ARRAY) {
+      BY_ARRAY.values().forEach(each -> each.results.clear());
     }
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.testing.Polling;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SharedObjectTest {
@@ -35,6 +37,33 @@ class SharedObjectTest {
           var _ = SharedObject.of(Bytes.utf8("another"));
           System.gc();
           return result.get() == null;
+        });
+  }
+
+  @Test
+  void resultsCanBeReleasedWhileTheyAreInUse() {
+    Bytes stored = Bytes.utf8("{}");
+    Object first = SharedObject.of(stored).derive("a", Object::new);
+
+    SharedObject.releaseResults();
+
+    assertThat(SharedObject.of(stored).derive("a", Object::new)).isNotSameAs(first);
+  }
+
+  @Test
+  void objectsAreSharedUpToALimitInBytes() throws Exception {
+    // A comma stands for a value of 74 bytes, so each takes more than half of the limit.
+    String text = ",".repeat((int) (SharedObject.MAX_BYTES / 120));
+    List<Bytes> stored = new ArrayList<>(List.of(Bytes.utf8(text), Bytes.utf8(text)));
+
+    assertThat(SharedObject.of(stored.getFirst()).isShared()).isTrue();
+    assertThat(SharedObject.of(stored.getLast()).isShared()).isFalse();
+
+    stored.removeFirst();
+    Polling.eventually(
+        () -> {
+          System.gc();
+          return SharedObject.of(stored.getLast()).isShared();
         });
   }
 }

@@ -76,10 +76,8 @@ public record StoreLoader(
             services.maintenance().outdatedValues(options.kubernetes().features().version()),
             runtime.metrics().storage(),
             runtime.time());
-    if (options.ephemeral()) {
-      // If its store has objects already, it is a copy of another one.
-      objects.shareLoadedObjects();
-    }
+    // If an ephemeral store has objects at startup, it is a copy of another one.
+    objects.shareLoadedObjects(options.ephemeral());
     runtime
         .metrics()
         .storage()
@@ -93,6 +91,7 @@ public record StoreLoader(
           return objects;
         });
     ServedCrds crds = serveCrds(objects);
+    objects.shareLoadedObjects(false);
     OperationDispatcher operations =
         crds.awaitingNewCrds(dispatcher(objects, requests, extensions));
     return new OpenStore(
