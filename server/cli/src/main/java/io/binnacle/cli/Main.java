@@ -4,6 +4,7 @@ import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.JvmReplacement;
+import io.binnacle.embedded.process.ControlPlaneProcess;
 import io.binnacle.launcher.ServerJvm;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -28,6 +29,7 @@ public final class Main {
     JvmReplacement.replaceIfUseful(arguments);
     Optional<ServerPreload> preload =
         ServerJvm.isServer(arguments) ? Optional.of(ServerPreload.start()) : Optional.empty();
+    System.setProperty(ControlPlaneProcess.DEDICATED_JVM, "true");
     HeapMonitor heap = HeapMonitor.start();
     UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
     Thread.setDefaultUncaughtExceptionHandler(errorHandler);

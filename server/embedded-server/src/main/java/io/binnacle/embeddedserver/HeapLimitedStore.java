@@ -47,11 +47,16 @@ final class HeapLimitedStore implements DelegatingStore {
 
   @Override
   public CommitResult commit(Commit commit) throws StorageException {
-    boolean isFull = heap.isFullFor(addedBytes());
+    long added = addedBytes();
+    boolean isFull = heap.mayBeFullFor(added);
+    // Only a commit that may be rejected is worth a full collection.
     if (isFull && !isAllowedWhenFull(commit)) {
-      throw new StorageException(
-          StorageException.Code.NO_SPACE,
-          heap.describe() + " has no more room for this one; -Xmx sets its size");
+      if (heap.isFullFor(added)) {
+        throw new StorageException(
+            StorageException.Code.NO_SPACE,
+            heap.describe() + " has no more room for this one; -Xmx sets its size");
+      }
+      isFull = false;
     }
     CommitResult result = delegate().commit(commit);
     if (result instanceof CommitResult.Committed done) {

@@ -1,12 +1,13 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.embedded.ControlPlaneException;
+import io.binnacle.embedded.process.ControlPlaneProcess;
+import io.binnacle.process.HeapGauge;
 import io.binnacle.process.OnDemandHeapGauge;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
-import java.util.function.LongConsumer;
-import java.util.function.LongPredicate;
 
 /// Divides the heap between the control planes of this process.
 ///
@@ -14,12 +15,16 @@ import java.util.function.LongPredicate;
 /// in several forms, and forks share them. So the limits apply to the live objects of the whole
 /// heap. Large control planes reach theirs first, which leaves room for the others. Thread-safe.
 public final class SharedHeap {
-  private static final double LIMIT_FOR_LARGE = 0.65;
-  private static final double LIMIT_FOR_NEW = 0.8;
-  private static final double LIMIT_FOR_ALL = 0.85;
+  // How much of the heap must stay free, in percent.
+  private static final int FREE_FOR_LARGE = 35;
+  private static final int FREE_FOR_NEW = 20;
+  private static final int FREE_FOR_ALL = 15;
 
-  /// A control plane is large if the data that it has added takes this share of the heap.
-  private static final double LARGE = 0.01;
+  /// A larger heap needs no more free bytes than one of this size.
+  private static final long HUGE_BYTES = 8L << 30;
+
+  /// A control plane is large if the data that it has added takes this part of the heap.
+  private static final int LARGE_DIVISOR = 100;
 
   /// The heap that a stored byte takes in all its forms. A fork shares about half of it.
   private static final int HEAP_PER_STORED_BYTE = 4;
@@ -32,21 +37,20 @@ public final class SharedHeap {
   private static final SharedHeap OF_PROCESS = create();
 
   private final long maxBytes;
-  private final LongPredicate isAtLeast;
-  private final LongConsumer changes;
+  private final HeapGauge gauge;
   private volatile long stoppedAt = System.nanoTime() - THREADS_END.toNanos();
 
-  /// @param isAtLeast whether live objects take at least so many bytes
-  /// @param changes receives by how many bytes that may have changed
-  SharedHeap(long maxBytes, LongPredicate isAtLeast, LongConsumer changes) {
+  SharedHeap(long maxBytes, HeapGauge gauge) {
     this.maxBytes = maxBytes;
-    this.isAtLeast = isAtLeast;
-    this.changes = changes;
+    this.gauge = gauge;
   }
 
+  /// There are no limits in the JVM of a test, whose own objects and caches may fill the heap.
   private static SharedHeap create() {
-    OnDemandHeapGauge gauge = OnDemandHeapGauge.ofProcess();
-    return new SharedHeap(Runtime.getRuntime().maxMemory(), gauge::isAtLeast, gauge::noteChange);
+    boolean isDedicated = Boolean.getBoolean(ControlPlaneProcess.DEDICATED_JVM);
+    return new SharedHeap(
+        isDedicated ? Runtime.getRuntime().maxMemory() : Long.MAX_VALUE,
+        OnDemandHeapGauge.ofProcess(SharedObject::releaseResults));
   }
 
   public static SharedHeap ofProcess() {
@@ -66,13 +70,14 @@ public final class SharedHeap {
   ///
   /// @param dataBytes the size of its parent's data, if it is a fork
   public void requireRoom(long dataBytes) throws SpiException, InterruptedException {
-    long limit = part(LIMIT_FOR_NEW) - dataBytes * HEAP_PER_STORED_BYTE / 2;
+    long limit = limit(FREE_FOR_NEW) - dataBytes * HEAP_PER_STORED_BYTE / 2;
     boolean mayBeFreedSoon = System.nanoTime() - stoppedAt < THREADS_END.toNanos();
-    if (mayBeFreedSoon && isAtLeast.test(limit)) {
+    boolean isFull = gauge.isAtLeastNow(limit);
+    if (isFull && mayBeFreedSoon) {
       Thread.sleep(THREADS_END);
-      changes.accept(maxBytes);
+      isFull = gauge.isAtLeastNow(limit);
     }
-    if (isAtLeast.test(limit)) {
+    if (isFull) {
       throw new SpiException(
           ErrorKind.UNAVAILABLE,
           FULL,
@@ -86,25 +91,34 @@ public final class SharedHeap {
   ///
   /// @param addedBytes by how much its data has grown since it started
   boolean isFullFor(long addedBytes) {
-    return isAtLeast.test(part(addedBytes >= part(LARGE) ? LIMIT_FOR_LARGE : LIMIT_FOR_ALL));
+    return gauge.isAtLeast(limitFor(addedBytes));
+  }
+
+  /// As [#isFullFor], but runs no collection, so garbage may count.
+  boolean mayBeFullFor(long addedBytes) {
+    return gauge.mayBeAtLeast(limitFor(addedBytes));
   }
 
   /// Reports that a store has added or released this many bytes.
   void noteStored(long bytes) {
-    changes.accept(bytes * HEAP_PER_STORED_BYTE);
+    gauge.noteChange(bytes * HEAP_PER_STORED_BYTE);
   }
 
   /// Reports that a control plane has stopped, which may have freed any part of the heap.
   public void noteStopped() {
     stoppedAt = System.nanoTime();
-    changes.accept(maxBytes);
+    gauge.noteChange(maxBytes);
   }
 
   String describe() {
     return "the Java heap of " + (maxBytes >> 20) + " MiB, which all control planes share,";
   }
 
-  private long part(double share) {
-    return (long) (maxBytes * share);
+  private long limitFor(long addedBytes) {
+    return limit(addedBytes >= maxBytes / LARGE_DIVISOR ? FREE_FOR_LARGE : FREE_FOR_ALL);
+  }
+
+  private long limit(int freePercent) {
+    return maxBytes - Math.min(maxBytes, HUGE_BYTES) * freePercent / 100;
   }
 }

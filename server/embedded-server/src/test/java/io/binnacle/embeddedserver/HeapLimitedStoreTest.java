@@ -2,10 +2,12 @@ package io.binnacle.embeddedserver;
 
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.mvcc.memory.MemoryBackend;
+import io.binnacle.process.HeapGauge;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -16,7 +18,6 @@ import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,32 @@ class HeapLimitedStoreTest {
   private static final int MIB = 1 << 20;
 
   private long liveBytes;
-  private final SharedHeap heap = new SharedHeap(100 * MIB, bytes -> liveBytes >= bytes, _ -> {});
+  private long freedAfterMeasuring;
+  private int measurements;
+  private final HeapGauge gauge =
+      new HeapGauge() {
+        @Override
+        public boolean mayBeAtLeast(long bytes) {
+          return liveBytes >= bytes;
+        }
+
+        @Override
+        public boolean isAtLeast(long bytes) {
+          measurements++;
+          return liveBytes >= bytes;
+        }
+
+        @Override
+        public boolean isAtLeastNow(long bytes) {
+          boolean result = isAtLeast(bytes);
+          liveBytes -= freedAfterMeasuring;
+          return result;
+        }
+
+        @Override
+        public void noteChange(long bytes) {}
+      };
+  private final SharedHeap heap = new SharedHeap(100 * MIB, gauge);
   private final MemoryBackend storage = new MemoryBackend(System::nanoTime, Duration.ZERO);
   private final Store large = new HeapLimitedStore(storage, heap);
   private final Store small = new HeapLimitedStore(storage, heap);
@@ -79,16 +105,54 @@ class HeapLimitedStoreTest {
 
   @Test
   void measuresAgainIfAControlPlaneHasJustStopped() throws Exception {
-    // The first change is the stop itself, after which its threads still hold the memory.
-    AtomicInteger changes = new AtomicInteger();
-    SharedHeap slow = new SharedHeap(MIB, _ -> changes.get() < 2, _ -> changes.incrementAndGet());
+    freedAfterMeasuring = 50 * MIB;
 
     eventually(
         () -> {
-          changes.set(0);
-          slow.noteStopped();
-          return hasRoom(slow);
+          liveBytes = 90 * MIB;
+          heap.noteStopped();
+          return hasRoom(heap);
         });
+  }
+
+  @Test
+  void theJvmOfATestHasNoLimits() throws Exception {
+    assertThatCode(() -> SharedHeap.ofProcess().requireRoom(Runtime.getRuntime().maxMemory()))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void aHugeHeapIsFullOnlyWhenFewGigabytesAreLeft() throws Exception {
+    SharedHeap huge = new SharedHeap(64L << 30, gauge);
+
+    liveBytes = 62L << 30;
+    assertThat(hasRoom(huge)).isTrue();
+    liveBytes = 63L << 30;
+    assertThat(hasRoom(huge)).isFalse();
+  }
+
+  @Test
+  void doesNotMeasureForWritesThatItCannotReject() throws Exception {
+    liveBytes = 90 * MIB;
+
+    put(large, "configmaps/a", 600 * KIB);
+    put(large, "leases/a", KIB);
+    commit(large, new Change.Delete(key("configmaps/b")));
+
+    assertThat(measurements).isZero();
+  }
+
+  @Test
+  void anEncryptedObjectCanBeMarkedAsDeleted() throws Exception {
+    String encrypted = "k8s:enc:aesgcm:v1:key:" + "x".repeat(100);
+    commit(large, new Change.Put(key("secrets/a"), Bytes.utf8(encrypted), 0));
+    Bytes marked = Bytes.utf8(encrypted + "x".repeat(100));
+    liveBytes = 90 * MIB;
+
+    commit(large, new Change.Put(key("secrets/a"), marked, 0));
+
+    assertThatThrownBy(() -> commit(large, new Change.Put(key("secrets/b"), marked, 0)))
+        .hasMessageContaining("no more room");
   }
 
   @Test

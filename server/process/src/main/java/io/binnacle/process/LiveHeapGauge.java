@@ -1,5 +1,6 @@
 package io.binnacle.process;
 
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -38,8 +39,9 @@ final class LiveHeapGauge {
 
     long usedAfterLastCollection();
 
-    /// Runs a full collection, and returns what is in use after it.
-    long collectFully();
+    /// Runs a full collection, and returns what is in use after it; empty if the JVM has ignored
+    /// the request.
+    OptionalLong collectFully();
   }
 
   private final Heap heap;
@@ -74,7 +76,7 @@ final class LiveHeapGauge {
       isFullOfLiveObjects = false;
     } else if (isFullOfLiveObjects || (left >= NEARLY_FULL && !mayBeFreedSoon)) {
       if (now - nextCollection >= 0) {
-        double live = (double) heap.collectFully() / heap.maxBytes();
+        double live = (double) heap.collectFully().orElse(used) / heap.maxBytes();
         long end = nanoTime.getAsLong();
         nextCollection = end + Math.max(MIN_INTERVAL_NANOS, TIME_DIVISOR * (end - now));
         isFullOfLiveObjects = live >= (isFullOfLiveObjects ? ENOUGH : NEARLY_FULL);

@@ -6,7 +6,9 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.lang.ref.WeakReference;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// The heap of this process, as its MXBeans report it.
 final class ProcessHeap implements LiveHeapGauge.Heap {
@@ -46,8 +48,12 @@ final class ProcessHeap implements LiveHeapGauge.Heap {
   }
 
   @Override
-  public long collectFully() {
+  public OptionalLong collectFully() {
+    WeakReference<Object> garbage = new WeakReference<>(new Object());
     System.gc();
-    return runtime.totalMemory() - runtime.freeMemory();
+    // With -XX:+DisableExplicitGC, the call does nothing.
+    return garbage.refersTo(null)
+        ? OptionalLong.of(runtime.totalMemory() - runtime.freeMemory())
+        : OptionalLong.empty();
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -45,10 +46,10 @@ class LiveHeapGaugeTest {
     }
 
     @Override
-    public long collectFully() {
+    public OptionalLong collectFully() {
       fullCollections++;
       usedPercent = livePercent;
-      return usedAfterLastCollection();
+      return OptionalLong.of(usedAfterLastCollection());
     }
   }
 

@@ -17,6 +17,9 @@ import java.util.ServiceLoader;
 /// it listens on, and accepts connections that begin with the secret. It ends at the end of
 /// standard input, that is, when the parent process has closed it or died.
 public final class ControlPlaneProcess {
+  /// The system property that is `true` in a JVM that runs only Binnacle, and no code of a test.
+  public static final String DEDICATED_JVM = "io.binnacle.dedicatedJvm";
+
   static final int SECRET_LENGTH = 32;
 
   private final byte[] secret;
@@ -28,6 +31,7 @@ public final class ControlPlaneProcess {
   }
 
   public static void main(String[] arguments) throws IOException {
+    System.setProperty(DEDICATED_JVM, "true");
     PrintStream parent = System.out;
     // The parent process reads only the port from standard output, so further output would block
     // once the pipe is full.

@@ -2,6 +2,7 @@ package io.binnacle.cluster.maintenance;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.kernel.registry.DelegatingStore;
+import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
@@ -149,12 +150,17 @@ public final class QuotaStore implements DelegatingStore {
       return true;
     }
     String key = put.key().utf8();
+    // A caller below the encryption cannot tell whether an update marks the object as deleted.
+    boolean mayBeDeletion =
+        replaced.isPresent() && EncryptedValue.isEncrypted(put.value().unsafeArray());
     return hasReserve
         && growth <= MAX_GROWTH
-        && (PRESENCE.stream().anyMatch(key::startsWith) || isBeingDeleted(put.value()));
+        && (mayBeDeletion
+            || PRESENCE.stream().anyMatch(key::startsWith)
+            || isBeingDeleted(put.value()));
   }
 
-  /// Returns false for a value that is no JSON object, such as an encrypted one.
+  /// Returns false for a value that is no JSON object.
   private static boolean isBeingDeleted(Bytes value) {
     return value.startsWith(OBJECT_START)
         && JsonReader.readStored(value.unsafeArray())
