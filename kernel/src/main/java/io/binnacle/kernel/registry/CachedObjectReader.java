@@ -326,7 +326,6 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       Watcher watcher = watch(loaded, served.get());
       watcher.markInternal();
       current = watcher;
-      failures = 0;
       // After `current` is set, so that either this thread or `close` ends the watcher.
       if (isEnded()) {
         watcher.close();
@@ -334,6 +333,8 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       }
       watcher.onMore(thread::signal);
       deliver(loaded, watcher, /* first= */ true);
+      // Only now, so that an observer that fails on a stored object is retried less and less often.
+      failures = 0;
     }
 
     private static Watcher watch(ObjectStore loaded, ResourceDefinition definition) {

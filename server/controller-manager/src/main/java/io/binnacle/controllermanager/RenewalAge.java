@@ -3,7 +3,8 @@ package io.binnacle.controllermanager;
 import java.time.Duration;
 
 /// The time since a Lease was renewed, without the time in which nobody could have renewed it
-/// because the server stood by or a test advanced its clock. Not thread-safe.
+/// because the server stood by or a test advanced its clock. A stall of the process or the store
+/// looks the same, so it is left out too, once after each renewal. Not thread-safe.
 final class RenewalAge {
 
   private final long dueNanos;
