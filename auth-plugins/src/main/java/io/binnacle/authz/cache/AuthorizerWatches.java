@@ -15,6 +15,7 @@ public final class AuthorizerWatches {
 
   private final String authorizer;
   private final List<Following> watches = new CopyOnWriteArrayList<>();
+  private volatile boolean hasLoaded;
 
   /// @param authorizer the authorizer's name in error messages
   public AuthorizerWatches(String authorizer) {
@@ -26,14 +27,18 @@ public final class AuthorizerWatches {
   }
 
   /// Returns a decision from the cache. An incomplete cache can allow a request, since further
-  /// objects only add permissions.
+  /// objects only add permissions. One whose watch has failed cannot: it misses revocations.
   ///
   /// @throws SpiException if the cache is incomplete and does not allow the request
   public Decision decide(Supplier<Decision> fromCache) throws SpiException {
     // Read first: the cache may become complete right after it lacked an object.
+    boolean hadLoaded = hasLoaded;
     boolean wasLoaded = isLoaded();
+    if (wasLoaded && !hadLoaded && !watches.isEmpty()) {
+      hasLoaded = true;
+    }
     Decision decision = fromCache.get();
-    if (!wasLoaded && !(decision instanceof Decision.Allow)) {
+    if (!wasLoaded && (hadLoaded || !(decision instanceof Decision.Allow))) {
       throw notLoaded();
     }
     return decision;
