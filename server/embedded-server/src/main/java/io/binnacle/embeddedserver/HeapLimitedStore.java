@@ -58,9 +58,11 @@ final class HeapLimitedStore implements DelegatingStore {
       }
       isFull = false;
     }
+    // Garbage must not shorten the history, or lists and watches would fail without a need.
+    boolean shortensHistory = isFull && hasLongHistory() && heap.isFullFor(added);
     CommitResult result = delegate().commit(commit);
     if (result instanceof CommitResult.Committed done) {
-      count(commit.changes(), done, isFull);
+      count(commit.changes(), done, isFull, shortensHistory);
     }
     return result;
   }
@@ -73,12 +75,16 @@ final class HeapLimitedStore implements DelegatingStore {
     return reserveUsed < heap.maxBytes() / RESERVE_DIVISOR;
   }
 
+  private synchronized boolean hasLongHistory() {
+    return newerHistoryBytes >= heap.maxBytes() / RESERVE_DIVISOR / 2;
+  }
+
   private boolean isAllowedWhenFull(Commit commit) throws StorageException {
     return QuotaStore.isAllowedWhenFull(delegate(), commit, hasReserve());
   }
 
   private synchronized void count(
-      List<Change> changes, CommitResult.Committed done, boolean isFull) {
+      List<Change> changes, CommitResult.Committed done, boolean isFull, boolean shortensHistory) {
     long written = 0;
     long replaced = 0;
     for (int i = 0; i < changes.size(); i++) {
@@ -92,7 +98,7 @@ final class HeapLimitedStore implements DelegatingStore {
     newerHistoryBytes += replaced;
     heap.noteStored(Math.max(written, replaced));
     // Half of the history stays, so that clients can finish their lists and resume their watches.
-    long historyLimit = heap.maxBytes() / (isFull ? RESERVE_DIVISOR : HISTORY_DIVISOR);
+    long historyLimit = heap.maxBytes() / (shortensHistory ? RESERVE_DIVISOR : HISTORY_DIVISOR);
     if (newerHistoryBytes >= historyLimit / 2) {
       compactTo(nextCompaction);
       nextCompaction = done.revision();

@@ -8,6 +8,7 @@ import io.binnacle.process.OnDemandHeapGauge;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Divides the heap between the control planes of this process.
 ///
@@ -38,6 +39,7 @@ public final class SharedHeap {
 
   private final long maxBytes;
   private final HeapGauge gauge;
+  private final AtomicBoolean hasUnmeasuredStop = new AtomicBoolean();
   private volatile long stoppedAt = System.nanoTime() - THREADS_END.toNanos();
 
   SharedHeap(long maxBytes, HeapGauge gauge) {
@@ -91,7 +93,15 @@ public final class SharedHeap {
   ///
   /// @param addedBytes by how much its data has grown since it started
   boolean isFullFor(long addedBytes) {
-    return gauge.isAtLeast(limitFor(addedBytes));
+    long limit = limitFor(addedBytes);
+    try {
+      // The gauge may repeat its answer from before a control plane stopped.
+      return gauge.isAtLeast(limit)
+          && (!hasUnmeasuredStop.getAndSet(false) || gauge.isAtLeastNow(limit));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return true;
+    }
   }
 
   /// As [#isFullFor], but runs no collection, so garbage may count.
@@ -107,6 +117,7 @@ public final class SharedHeap {
   /// Reports that a control plane has stopped, which may have freed any part of the heap.
   public void noteStopped() {
     stoppedAt = System.nanoTime();
+    hasUnmeasuredStop.set(true);
     gauge.noteChange(maxBytes);
   }
 

@@ -28,22 +28,25 @@ class HeapLimitedStoreTest {
 
   private long liveBytes;
   private long freedAfterMeasuring;
+  private long garbageBytes;
+  private long freedSinceMeasuring;
   private int measurements;
   private final HeapGauge gauge =
       new HeapGauge() {
         @Override
         public boolean mayBeAtLeast(long bytes) {
-          return liveBytes >= bytes;
+          return liveBytes + garbageBytes + freedSinceMeasuring >= bytes;
         }
 
         @Override
         public boolean isAtLeast(long bytes) {
           measurements++;
-          return liveBytes >= bytes;
+          return liveBytes + freedSinceMeasuring >= bytes;
         }
 
         @Override
         public boolean isAtLeastNow(long bytes) {
+          freedSinceMeasuring = 0;
           boolean result = isAtLeast(bytes);
           liveBytes -= freedAfterMeasuring;
           return result;
@@ -135,7 +138,7 @@ class HeapLimitedStoreTest {
   void doesNotMeasureForWritesThatItCannotReject() throws Exception {
     liveBytes = 90 * MIB;
 
-    put(large, "configmaps/a", 600 * KIB);
+    put(large, "leases/a", KIB);
     put(large, "leases/a", KIB);
     commit(large, new Change.Delete(key("configmaps/b")));
 
@@ -195,6 +198,26 @@ class HeapLimitedStoreTest {
 
     assertThat(storage.store().revision(Consistency.LOCAL))
         .isGreaterThan(storage.maintenance().compactedRevision() + 5);
+  }
+
+  @Test
+  void garbageDoesNotShortenTheHistory() throws Exception {
+    garbageBytes = 90 * MIB;
+
+    for (int i = 0; i < 4; i++) {
+      put(large, "configmaps/a", 600 * KIB);
+    }
+
+    assertThat(storage.maintenance().compactedRevision()).isLessThan(2);
+  }
+
+  @Test
+  void othersCanWriteRightAfterALargeControlPlaneHasStopped() throws Exception {
+    freedSinceMeasuring = 90 * MIB;
+
+    heap.noteStopped();
+
+    assertThat(canPut(small, "configmaps/c", 1)).isTrue();
   }
 
   private static boolean canPut(Store store, String name, int size) {
