@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Measures the memory of another process.
 final class ProcessMemory {
-  private static final Pattern USED =
-      Pattern.compile("(?:heap|Heap).*?used (\\d+)K", Pattern.DOTALL);
+  /// Matches once for G1, and once for each generation of the serial collector.
+  private static final Pattern USED = Pattern.compile(", used (\\d+)K");
 
   private ProcessMemory() {}
 
@@ -28,11 +27,12 @@ final class ProcessMemory {
   static double heapAfterCollection(Process process) throws IOException {
     jcmd(process, "GC.run");
     String info = jcmd(process, "GC.heap_info");
-    Matcher used = USED.matcher(info);
-    if (!used.find()) {
+    long kibibytes =
+        USED.matcher(info).results().mapToLong(used -> Long.parseLong(used.group(1))).sum();
+    if (kibibytes == 0) {
       throw new IOException("jcmd reports no heap usage: " + info);
     }
-    return Long.parseLong(used.group(1)) / 1024.0;
+    return kibibytes / 1024.0;
   }
 
   private static String jcmd(Process process, String command) throws IOException {
