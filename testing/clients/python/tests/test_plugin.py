@@ -1,4 +1,4 @@
-"""Runs pytest on small projects. Their `binnacle` is a script that passes on this session's host."""
+"""Runs pytest on small projects, whose `binnacle` is a script that reuses the running host."""
 
 import os
 import socket
