@@ -51,7 +51,7 @@ final class LeaderElection {
   /// Present while the controllers run.
   private Optional<Term> term = Optional.empty();
 
-  private final RenewalAge ownAge = new RenewalAge(RENEWAL_INTERVAL);
+  private final LeaseRenewalAge ownAge = new LeaseRenewalAge(RENEWAL_INTERVAL);
 
   /// When this server became the leader of the store.
   private long leaderSince;
@@ -61,7 +61,7 @@ final class LeaderElection {
   /// The last renewal of another holder, and the time since it was seen.
   private String seenRenewal = "";
 
-  private final RenewalAge seenAge = new RenewalAge(RENEWAL_DEADLINE);
+  private final LeaseRenewalAge seenAge = new LeaseRenewalAge(RENEWAL_DEADLINE);
 
   /// @param start starts the controllers
   /// @param stop ends them, and returns when they have ended

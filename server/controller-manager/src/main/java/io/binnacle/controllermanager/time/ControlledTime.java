@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// server is doing. While it is advanced, everything that falls due is done at its own moment, and
 /// in the right order. Thread-safe.
 ///
-/// A [Standby] looks to the server like one long step of an advance: each heartbeat and poll runs
-/// late, and once for all the times that it has missed.
+/// A [HeartbeatPause] looks to the server like one long step of an advance: each heartbeat and poll
+/// runs late, and once for all the times that it has missed.
 public final class ControlledTime implements ServerTime {
   /// How long [#advance] waits for the end of the current work before it continues anyway. Some
   /// work may never end, such as a request whose webhook does not answer.
@@ -58,7 +58,7 @@ public final class ControlledTime implements ServerTime {
   private final List<TimedWork> timed = new CopyOnWriteArrayList<>();
   private final List<StoreProgress> stores = new CopyOnWriteArrayList<>();
   private final ServerTime system;
-  private final Standby standby;
+  private final HeartbeatPause heartbeatPause;
   private final Timers deadlines;
   private final Timers rounds;
   private final Timers polls;
@@ -87,10 +87,10 @@ public final class ControlledTime implements ServerTime {
     this.advancedNanos = advanced.toNanos();
     this.system = system;
     this.clock = new AdvancedClock(system.clock(), this::advanced);
-    this.standby = new Standby(system, work);
+    this.heartbeatPause = new HeartbeatPause(system, work);
     this.deadlines = new Timers(this::nanoTime, system, work, () -> false);
-    this.rounds = new Timers(this::nanoTime, system, work, standby::holdsBack);
-    this.polls = new Timers(this::nanoTime, system, work, standby::holdsBack);
+    this.rounds = new Timers(this::nanoTime, system, work, heartbeatPause::holdsBack);
+    this.polls = new Timers(this::nanoTime, system, work, heartbeatPause::holdsBack);
     this.pauseEnd = new IdleCondition(pauseLock, work, polls);
     timed.add(deadlines);
   }
@@ -185,7 +185,7 @@ public final class ControlledTime implements ServerTime {
 
   /// Lets the server stand by from now on, whenever nobody has used it for a few seconds.
   public void allowStandby() {
-    standby.allow();
+    heartbeatPause.allow();
   }
 
   @Override
@@ -200,15 +200,15 @@ public final class ControlledTime implements ServerTime {
     AtomicBoolean isOpen = new AtomicBoolean(true);
     return () -> {
       if (isOpen.getAndSet(false)) {
-        standby.endUse();
+        heartbeatPause.endUse();
       }
     };
   }
 
   private void awaitCatchUp() {
-    while (standby.isCatchingUp() && !Thread.currentThread().isInterrupted()) {
+    while (heartbeatPause.isCatchingUp() && !Thread.currentThread().isInterrupted()) {
       if (awaitIdleInTurn(CATCH_UP_CHECK_NANOS)) {
-        standby.endCatchUp();
+        heartbeatPause.endCatchUp();
       }
     }
   }
@@ -217,20 +217,20 @@ public final class ControlledTime implements ServerTime {
   /// stop waiting for the work that a standby has held back, since that program may be one of them,
   /// or may never respond.
   public void noteOutboundCall() {
-    standby.endCatchUp();
+    heartbeatPause.endCatchUp();
   }
 
   /// Counts as a use that ends at once and waits for nothing, so the server may have stopped.
   public void noteUse() {
     wake();
-    standby.endUse();
+    heartbeatPause.endUse();
   }
 
   /// Begins a use, and starts the work that a standby has held back.
   private void wake() {
     // As work, so that a client that arrives at the same moment waits for all of it.
     try (Work _ = beginWork()) {
-      if (standby.beginUse()) {
+      if (heartbeatPause.beginUse()) {
         rounds.catchUp();
         polls.catchUp();
       }

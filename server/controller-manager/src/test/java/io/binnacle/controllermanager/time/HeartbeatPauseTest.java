@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class StandbyTest {
+class HeartbeatPauseTest {
   private static final Duration INTERVAL = Duration.ofHours(1);
 
   /// Stands for the system's time, so that the test need not wait.

@@ -5,14 +5,14 @@ import java.time.Duration;
 /// The time since a Lease was renewed, without the time in which nobody could have renewed it
 /// because the server stood by or a test advanced its clock. A stall of the process or the store
 /// looks the same, so it is left out too, once after each renewal. Not thread-safe.
-final class RenewalAge {
+final class LeaseRenewalAge {
 
   private final long dueNanos;
   private long since;
   private boolean wasDue;
 
   /// @param due the age at which a renewal is expected
-  RenewalAge(Duration due) {
+  LeaseRenewalAge(Duration due) {
     this.dueNanos = due.toNanos();
   }
 

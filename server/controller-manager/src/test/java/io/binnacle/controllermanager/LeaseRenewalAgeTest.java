@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class RenewalAgeTest {
+class LeaseRenewalAgeTest {
 
   private static final Duration EXPIRY = Duration.ofSeconds(15);
 
-  private final RenewalAge age = new RenewalAge(Duration.ofSeconds(10));
+  private final LeaseRenewalAge age = new LeaseRenewalAge(Duration.ofSeconds(10));
 
   private boolean hasExpiredAt(long seconds) {
     long now = Duration.ofSeconds(seconds).toNanos();

@@ -4,11 +4,11 @@ import io.binnacle.spi.Ticker;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/// Decides when a server that nobody uses stands by: its heartbeats and polls then wait until it is
+/// Pauses the heartbeats and polls of a server that nobody uses. The server stands by until it is
 /// used again. Thread-safe.
 ///
 /// It needs no timer of its own: the standby begins when a heartbeat or poll falls due and asks.
-final class Standby {
+final class HeartbeatPause {
   /// For this long after its last use, a server does not stand by.
   private static final Duration DELAY = Duration.ofSeconds(3);
 
@@ -26,7 +26,7 @@ final class Standby {
   /// When the last standby ended, while clients must wait for the work that it has held back.
   private OptionalLong catchUpStart = OptionalLong.empty();
 
-  Standby(Ticker system, WorkCount work) {
+  HeartbeatPause(Ticker system, WorkCount work) {
     this.system = system;
     this.work = work;
   }
