@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ActionEvent;
@@ -7,6 +8,8 @@ import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.controller.Write;
+import io.binnacle.spi.controller.WriteResult;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
@@ -14,11 +17,17 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.IntStream;
 
 /// The client that one controller uses. Adds the controller's writes to its [WriteExpectations] and
 /// its Events to the [EventRecorder]. Thread-safe.
 final class RecordingClient implements ControllerClient {
   private static final int NOT_FOUND = 404;
+
+  /// Enough to keep the CPUs busy while the store waits for the disk. More would only make other
+  /// clients' requests wait behind these.
+  static final int WRITES_IN_FLIGHT = 128;
 
   private final ControllerClient requests;
   private final WriteExpectations expectations;
@@ -130,6 +139,21 @@ final class RecordingClient implements ControllerClient {
       throw e;
     }
     uid.ifPresent(deleted -> expectations.addDeletion(resource, key, deleted));
+  }
+
+  /// The writes need no [io.binnacle.kernel.time.ServerTime#asWork]: the caller counts as busy
+  /// until they have ended.
+  @Override
+  public <T, R> List<WriteResult<R>> writeAll(List<T> items, Write<T, R> write)
+      throws InterruptedException {
+    List<T> indexed = List.copyOf(items);
+    AtomicReferenceArray<WriteResult<R>> results = new AtomicReferenceArray<>(indexed.size());
+    ParallelLoop.run(
+        "controller-write",
+        indexed.size(),
+        WRITES_IN_FLIGHT,
+        index -> results.set(index, write.attempt(indexed.get(index))));
+    return IntStream.range(0, indexed.size()).mapToObj(results::get).toList();
   }
 
   @Override

@@ -72,6 +72,34 @@ public interface ControllerClient extends ObjectReader {
     throw new UnsupportedOperationException("this client cannot patch objects");
   }
 
+  /// Makes a write for each item, and waits once for all of them. The server keeps many of the
+  /// writes in flight together, so that the store saves them with one disk write. A single write is
+  /// sent at once.
+  ///
+  /// This is not a transaction. Each write is an ordinary request, with its own authorization,
+  /// admission, audit event and resourceVersion, and a failure does not affect the others. The
+  /// writes have no order, so two of them should not change the same object.
+  ///
+  /// ```java
+  /// for (WriteResult<ObjectValue> result :
+  ///     client.writeAll(changedPods, pod -> client.update(pods, "status", pod))) {
+  ///   if (result instanceof WriteResult.Failed(ApiFailure failure)
+  ///       && failure.kind() != ErrorKind.CONFLICT) {
+  ///     throw failure;
+  ///   }
+  /// }
+  /// ```
+  ///
+  /// @param write sends one request with this client. If it throws an unchecked exception, the
+  ///   remaining items are skipped, and this method throws that exception.
+  /// @return the result of each item, in the order of the items
+  /// @throws InterruptedException if the controller is stopping; some items may have been written
+  /// @since 1.4
+  default <T, R> List<WriteResult<R>> writeAll(List<T> items, Write<T, R> write)
+      throws InterruptedException {
+    return items.stream().map(write::attempt).toList();
+  }
+
   /// Reads the newest state of an object by a request to the API, for what is not in the cache: a
   /// subresource such as `scale`, or an object of an aggregated API.
   ///

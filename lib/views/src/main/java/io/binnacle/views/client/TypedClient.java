@@ -4,6 +4,8 @@ import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.controller.Write;
+import io.binnacle.spi.controller.WriteResult;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ResourceObject;
@@ -135,6 +137,16 @@ public final class TypedClient extends TypedReader {
       }
       throw e;
     }
+  }
+
+  /// Makes a write for each item, and waits once: see [ControllerClient#writeAll].
+  ///
+  /// ```java
+  /// List<WriteResult<Pod>> results = client.writeAll(pods, client::updateStatus);
+  /// ```
+  public <T, R> List<WriteResult<R>> writeAll(List<T> items, Write<T, R> write)
+      throws InterruptedException {
+    return client.writeAll(items, write);
   }
 
   /// Records an Event about an object. Returns at once; an Event that cannot be written is lost.

@@ -1,0 +1,81 @@
+package io.binnacle.apimachinery.thread;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// A loop whose iterations run on a bounded number of virtual threads. A thread takes the next
+/// index as soon as it is free, so a slow iteration delays no other.
+public final class ParallelLoop {
+  private final int count;
+  private final IntConsumer body;
+  private final AtomicInteger next = new AtomicInteger();
+  private final AtomicReference<@Nullable Throwable> defect = new AtomicReference<>();
+
+  private ParallelLoop(int count, IntConsumer body) {
+    this.count = count;
+    this.body = body;
+  }
+
+  /// Calls `body` with each index below `count`, and returns when all calls have ended. A single
+  /// call runs on the caller's thread. After an exception or an interrupt, no further call begins,
+  /// and this method throws when those that have begun have ended.
+  ///
+  /// @param name the name of the threads
+  /// @param limit how many calls may overlap
+  public static void run(String name, int count, int limit, IntConsumer body)
+      throws InterruptedException {
+    if (count == 1) {
+      body.accept(0);
+    } else {
+      new ParallelLoop(count, body).runOnThreads(name, Math.min(count, limit));
+    }
+  }
+
+  private void runOnThreads(String name, int threadCount) throws InterruptedException {
+    List<Thread> threads = new ArrayList<>(threadCount);
+    try {
+      while (threads.size() < threadCount && next.get() < count) {
+        threads.add(Thread.ofVirtual().name(name).start(this::takeIndexes));
+      }
+      for (Thread thread : threads) {
+        thread.join();
+      }
+    } catch (InterruptedException e) {
+      next.set(count);
+      threads.forEach(Thread::interrupt);
+      threads.forEach(ParallelLoop::joinDespiteInterrupts);
+      throw e;
+    }
+    switch (defect.get()) {
+      case null -> {}
+      case RuntimeException exception -> throw exception;
+      case Error error -> throw error;
+      case Throwable undeclared -> throw new IllegalStateException(undeclared);
+    }
+  }
+
+  private void takeIndexes() {
+    try {
+      for (int index = next.getAndIncrement(); index < count; index = next.getAndIncrement()) {
+        body.accept(index);
+      }
+    } catch (Throwable failure) {
+      defect.compareAndSet(null, failure);
+      next.set(count);
+    }
+  }
+
+  private static void joinDespiteInterrupts(Thread thread) {
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException again) {
+        thread.interrupt();
+      }
+    }
+  }
+}
