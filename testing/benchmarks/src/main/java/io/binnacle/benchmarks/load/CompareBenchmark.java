@@ -151,16 +151,26 @@ public final class CompareBenchmark {
     try (ApiClient client = server.connect(threads)) {
       Workload workload = options.workload();
       WorkloadDriver driver = new WorkloadDriver(server, client, threads, workload);
+      Workload first = options.firstWorkload();
+      settle(server);
+      double cpuBefore = server.cpuMillis();
       createNodes(client);
+      column.add(
+          format("Create the first %,d nodes after startup, CPU ms per node", options.nodes()),
+          (server.cpuMillis() - cpuBefore) / options.nodes());
       driver.createNamespaces(options.limit());
       settle(server);
-      String title = format("Create and bind %,d pods", workload.pods());
       add(
           column,
-          title + format(" on %,d nodes", options.nodes()),
+          format("Create and bind the first %,d pods", first.pods()),
+          new WorkloadDriver(server, client, threads, first).rollOut(options.limit()));
+      settle(server);
+      add(
+          column,
+          format("Create and bind %,d more pods on %,d nodes", workload.pods(), options.nodes()),
           driver.rollOut(options.limit()));
       column.add(
-          format("Resident memory with %,d pods, MiB", workload.pods()),
+          format("Resident memory with %,d pods, MiB", first.pods() + workload.pods()),
           server.residentMebibytes());
       if (includes("anti-affinity")) {
         Workload apart = options.antiAffinityWorkload();

@@ -18,7 +18,8 @@ import java.util.Set;
 /// @param starts how often each control plane is started for `start`
 /// @param timing how long each row of `requests` is measured
 /// @param nodes the number of static nodes
-/// @param pods the number of pods for `pods`; `anti-affinity` adds a third as many
+/// @param pods the number of pods for `pods`, which first creates a sixth as many; `anti-affinity`
+///   adds a third as many
 /// @param limit the time limit of `pods`, `anti-affinity` and `delete`, each
 /// @param jvmFlags flags for the server's JVM
 record CompareOptions(
@@ -67,6 +68,12 @@ record CompareOptions(
                 flags.positive("--pods", 9_000),
                 Duration.ofSeconds(flags.positive("--limit", 240)),
                 flags.jvmFlags()));
+  }
+
+  /// The pods that a control plane creates and binds before it has warmed up.
+  Workload firstWorkload() {
+    return new Workload(
+        "first", Math.ceilDiv(pods, 6), PODS_PER_DEPLOYMENT, namespaces(), Placement.STATIC_NODES);
   }
 
   Workload workload() {

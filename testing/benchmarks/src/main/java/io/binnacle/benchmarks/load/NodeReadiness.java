@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 /// @param nodes the number of nodes
 /// @param allReady when the last of them first became ready
 record NodeReadiness(int nodes, Instant allReady) {
-  private static final String READY = "\"type\":\"Ready\"";
   private static final Pattern TRANSITION = Pattern.compile("\"lastTransitionTime\":\"([^\"]+)\"");
 
   /// Waits until all hollow nodes are ready.
@@ -37,10 +36,9 @@ record NodeReadiness(int nodes, Instant allReady) {
 
   private static List<Instant> readySince(String list) {
     List<Instant> times = new ArrayList<>();
-    for (int at = list.indexOf(READY); at >= 0; at = list.indexOf(READY, at + 1)) {
-      String condition = list.substring(list.lastIndexOf('{', at), list.indexOf('}', at));
+    for (String condition : ReadyConditions.thatAreTrue(list)) {
       Matcher transition = TRANSITION.matcher(condition);
-      if (condition.contains("\"status\":\"True\"") && transition.find()) {
+      if (transition.find()) {
         times.add(Instant.parse(transition.group(1)));
       }
     }

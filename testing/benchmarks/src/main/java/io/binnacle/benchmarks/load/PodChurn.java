@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Creates pods at a fixed rate, deletes each when it runs, and measures the latencies for which
 /// SIG Scalability defines SLOs. The rate does not depend on how fast the server responds.
@@ -33,7 +32,7 @@ final class PodChurn implements AutoCloseable {
   private final Workload workload;
   private final ApiClient calls;
   private final ApiClient lists;
-  private final ApiClient watch;
+  private final RestartingWatch watch;
   private final Semaphore streams = new Semaphore(CONCURRENT_CALLS, true);
   private final Map<String, CountDownLatch> starting = new ConcurrentHashMap<>();
   private final ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
@@ -45,7 +44,6 @@ final class PodChurn implements AutoCloseable {
           new Latencies(),
           new Latencies(),
           new Latencies());
-  private volatile boolean isClosed;
 
   /// @param startups from sending the create request until a watch shows the pod as running
   record Result(
@@ -61,13 +59,13 @@ final class PodChurn implements AutoCloseable {
     this.workload = workload;
     this.calls = server.connect(threads);
     this.lists = server.connect(threads);
-    this.watch = server.connect(threads);
+    String revision = RequestLoad.revision(calls.send("GET", "/api/v1/pods?limit=1", ""));
+    this.watch =
+        new RestartingWatch(server.connect(threads), RUNNING_PODS, revision, this::onRunning);
   }
 
   /// Can be called once.
   Result run(int podsPerSecond, Duration duration) throws InterruptedException {
-    String revision = RequestLoad.revision(calls.send("GET", "/api/v1/pods?limit=1", ""));
-    Thread.ofVirtual().start(() -> watchPods(revision));
     Deadline end = Deadline.after(duration);
     repeat(
         NAMESPACE_LIST_INTERVAL,
@@ -153,24 +151,6 @@ final class PodChurn implements AutoCloseable {
     }
   }
 
-  private void watchPods(String revision) {
-    // A later watch starts with the current state, so it misses no pod.
-    for (String from = "&resourceVersion=" + revision; !isClosed; from = "") {
-      try (Stream<String> events = watch.lines(RUNNING_PODS + from)) {
-        events.forEach(this::onRunning);
-      } catch (UncheckedIOException | IllegalStateException e) {
-        if (!isClosed) {
-          System.err.println("the watch failed: " + e);
-        }
-      }
-      try {
-        TimeUnit.SECONDS.sleep(1);
-      } catch (InterruptedException e) {
-        return;
-      }
-    }
-  }
-
   private void onRunning(String event) {
     Matcher name = POD_NAME.matcher(event);
     CountDownLatch running = name.find() ? starting.get(name.group(1)) : null;
@@ -181,7 +161,6 @@ final class PodChurn implements AutoCloseable {
 
   @Override
   public void close() {
-    isClosed = true;
     tasks.shutdownNow();
     calls.close();
     lists.close();

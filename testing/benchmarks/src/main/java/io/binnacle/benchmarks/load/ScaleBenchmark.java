@@ -102,7 +102,8 @@ public final class ScaleBenchmark {
     Workload workload = options.workload();
     WorkloadDriver driver = new WorkloadDriver(server, client, threads, workload);
     driver.createNamespaces(options.limit());
-    try (WriteLatencyProbe bystander = new WriteLatencyProbe(server.connect(threads))) {
+    try (WriteLatencyProbe bystander = new WriteLatencyProbe(server.connect(threads));
+        StatusAgeProbe statuses = new StatusAgeProbe(server, threads, workload)) {
       CpuUsage cpu = new CpuUsage();
       WorkloadDriver.Result result = driver.rollOut(options.limit());
       row(
@@ -115,6 +116,7 @@ public final class ScaleBenchmark {
       row("load", "CPU cores", cpu.cores());
       row("load", "Another client's writes, p99", bystander.stop().p99());
       row("load", "Resident memory", mebibytes(server.residentMebibytes()));
+      row("load", "Age of a ReplicaSet's status, p99", statuses.await().p99());
     }
   }
 

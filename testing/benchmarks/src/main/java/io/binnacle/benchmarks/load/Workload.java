@@ -44,6 +44,10 @@ record Workload(String name, int pods, int podsPerDeployment, int namespaces, Pl
     return "/apis/apps/v1/namespaces/" + namespace(deployment) + "/deployments";
   }
 
+  String replicaSetsPath(int deployment) {
+    return "/apis/apps/v1/namespaces/" + namespace(deployment) + "/replicasets";
+  }
+
   String deploymentName(int deployment) {
     return name + "-" + deployment;
   }

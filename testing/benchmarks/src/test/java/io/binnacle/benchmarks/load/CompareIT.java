@@ -26,7 +26,7 @@ class CompareIT {
     boolean succeeded = CompareBenchmark.run(small, table::add);
 
     assertThat(table.stream().skip(2))
-        .hasSize(13)
+        .hasSize(16)
         .allMatch(row -> row.matches("\\| [^|]+ \\|  \\| [0-9.,]+ \\|  \\|"));
     assertThat(succeeded).isTrue();
   }

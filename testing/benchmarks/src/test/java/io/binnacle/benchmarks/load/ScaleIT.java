@@ -30,7 +30,8 @@ class ScaleIT {
     assertThat(rows.stream().map(row -> row[1]).distinct())
         .containsExactly("start", "load", "rest", "churn", "restart", "delete");
     assertThat(table)
-        .anyMatch(row -> row.contains("Pod startup") && row.contains("20 measured, 0 failed"));
+        .anyMatch(row -> row.contains("Pod startup") && row.contains("20 measured, 0 failed"))
+        .anyMatch(row -> row.contains("ReplicaSet") && row.contains("60 measured, 0 failed"));
     assertThat(succeeded).isTrue();
   }
 }
