@@ -23,7 +23,6 @@ import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http.UriCompliance.Violation;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
-import org.eclipse.jetty.io.WindowRateControl;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
@@ -81,7 +80,7 @@ public final class HttpServer implements AutoCloseable {
   private static final Duration NO_LINGER = Duration.ofMillis(1);
 
   private static final int UNLIMITED = 0;
-  private static final int STREAMS_PER_CONNECTION = 1000;
+  static final int STREAMS_PER_CONNECTION = 1000;
 
   /// The flow-control window of an HTTP/2 stream, as in kube-apiserver: how much a client may send
   /// before the server reads it.
@@ -255,7 +254,7 @@ public final class HttpServer implements AutoCloseable {
     http2Factory.setStreamIdleTimeout(-1);
     http2Factory.setInitialStreamRecvWindow(STREAM_WINDOW);
     http2Factory.setInitialSessionRecvWindow(CONNECTION_WINDOW);
-    http2Factory.setRateControlFactory(new WindowRateControl.Factory(STREAMS_PER_CONNECTION));
+    http2Factory.setRateControlFactory(Http2FloodGuard.factory());
     ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
     alpn.setDefaultProtocol("http/1.1");
     return new ConnectionFactory[] {

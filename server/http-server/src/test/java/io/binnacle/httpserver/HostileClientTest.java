@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +29,7 @@ class HostileClientTest {
   private static final int CANCEL = 8;
   private static final int LARGE = 4 << 20;
   private static final int BATCH = 500;
+  private static final int FLOOD_FRAMES = 10 * Http2FloodGuard.BURST;
 
   @TempDir private static Path directory;
   private static ServedFixture served;
@@ -47,6 +47,7 @@ class HostileClientTest {
   private static Response answer(RawRequest request) {
     return switch (request.path()) {
       case "/large" -> new Response.Content(200, "text/plain", new byte[LARGE]);
+      case "/watch" -> new ServedFixture.Frames().response();
       case "/unauthenticated" ->
           ServedFixture.text("last").withHeaders(List.of(Response.END_HTTP2_CONNECTION));
       default -> ServedFixture.text("served");
@@ -139,21 +140,47 @@ class HostileClientTest {
     }
   }
 
-  /// Whether the server hangs up before the client has sent for a while.
+  /// Whether the server hangs up after a limited number of frames.
   private static boolean ends(Http2Socket client, Flood flood) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    int number = 0;
     try {
-      while (System.nanoTime() < end) {
+      for (int number = 0; number < FLOOD_FRAMES; ) {
         ByteArrayOutputStream batch = new ByteArrayOutputStream();
         for (int i = 0; i < BATCH; i++) {
           batch.writeBytes(flood.frames().of(number++));
         }
         client.send(batch.toByteArray());
       }
+      while (true) {
+        client.read();
+      }
+    } catch (SocketTimeoutException stillOpen) {
       return false;
     } catch (IOException hungUp) {
       return true;
+    }
+  }
+
+  /// More cancellations than the server would allow for requests without a response.
+  @Test
+  void aClientThatCancelsManyWatchesAtOnceKeepsItsConnection() throws Exception {
+    try (Http2Socket client = new Http2Socket(served.socket())) {
+      int stream = 1;
+      for (int cancelled = 0; cancelled < 3 * Http2FloodGuard.BURST; cancelled += BATCH) {
+        int first = stream;
+        for (int i = 0; i < BATCH; i++, stream += 2) {
+          client.get(stream, "/watch");
+        }
+        for (int started = 0; started < BATCH; ) {
+          Http2Socket.Frame frame = client.read();
+          assertThat(frame.type()).isNotEqualTo(Http2Socket.GO_AWAY);
+          started += frame.type() == Http2Socket.HEADERS ? 1 : 0;
+        }
+        for (int watch = first; watch < stream; watch += 2) {
+          client.cancel(watch);
+        }
+      }
+      client.get(stream, "/");
+      assertThat(client.readData(stream).text()).isEqualTo("served");
     }
   }
 
