@@ -31,7 +31,7 @@ final class AccessFilter implements Filter {
   public void doFilter(ServletRequest request, ServletResponse servletResponse, FilterChain routes)
       throws IOException, ServletException {
     HttpServletResponse response = (HttpServletResponse) servletResponse;
-    Optional<Reply> rejection = rejection((HttpServletRequest) request);
+    Optional<ControlResponse> rejection = rejection((HttpServletRequest) request);
     if (rejection.isEmpty()) {
       routes.doFilter(request, response);
       return;
@@ -42,18 +42,20 @@ final class AccessFilter implements Filter {
     rejection.get().writeTo(response);
   }
 
-  private Optional<Reply> rejection(HttpServletRequest request) {
+  private Optional<ControlResponse> rejection(HttpServletRequest request) {
     // A web page can point its own host name at 127.0.0.1.
     if (!hosts.contains(String.valueOf(request.getHeader("Host")))) {
       return Optional.of(
-          Reply.error(403, "the Host header must have the address of BINNACLE_CONTROL_URL"));
+          ControlResponse.error(
+              403, "the Host header must have the address of BINNACLE_CONTROL_URL"));
     }
     if (request.getHeader("Origin") != null) {
-      return Optional.of(Reply.error(403, "requests with an Origin header are not allowed"));
+      return Optional.of(
+          ControlResponse.error(403, "requests with an Origin header are not allowed"));
     }
     if (!hasToken(String.valueOf(request.getHeader("Authorization")))) {
       return Optional.of(
-          Reply.error(
+          ControlResponse.error(
               401,
               "the token is missing or wrong; send the header \"Authorization: Bearer"
                   + " $BINNACLE_CONTROL_TOKEN\""));

@@ -59,8 +59,8 @@ final class ControlRequest {
     if (body.length == 0) {
       return JsonFields.of("", ObjectValue.empty());
     }
-    if (!hasType(Reply.JSON)) {
-      throw ControlErrors.of(415, "the Content-Type header must be " + Reply.JSON);
+    if (!hasType(ControlResponse.JSON)) {
+      throw ControlErrors.of(415, "the Content-Type header must be " + ControlResponse.JSON);
     }
     ParsedDocument document;
     try {

@@ -50,12 +50,13 @@ final class ControlRoutes {
 
   @FunctionalInterface
   interface Handler {
-    Reply handle(ControlRequest request) throws InterruptedException;
+    ControlResponse handle(ControlRequest request) throws InterruptedException;
   }
 
   @FunctionalInterface
   private interface ControlPlaneHandler {
-    Reply handle(HostedControlPlane hosted, ControlRequest request) throws InterruptedException;
+    ControlResponse handle(HostedControlPlane hosted, ControlRequest request)
+        throws InterruptedException;
   }
 
   ControlRoutes(
@@ -118,41 +119,43 @@ final class ControlRoutes {
     }
   }
 
-  static Reply noRoute(String method, String path) {
-    return Reply.error(
+  static ControlResponse noRoute(String method, String path) {
+    return ControlResponse.error(
         404, "the control API has no " + method + " " + path + "; see GET /openapi.json");
   }
 
-  private static Reply respond(Route route, Context context) {
+  private static ControlResponse respond(Route route, Context context) {
     try {
       return route.handler().handle(new ControlRequest(context, route.parameters()));
     } catch (ApiException e) {
-      return Reply.error(e.status().code(), e.status().message());
+      return ControlResponse.error(e.status().code(), e.status().message());
     } catch (IllegalArgumentException e) {
-      return Reply.error(400, String.valueOf(e.getMessage()));
+      return ControlResponse.error(400, String.valueOf(e.getMessage()));
     } catch (UnsupportedOperationException e) {
-      return Reply.error(409, String.valueOf(e.getMessage()));
+      return ControlResponse.error(409, String.valueOf(e.getMessage()));
     } catch (ControlPlaneException e) {
-      return Reply.error(SharedHeap.isFull(e) ? 507 : 422, String.valueOf(e.getMessage()));
+      return ControlResponse.error(
+          SharedHeap.isFull(e) ? 507 : 422, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Reply.error(503, "the control API is shutting down");
+      return ControlResponse.error(503, "the control API is shutting down");
     } catch (RuntimeException e) {
       LOG.atError()
           .addKeyValue("route", route.path())
           .setCause(e)
           .log("a request to the control API failed");
-      return Reply.error(500, "internal error: " + e);
+      return ControlResponse.error(500, "internal error: " + e);
     }
   }
 
-  private static Reply openApi() {
-    return new Reply(200, Reply.JSON, JarResource.text(ControlRoutes.class, "openapi.json"));
+  private static ControlResponse openApi() {
+    return new ControlResponse(
+        200, ControlResponse.JSON, JarResource.text(ControlRoutes.class, "openapi.json"));
   }
 
-  private Reply list(ControlRequest request) {
+  private ControlResponse list(ControlRequest request) {
     Optional<URI> server = request.query("server").map(ControlRoutes::serverUrl);
-    return Reply.items(
+    return ControlResponse.items(
         planes.list().stream()
             .filter(hosted -> server.isEmpty() || isSameServer(server.get(), hosted.server()))
             .map(HostedControlPlane::summary)
@@ -178,7 +181,7 @@ final class ControlRoutes {
         && (given.getHost().equals(own.getHost()) || LOOPBACK.contains(given.getHost()));
   }
 
-  private Reply create(ControlRequest request) {
+  private ControlResponse create(ControlRequest request) {
     JsonFields fields = request.fields("flags", "manifests");
     List<Manifest> manifests = manifests(fields);
     ControlPlaneFlags flags;
@@ -201,13 +204,13 @@ final class ControlRoutes {
     }
   }
 
-  private Reply fork(HostedControlPlane parent, ControlRequest request) {
+  private ControlResponse fork(HostedControlPlane parent, ControlRequest request) {
     var _ = request.fields();
     return add(parent.plane().fork(), parent.release(), parent.hasOutput(), List.of());
   }
 
   /// Stops the new control plane if this fails, since no client would know its ID.
-  private Reply add(
+  private ControlResponse add(
       EmbeddedControlPlane plane,
       KubernetesRelease release,
       boolean hasOutput,
@@ -224,30 +227,31 @@ final class ControlRoutes {
     }
   }
 
-  private static Reply describe(int status, HostedControlPlane hosted, String kubeconfig) {
-    return Reply.json(status, hosted.summary().with("kubeconfig", Value.of(kubeconfig)));
+  private static ControlResponse describe(
+      int status, HostedControlPlane hosted, String kubeconfig) {
+    return ControlResponse.json(status, hosted.summary().with("kubeconfig", Value.of(kubeconfig)));
   }
 
-  private Reply deleteControlPlane(ControlRequest request) {
+  private ControlResponse deleteControlPlane(ControlRequest request) {
     planes.delete(request.pathParameter("id"));
-    return Reply.NO_CONTENT;
+    return ControlResponse.NO_CONTENT;
   }
 
-  private static Reply kubeconfig(HostedControlPlane hosted) {
-    return new Reply(200, Reply.YAML, hosted.plane().kubeconfig());
+  private static ControlResponse kubeconfig(HostedControlPlane hosted) {
+    return new ControlResponse(200, ControlResponse.YAML, hosted.plane().kubeconfig());
   }
 
-  private static Reply apply(HostedControlPlane hosted, ControlRequest request) {
-    if (request.hasType(Reply.YAML)) {
+  private static ControlResponse apply(HostedControlPlane hosted, ControlRequest request) {
+    if (request.hasType(ControlResponse.YAML)) {
       hosted.plane().apply(List.of(new Manifest("body", request.text())));
-      return Reply.NO_CONTENT;
+      return ControlResponse.NO_CONTENT;
     }
     JsonFields fields = request.fields("manifests");
     if (!fields.has("manifests")) {
       throw fields.invalid("manifests", "is required");
     }
     hosted.plane().apply(manifests(fields));
-    return Reply.NO_CONTENT;
+    return ControlResponse.NO_CONTENT;
   }
 
   private static List<Manifest> manifests(JsonFields fields) {
@@ -256,44 +260,45 @@ final class ControlRoutes {
         .toList();
   }
 
-  private static Reply inject(HostedControlPlane hosted, ControlRequest request) {
+  private static ControlResponse inject(HostedControlPlane hosted, ControlRequest request) {
     String id = hosted.inject(FaultReader.read(request));
-    return Reply.json(201, ObjectValue.of("id", Value.of(id)));
+    return ControlResponse.json(201, ObjectValue.of("id", Value.of(id)));
   }
 
-  private static Reply describeFault(HostedControlPlane hosted, ControlRequest request) {
+  private static ControlResponse describeFault(HostedControlPlane hosted, ControlRequest request) {
     String id = request.pathParameter("fault");
-    return Reply.json(
+    return ControlResponse.json(
         200,
         ObjectValue.builder().put("id", id).put("matched", hosted.fault(id).matched()).build());
   }
 
-  private static Reply removeFault(HostedControlPlane hosted, ControlRequest request) {
+  private static ControlResponse removeFault(HostedControlPlane hosted, ControlRequest request) {
     hosted.fault(request.pathParameter("fault")).close();
-    return Reply.NO_CONTENT;
+    return ControlResponse.NO_CONTENT;
   }
 
-  private static Reply clock(HostedControlPlane hosted) {
-    return Reply.json(200, ObjectValue.of("now", Value.of(hosted.plane().now().toString())));
+  private static ControlResponse clock(HostedControlPlane hosted) {
+    return ControlResponse.json(
+        200, ObjectValue.of("now", Value.of(hosted.plane().now().toString())));
   }
 
-  private static Reply advance(HostedControlPlane hosted, ControlRequest request) {
+  private static ControlResponse advance(HostedControlPlane hosted, ControlRequest request) {
     hosted.plane().advance(request.fields("seconds").seconds("seconds", MAX_ADVANCE));
     return clock(hosted);
   }
 
-  private static Reply awaitQuiescence(HostedControlPlane hosted, ControlRequest request)
+  private static ControlResponse awaitQuiescence(HostedControlPlane hosted, ControlRequest request)
       throws InterruptedException {
     String name = "timeoutSeconds";
     JsonFields fields = request.fields(name);
     Duration timeout = fields.has(name) ? fields.seconds(name, MAX_TIMEOUT) : DEFAULT_TIMEOUT;
-    return Reply.json(
+    return ControlResponse.json(
         200, ObjectValue.of("quiescent", Value.of(hosted.plane().awaitQuiescence(timeout))));
   }
 
-  private static Reply webhookCertificate(HostedControlPlane hosted) {
+  private static ControlResponse webhookCertificate(HostedControlPlane hosted) {
     WebhookCertificate certificate = hosted.plane().webhookCertificate();
-    return Reply.json(
+    return ControlResponse.json(
         200,
         ObjectValue.builder()
             .put("caPem", certificate.caPem())
@@ -302,16 +307,18 @@ final class ControlRoutes {
             .build());
   }
 
-  private static Reply redirectWebhooks(HostedControlPlane hosted, ControlRequest request) {
+  private static ControlResponse redirectWebhooks(
+      HostedControlPlane hosted, ControlRequest request) {
     JsonFields fields = request.fields("service", "port");
     hosted.plane().redirectWebhooks(fields.text("service", "*"), fields.integer("port", 1, 65_535));
-    return Reply.NO_CONTENT;
+    return ControlResponse.NO_CONTENT;
   }
 
-  private static Reply history(HostedControlPlane hosted, ControlRequest request) {
+  private static ControlResponse history(HostedControlPlane hosted, ControlRequest request) {
     String path =
         request.query("path").orElseThrow(() -> ControlErrors.badRequest("path: is required"));
-    return Reply.items(hosted.plane().history(path).stream().map(ControlRoutes::json).toList());
+    return ControlResponse.items(
+        hosted.plane().history(path).stream().map(ControlRoutes::json).toList());
   }
 
   private static ObjectValue json(ObjectChange change) {
@@ -325,7 +332,7 @@ final class ControlRoutes {
         .build();
   }
 
-  private static Reply report(HostedControlPlane hosted, ControlRequest request) {
+  private static ControlResponse report(HostedControlPlane hosted, ControlRequest request) {
     EmbeddedControlPlane plane = hosted.plane();
     String timeline =
         switch (request.query("all").orElse("false")) {
@@ -334,7 +341,7 @@ final class ControlRoutes {
           default -> throw ControlErrors.badRequest("all: must be true or false");
         };
     List<Value> unmatched = plane.unmatchedFaults().stream().<Value>map(Value::of).toList();
-    return Reply.json(
+    return ControlResponse.json(
         200,
         ObjectValue.builder()
             .put("timeline", timeline)

@@ -35,7 +35,7 @@ final class HostedControlPlane {
   /// The work of a request on the control plane.
   @FunctionalInterface
   interface Use {
-    Reply run() throws InterruptedException;
+    ControlResponse run() throws InterruptedException;
   }
 
   /// Makes the control plane listen.
@@ -93,7 +93,7 @@ final class HostedControlPlane {
 
   /// Runs a request. If the control plane is removed in the meantime, the request is interrupted,
   /// and any failure is reported as that removal.
-  Reply use(Use use) throws InterruptedException {
+  ControlResponse use(Use use) throws InterruptedException {
     enter();
     try {
       return use.run();

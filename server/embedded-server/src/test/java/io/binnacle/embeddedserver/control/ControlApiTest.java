@@ -158,10 +158,14 @@ class ControlApiTest {
   @Test
   void rejectsOtherMediaTypesAndLargeBodies() throws Exception {
     String manifests = create() + "/manifests";
-    client.send("POST", PLANES, "text/plain", new byte[] {'{', '}'}).expect(415, Reply.JSON);
-    client.send("POST", manifests, Reply.YAML, new byte[] {(byte) 0xff}).expect(400, "UTF-8");
     client
-        .send("POST", manifests, Reply.YAML, new byte[ControlRequest.MAX_BODY_BYTES + 1])
+        .send("POST", PLANES, "text/plain", new byte[] {'{', '}'})
+        .expect(415, ControlResponse.JSON);
+    client
+        .send("POST", manifests, ControlResponse.YAML, new byte[] {(byte) 0xff})
+        .expect(400, "UTF-8");
+    client
+        .send("POST", manifests, ControlResponse.YAML, new byte[ControlRequest.MAX_BODY_BYTES + 1])
         .expect(413, "32 MiB");
   }
 

@@ -63,17 +63,20 @@ final class ControlClient implements AutoCloseable {
   }
 
   Response get(String target) throws IOException {
-    return send("GET", target, Reply.JSON, new byte[0]);
+    return send("GET", target, ControlResponse.JSON, new byte[0]);
   }
 
   Response delete(String target) throws IOException {
-    return send("DELETE", target, Reply.JSON, new byte[0]);
+    return send("DELETE", target, ControlResponse.JSON, new byte[0]);
   }
 
   /// @param json with single quotes in place of double ones
   Response post(String target, String json) throws IOException {
     return send(
-        "POST", target, Reply.JSON, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        "POST",
+        target,
+        ControlResponse.JSON,
+        json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
   }
 
   Response send(String method, String target, String mediaType, byte[] body) throws IOException {

@@ -9,20 +9,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// A response of the control API.
-record Reply(int status, String mediaType, String body) {
+record ControlResponse(int status, String mediaType, String body) {
   static final String JSON = "application/json";
   static final String YAML = "application/yaml";
-  static final Reply NO_CONTENT = new Reply(204, JSON, "");
+  static final ControlResponse NO_CONTENT = new ControlResponse(204, JSON, "");
 
-  static Reply json(int status, ObjectValue body) {
-    return new Reply(status, JSON, body.toJson() + "\n");
+  static ControlResponse json(int status, ObjectValue body) {
+    return new ControlResponse(status, JSON, body.toJson() + "\n");
   }
 
-  static Reply items(List<ObjectValue> items) {
+  static ControlResponse items(List<ObjectValue> items) {
     return json(200, ObjectValue.of("items", new ListValue(List.copyOf(items))));
   }
 
-  static Reply error(int status, String message) {
+  static ControlResponse error(int status, String message) {
     return json(status, ObjectValue.of("message", Value.of(message)));
   }
 
