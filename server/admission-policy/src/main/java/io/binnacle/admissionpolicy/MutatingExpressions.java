@@ -25,12 +25,12 @@ record MutatingExpressions(
   /// @param expression makes an `Object` with the fields to set
   record ApplyMutation(CompiledExpression expression) implements PolicyMutation {}
 
-  private static final SharedValues<PolicyIdentity, MutatingExpressions> SHARED =
+  private static final SharedValues<CompiledPolicyKey, MutatingExpressions> SHARED =
       new SharedValues<>();
 
   /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static MutatingExpressions of(KubernetesVersion version, ObjectValue spec) {
-    return SHARED.get(PolicyIdentity.of(version, spec), () -> compile(version, spec));
+    return SHARED.get(CompiledPolicyKey.of(version, spec), () -> compile(version, spec));
   }
 
   private static MutatingExpressions compile(KubernetesVersion version, ObjectValue spec) {

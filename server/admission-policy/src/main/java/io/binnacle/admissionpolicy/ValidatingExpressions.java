@@ -26,12 +26,12 @@ record ValidatingExpressions(
   /// An annotation for the audit event.
   record Annotation(String key, CompiledExpression value) {}
 
-  private static final SharedValues<PolicyIdentity, ValidatingExpressions> SHARED =
+  private static final SharedValues<CompiledPolicyKey, ValidatingExpressions> SHARED =
       new SharedValues<>();
 
   /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static ValidatingExpressions of(KubernetesVersion version, ObjectValue spec) {
-    return SHARED.get(PolicyIdentity.of(version, spec), () -> compile(version, spec));
+    return SHARED.get(CompiledPolicyKey.of(version, spec), () -> compile(version, spec));
   }
 
   private static ValidatingExpressions compile(KubernetesVersion version, ObjectValue spec) {

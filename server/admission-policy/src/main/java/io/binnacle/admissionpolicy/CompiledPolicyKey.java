@@ -6,8 +6,8 @@ import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 
 /// Everything that the compiled expressions of a policy depend on.
-record PolicyIdentity(KubernetesVersion version, String specHash) {
-  static PolicyIdentity of(KubernetesVersion version, ObjectValue spec) {
-    return new PolicyIdentity(version, Sha256.hex(JsonWriter.write(spec)));
+record CompiledPolicyKey(KubernetesVersion version, String specHash) {
+  static CompiledPolicyKey of(KubernetesVersion version, ObjectValue spec) {
+    return new CompiledPolicyKey(version, Sha256.hex(JsonWriter.write(spec)));
   }
 }
