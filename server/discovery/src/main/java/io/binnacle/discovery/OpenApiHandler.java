@@ -56,7 +56,7 @@ public final class OpenApiHandler implements PathHandler {
   private final Supplier<ResourceCatalog> catalog;
   private final Supplier<RemoteApis> remoteApis;
   private final ResourceCatalog builtIn;
-  private final BuiltInDocuments documents;
+  private final BuiltInOpenApi documents;
   private final Clock clock;
   private final AtomicReference<OpenApiIndex> index = new AtomicReference<>();
   private final RecentlyUsedCache<CustomOpenApiDocuments> customDocuments =
@@ -82,7 +82,7 @@ public final class OpenApiHandler implements PathHandler {
     this.catalog = catalog;
     this.remoteApis = remoteApis;
     this.builtIn = builtIn;
-    this.documents = BuiltInDocuments.of(builtIn);
+    this.documents = BuiltInOpenApi.of(builtIn);
     this.clock = clock;
   }
 
@@ -195,7 +195,7 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private List<byte[]> openApi2(OpenApi2Encoding encoding, OpenApiIndex current) {
-    BuiltInDocuments.OpenApi2 known = documents.openApi2(encoding);
+    BuiltInOpenApi.OpenApi2 known = documents.openApi2(encoding);
     List<Part> parts = new ArrayList<>();
     for (ServedResource resource : current.customResources()) {
       String key = encoding.mediaType() + " " + CustomOpenApiDocuments.identity(resource);
@@ -227,7 +227,7 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private RemotePart mergeRemote(OpenApi2Encoding encoding, OpenApiIndex current) {
-    BuiltInDocuments.OpenApi2 own = documents.openApi2(IN_JSON);
+    BuiltInOpenApi.OpenApi2 own = documents.openApi2(IN_JSON);
     OpenApi2Merger merger =
         new OpenApi2Merger(
             OpenApi2Json.definitions(own.part()),

@@ -275,12 +275,12 @@ class DocumentNegotiationTest {
 
   @Test
   void serversWithTheSameApiShareTheirDocuments() {
-    BuiltInDocuments documents = BuiltInDocuments.of(CATALOG);
+    BuiltInOpenApi documents = BuiltInOpenApi.of(CATALOG);
     ResourceCatalog older = BuiltInApis.of(KubernetesRelease.of("1.35").defaults()).catalog();
     CachedDocument document = CachedDocument.of(Value.of("a"));
 
-    assertThat(BuiltInDocuments.of(BuiltInApis.catalog())).isSameAs(documents);
-    assertThat(BuiltInDocuments.of(older)).isNotSameAs(documents);
+    assertThat(BuiltInOpenApi.of(BuiltInApis.catalog())).isSameAs(documents);
+    assertThat(BuiltInOpenApi.of(older)).isNotSameAs(documents);
     assertThat(CachedDocument.of(Value.of("a"))).isSameAs(document);
     assertThat(CachedDocument.of(Value.of("b"))).isNotSameAs(document);
   }

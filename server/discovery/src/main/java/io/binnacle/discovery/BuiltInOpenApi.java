@@ -12,9 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The encoded OpenAPI documents of the built-in resources, which take several megabytes. They are
 /// created on first use, once for all servers of the process that have the same API. Thread-safe.
-final class BuiltInDocuments {
-  private static final SharedValues<ResourceCatalog, BuiltInDocuments> SHARED =
-      new SharedValues<>();
+final class BuiltInOpenApi {
+  private static final SharedValues<ResourceCatalog, BuiltInOpenApi> SHARED = new SharedValues<>();
 
   private final OpenApiDocuments documents;
   private final SortedSet<String> names;
@@ -27,14 +26,14 @@ final class BuiltInDocuments {
   /// @param part its `paths` and `definitions`, encoded
   record OpenApi2(ObjectValue otherMembers, Part part) {}
 
-  private BuiltInDocuments(ResourceCatalog builtIn) {
+  private BuiltInOpenApi(ResourceCatalog builtIn) {
     this.documents = new OpenApiDocuments(builtIn);
     this.names = Collections.unmodifiableSortedSet(documents.names());
   }
 
   /// @param builtIn the catalog of the built-in resources
-  static BuiltInDocuments of(ResourceCatalog builtIn) {
-    return SHARED.get(builtIn, () -> new BuiltInDocuments(builtIn));
+  static BuiltInOpenApi of(ResourceCatalog builtIn) {
+    return SHARED.get(builtIn, () -> new BuiltInOpenApi(builtIn));
   }
 
   /// See [OpenApiDocuments#names].
