@@ -97,18 +97,18 @@ final class SchemaRules {
       return;
     }
     // An update may keep what a new CRD must not have.
-    Optional<ValidSchemas.Key> key =
+    Optional<ValidatedCrdSchemas.Key> key =
         isNewCrd
             ? Optional.of(
-                ValidSchemas.Key.of(schema.features(), options, hasStatus, schema.object()))
+                ValidatedCrdSchemas.Key.of(schema.features(), options, hasStatus, schema.object()))
             : Optional.empty();
-    if (key.filter(ValidSchemas::contains).isPresent()) {
+    if (key.filter(ValidatedCrdSchemas::contains).isPresent()) {
       return;
     }
     List<FieldError> errors = errors(schema, hasStatus, unchanged);
     errors.forEach(validation::report);
     if (errors.isEmpty()) {
-      key.ifPresent(ValidSchemas::add);
+      key.ifPresent(ValidatedCrdSchemas::add);
     }
   }
 

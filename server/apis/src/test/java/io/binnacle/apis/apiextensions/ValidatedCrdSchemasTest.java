@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ValidSchemasTest {
+class ValidatedCrdSchemasTest {
   private static final KubernetesFeatures FEATURES = KubernetesRelease.DEFAULT.defaults();
   private static final SchemaValidationOptions OPTIONS = SchemaValidationOptions.forCreate();
 
@@ -23,8 +23,8 @@ class ValidSchemasTest {
 
     assertThat(errors(schema, /* hasStatus= */ false)).isEmpty();
     assertThat(
-            ValidSchemas.contains(
-                ValidSchemas.Key.of(FEATURES, OPTIONS, /* hasStatus= */ false, schema)))
+            ValidatedCrdSchemas.contains(
+                ValidatedCrdSchemas.Key.of(FEATURES, OPTIONS, /* hasStatus= */ false, schema)))
         .isTrue();
     assertThat(errors(schema, /* hasStatus= */ true)).hasSize(1);
   }

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /// Remembers the schemas of new CRDs that had no errors. Checking a schema compiles all its CEL
 /// rules, and a test suite installs the same CRDs in each of its control planes. Thread-safe.
-final class ValidSchemas {
+final class ValidatedCrdSchemas {
   private static final int MAX_SCHEMAS = 1_000;
 
   private static final Set<Key> KEYS =
@@ -31,7 +31,7 @@ final class ValidSchemas {
     }
   }
 
-  private ValidSchemas() {}
+  private ValidatedCrdSchemas() {}
 
   static boolean contains(Key key) {
     return KEYS.contains(key);
