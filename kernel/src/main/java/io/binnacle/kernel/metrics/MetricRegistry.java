@@ -175,7 +175,8 @@ public final class MetricRegistry {
       } else if (reportedDuplicates.add(nameOf(other))) {
         LOG.atWarn()
             .addKeyValue("metric", nameOf(other))
-            .log("a metric has the name of a built-in one; omitting it");
+            .log(
+                "a metric has the name of a built-in one and is omitted; rename it in the plugin that registers it");
       }
     }
     return new MetricSnapshots(snapshots);

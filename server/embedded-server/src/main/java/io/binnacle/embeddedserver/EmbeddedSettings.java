@@ -109,7 +109,9 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
       ServerOptions options =
           ServerSettings.of(configuration, data, Optional.empty(), extensions, plugins);
       for (String warning : options.manifests().warnings()) {
-        LOG.atWarn().addKeyValue("warning", warning).log("manifests read with a warning");
+        LOG.atWarn()
+            .addKeyValue("warning", warning)
+            .log("manifests read with a warning; check the files of --manifests");
       }
       return new EmbeddedSettings(options, plugins);
     } catch (SpiException | RuntimeException e) {

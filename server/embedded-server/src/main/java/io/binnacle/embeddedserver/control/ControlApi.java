@@ -93,7 +93,9 @@ public final class ControlApi implements AutoCloseable {
     } catch (ClosedSelectorException _) {
       // No client has connected.
     } catch (IOException | RuntimeException e) {
-      LOG.atError().setCause(e).log("cannot start the control API");
+      LOG.atError()
+          .setCause(e)
+          .log("cannot start the control API; fix the cause, and run the command again");
       // Otherwise the clients would wait forever.
       close();
     }

@@ -89,7 +89,9 @@ final class ServerRun {
       peers.check(extensions.storage(), plugins);
       StartupManifests manifests = ServerSettings.manifests(configuration);
       for (String warning : manifests.warnings()) {
-        LOG.atWarn().addKeyValue("warning", warning).log("manifests read with a warning");
+        LOG.atWarn()
+            .addKeyValue("warning", warning)
+            .log("manifests read with a warning; check the files of --manifests");
       }
       FreePortCheck.run(configuration, peers.listensForPeers());
       return serve(configuration, environment, plugins, extensions, peers, manifests, shutdown);
