@@ -16,6 +16,10 @@ import (
 const (
 	quiescenceTimeout = 30 * time.Second
 	reportLines       = 200
+
+	// longestWait is the longest wait for quiescence that the control API accepts. It is also ample
+	// for the work that a new time causes.
+	longestWait = time.Hour
 )
 
 // A ControlPlane belongs to the test that created it or attached to it. A method that fails ends
@@ -73,7 +77,7 @@ func (c *ControlPlane) Now() time.Time {
 // test's own process, such as those of RequeueAfter, are not affected.
 func (c *ControlPlane) Advance(duration time.Duration) {
 	c.t.Helper()
-	c.must("advance the clock", http.MethodPost, "/clock/advance", fields{"seconds": duration.Seconds()}, nil)
+	c.await("advance the clock", longestWait, "/clock/advance", fields{"seconds": duration.Seconds()}, nil)
 }
 
 // AwaitQuiescence waits until the control plane has finished all requests, sent all watch events,
@@ -90,7 +94,7 @@ func (c *ControlPlane) AwaitQuiescence() {
 func (c *ControlPlane) QuiescentWithin(timeout time.Duration) bool {
 	c.t.Helper()
 	var result struct{ Quiescent bool }
-	c.must("wait for quiescence", http.MethodPost, "/quiescence", fields{"timeoutSeconds": timeout.Seconds()}, &result)
+	c.await("wait for quiescence", timeout, "/quiescence", fields{"timeoutSeconds": timeout.Seconds()}, &result)
 	return result.Quiescent
 }
 
@@ -198,6 +202,13 @@ func (c *ControlPlane) call(method, path string, body, result any) error {
 func (c *ControlPlane) must(action, method, path string, body, result any) {
 	c.t.Helper()
 	check(c.t, action, c.call(method, path, body, result))
+}
+
+// await posts a request to which the host responds only after it has waited for up to wait.
+func (c *ControlPlane) await(action string, wait time.Duration, path string, body, result any) {
+	c.t.Helper()
+	timeout := responseTimeout + min(max(wait, 0), longestWait)
+	check(c.t, action, c.host.callWithin(timeout, http.MethodPost, c.description.path()+path, body, result))
 }
 
 // writeFiles returns a new temporary directory with these files.

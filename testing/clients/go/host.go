@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"os/exec"
 	"strings"
 	"sync"
+	"time"
 )
 
 const (
@@ -20,6 +22,7 @@ const (
 	tokenVariable   = "BINNACLE_CONTROL_TOKEN"
 	versionVariable = "BINNACLE_KUBERNETES_VERSION"
 	controlPlanes   = "/v1/control-planes"
+	responseTimeout = 2 * time.Minute
 
 	// holder is the command of a host that this package starts. It ends with its standard input,
 	// which the operating system closes when this process exits.
@@ -117,6 +120,10 @@ func (h *host) output() string {
 
 // call sends a request to the control API. The body and the result may be nil.
 func (h *host) call(method, path string, body, result any) error {
+	return h.callWithin(responseTimeout, method, path, body, result)
+}
+
+func (h *host) callWithin(timeout time.Duration, method, path string, body, result any) error {
 	var content []byte
 	if body != nil {
 		var err error
@@ -124,7 +131,9 @@ func (h *host) call(method, path string, body, result any) error {
 			return err
 		}
 	}
-	request, err := http.NewRequest(method, h.url+controlPlanes+path, bytes.NewReader(content))
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, method, h.url+controlPlanes+path, bytes.NewReader(content))
 	if err != nil {
 		return fmt.Errorf("%s: %w", urlVariable, err)
 	}
@@ -133,6 +142,9 @@ func (h *host) call(method, path string, body, result any) error {
 		request.Header.Set("Content-Type", "application/json")
 	}
 	response, err := client.Do(request)
+	if errors.Is(err, context.DeadlineExceeded) {
+		return fmt.Errorf("the host did not respond within %v%s", timeout, h.output())
+	}
 	if err != nil {
 		return fmt.Errorf("cannot reach the host: %w%s", err, h.output())
 	}

@@ -6,6 +6,8 @@ import { KubeConfig } from '@kubernetes/client-node';
 
 // Unlike fetch and the global agent, a new agent never uses a proxy, which would see the token.
 const agent = new Agent();
+// Raise this if a test waits longer for quiescence or for the clock.
+const timeoutMilliseconds = 120_000;
 
 async function call(method, path, body) {
   const { BINNACLE_CONTROL_URL: url, BINNACLE_CONTROL_TOKEN: token } = process.env;
@@ -13,8 +15,9 @@ async function call(method, path, body) {
     throw new Error('BINNACLE_CONTROL_URL is not set. Run the tests with `binnacle with-cluster -- COMMAND`.');
   }
   const headers = { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' };
+  const signal = AbortSignal.timeout(timeoutMilliseconds);
   const response = await new Promise((resolve, reject) => {
-    request(`${url}/v1/control-planes/${path}`, { method, headers, agent }, resolve)
+    request(`${url}/v1/control-planes/${path}`, { method, headers, agent, signal }, resolve)
       .on('error', reject)
       .end(JSON.stringify(body));
   });

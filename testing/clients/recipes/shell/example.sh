@@ -6,7 +6,7 @@ set -euo pipefail
 # Usage: control PATH [JSON]
 # The token goes through standard input, because other users can read a process's arguments.
 control() {
-  curl --silent --show-error --fail-with-body --noproxy '*' --header @- ${2:+--json "$2"} \
+  curl --silent --show-error --fail-with-body --max-time 120 --noproxy '*' --header @- ${2:+--json "$2"} \
     "$BINNACLE_CONTROL_URL/v1/control-planes/default/$1" <<< "Authorization: Bearer $BINNACLE_CONTROL_TOKEN"
 }
 

@@ -1,11 +1,15 @@
 //! Gives each test its own control plane. Run the tests with `binnacle with-cluster -- cargo test`.
-//! Needs the crates `http`, `kube` and `serde_json`.
+//! Needs the crates `http`, `kube`, `serde_json` and `tokio`.
 
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
 use serde_json::{Value, json};
+use std::time::Duration;
 
 pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+/// Raise this if a test waits longer for quiescence or for the clock.
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 pub struct ControlPlane {
     /// The administrator's client.
@@ -44,6 +48,7 @@ async fn call(method: &str, path: &str, body: Value) -> Result<Value> {
         .uri(format!("/v1/control-planes/{path}"))
         .header("Content-Type", "application/json")
         .body(if body.is_null() { Vec::new() } else { serde_json::to_vec(&body)? })?;
-    let text = Client::try_from(config)?.request_text(request).await?;
+    let client = Client::try_from(config)?;
+    let text = tokio::time::timeout(TIMEOUT, client.request_text(request)).await??;
     Ok(if text.is_empty() { Value::Null } else { serde_json::from_str(&text)? })
 }
