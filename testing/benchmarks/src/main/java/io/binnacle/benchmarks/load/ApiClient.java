@@ -175,8 +175,8 @@ final class ApiClient implements AutoCloseable {
     HttpResponse<Void> response =
         await(
             request.timeout(TIMEOUT).GET().build(),
-            BodyHandlers.ofByteArrayConsumer(
-                part -> part.ifPresent(buffer -> bytes[0] += buffer.length)));
+            BodyHandlers.fromSubscriber(
+                new BufferSubscriber(buffer -> bytes[0] += buffer.remaining())));
     if (response.statusCode() != 200) {
       throw new IllegalStateException("GET " + path + ": " + response.statusCode());
     }

@@ -23,7 +23,7 @@ final class BufferSubscriber implements Flow.Subscriber<List<ByteBuffer>> {
     buffers.forEach(consumer);
   }
 
-  /// Does nothing: [WatchLoad] notices when events are missing.
+  /// Does nothing: the HTTP client also fails the request.
   @Override
   public void onError(Throwable failure) {}
 
