@@ -1,17 +1,19 @@
 package io.binnacle.controllers.common;
 
+import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Makes API calls in parallel, so that the store writes their changes to disk together. Each
-/// method returns when all its calls have ended.
+/// method returns when all its calls have ended. Unlike with `ControllerClient.writeAll`, a call
+/// may send several requests, or fail for a reason of its own.
 public final class ConcurrentCalls {
   /// More parallel calls would only take more memory.
   private static final int MAX_THREADS = 500;
@@ -37,39 +39,26 @@ public final class ConcurrentCalls {
     }
   }
 
-  /// Makes a call for each item, hundreds of them at the same time.
+  /// Makes a call for each item, many of them at the same time.
   public static <T> Outcome forEach(Collection<T> items, Call<T> call) throws InterruptedException {
+    List<T> indexed = List.copyOf(items);
     AtomicInteger succeeded = new AtomicInteger();
-    AtomicReference<Optional<SpiException>> failure = new AtomicReference<>(Optional.empty());
-    List<Thread> threads = new ArrayList<>();
-    for (T item : items) {
-      if (threads.size() == MAX_THREADS) {
-        await(threads);
-      }
-      threads.add(
-          Thread.ofVirtual()
-              .name("controller-call")
-              .start(
-                  () -> {
-                    try {
-                      call.run(item);
-                      succeeded.incrementAndGet();
-                    } catch (SpiException e) {
-                      failure.compareAndSet(Optional.empty(), Optional.of(e));
-                    } catch (RuntimeException | LinkageError defect) {
-                      failure.compareAndSet(Optional.empty(), Optional.of(failureOf(defect)));
-                    }
-                  }));
-    }
-    await(threads);
-    return new Outcome(succeeded.get(), failure.get());
-  }
-
-  private static void await(List<Thread> threads) throws InterruptedException {
-    for (Thread thread : threads) {
-      thread.join();
-    }
-    threads.clear();
+    AtomicReference<@Nullable SpiException> failure = new AtomicReference<>();
+    ParallelLoop.run(
+        "controller-call",
+        indexed.size(),
+        MAX_THREADS,
+        index -> {
+          try {
+            call.run(indexed.get(index));
+            succeeded.incrementAndGet();
+          } catch (SpiException e) {
+            failure.compareAndSet(null, e);
+          } catch (RuntimeException | LinkageError defect) {
+            failure.compareAndSet(null, failureOf(defect));
+          }
+        });
+    return new Outcome(succeeded.get(), Optional.ofNullable(failure.get()));
   }
 
   private static SpiException failureOf(Throwable defect) {

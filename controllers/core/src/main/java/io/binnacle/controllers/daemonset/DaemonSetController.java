@@ -5,6 +5,8 @@ import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.PodControl;
+import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadPacer.Turn;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.kinds.meta.Selectors;
@@ -43,6 +45,7 @@ public final class DaemonSetController implements TypedController {
   private final RevisionHistory<DaemonSet> history;
   private final FailedPodBackoff backoff = new FailedPodBackoff();
   private final Clock clock;
+  private final WorkloadPacer pacer;
   private final RetryLimit retryLimit = new RetryLimit();
 
   public DaemonSetController(PluginContext context) {
@@ -57,18 +60,25 @@ public final class DaemonSetController implements TypedController {
             set -> set.spec().template(),
             set -> set.status().collisionCount().orElse(0));
     this.clock = context.clock();
+    this.pacer = new WorkloadPacer(clock);
   }
 
   @Override
   public void setQueue(ReconcileQueue queue) {
     retryLimit.setQueue(queue);
+    pacer.setQueue(queue);
+  }
+
+  @Override
+  public int workers() {
+    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(DaemonSet.TYPE),
-        refManager.trigger(DaemonSetController::selectorOf),
+        pacer.ofOwned(refManager.trigger(DaemonSetController::selectorOf)),
         history.trigger(DaemonSetController::selectorOf),
         Triggers.onChange(Node.TYPE, this::affectedByNode));
   }
@@ -102,12 +112,24 @@ public final class DaemonSetController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
+    try (Turn turn = pacer.begin(key)) {
+      return reconcile(key, turn, client);
+    }
+  }
+
+  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+      throws SpiException, InterruptedException {
     Optional<DaemonSet> found =
         daemonSets.get(key).filter(daemonSet -> !daemonSet.isBeingDeleted());
     if (found.isEmpty()) {
       return new Result.Done();
     }
     DaemonSet daemonSet = found.get();
+    boolean hasNewSpec =
+        daemonSet.status().observedGeneration() < daemonSet.metadata().generation();
+    if (hasNewSpec && !turn.tryTake()) {
+      return new Result.Done();
+    }
     PodControl podControl = new PodControl(client, daemonSet);
     LabelSelector selector = selectorOf(daemonSet);
     if (selector.isEmpty()) {

@@ -4,11 +4,14 @@ import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
+import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadPacer.Turn;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
@@ -33,6 +36,7 @@ public final class DeploymentController implements TypedController {
   private final ControllerRefManager<ReplicaSet, Pod> podRefManager;
   private final KubernetesFeatures features;
   private final Clock clock;
+  private final WorkloadPacer pacer;
 
   public DeploymentController(PluginContext context) {
     this.deployments = TypedInformer.of(context, Deployment.TYPE);
@@ -42,13 +46,24 @@ public final class DeploymentController implements TypedController {
         new ControllerRefManager<>(replicaSets, TypedInformer.of(context, Pod.TYPE));
     this.features = context.kubernetesFeatures();
     this.clock = context.clock();
+    this.pacer = new WorkloadPacer(clock);
+  }
+
+  @Override
+  public void setQueue(ReconcileQueue queue) {
+    pacer.setQueue(queue);
+  }
+
+  @Override
+  public int workers() {
+    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Deployment.TYPE),
-        refManager.trigger(DeploymentController::selectorOf),
+        pacer.ofOwned(refManager.trigger(DeploymentController::selectorOf)),
         Triggers.onChange(Pod.TYPE, this::affectedByPod));
   }
 
@@ -78,11 +93,23 @@ public final class DeploymentController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
+    try (Turn turn = pacer.begin(key)) {
+      return reconcile(key, turn, client);
+    }
+  }
+
+  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+      throws SpiException, InterruptedException {
     Optional<Deployment> found = deployments.get(key);
     if (found.isEmpty()) {
       return new Result.Done();
     }
     Deployment deployment = found.get().withTypeMeta();
+    boolean hasNewSpec =
+        deployment.status().observedGeneration() < deployment.metadata().generation();
+    if (hasNewSpec && !turn.tryTake()) {
+      return new Result.Done();
+    }
     Instant now = clock.instant();
     try {
       ReplicaSets owned =

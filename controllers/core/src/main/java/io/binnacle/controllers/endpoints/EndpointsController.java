@@ -2,6 +2,7 @@ package io.binnacle.controllers.endpoints;
 
 import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.BatchPeriod;
+import io.binnacle.controllers.common.InitialSync;
 import io.binnacle.controllers.common.service.EndpointSubsets;
 import io.binnacle.controllers.common.service.ServicePods;
 import io.binnacle.controllers.common.service.TriggerTimes;
@@ -41,6 +42,7 @@ public final class EndpointsController implements TypedController {
   private static final ObjectKey LEFTOVERS = new ObjectKey("", "leftovers");
 
   private final BatchPeriod batches;
+  private final InitialSync initialSync = new InitialSync();
   private final TypedInformer<Service> services;
   private final TypedInformer<Endpoints> endpoints;
   private final ServicePods servicePods;
@@ -53,17 +55,10 @@ public final class EndpointsController implements TypedController {
   public record Settings(@Default("0s") Duration endpointUpdatesBatchPeriod) {}
 
   public EndpointsController(Settings settings, PluginContext context) {
-    this.batches = new BatchPeriod(settings.endpointUpdatesBatchPeriod());
+    this.batches = new BatchPeriod(settings.endpointUpdatesBatchPeriod(), context.clock());
     this.services = TypedInformer.of(context, Service.TYPE);
     this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
     this.servicePods = new ServicePods(TypedInformer.of(context, Pod.TYPE), services);
-  }
-
-  /// Few, so that on a busy server one write covers the changes of several pods. Upstream gets that
-  /// effect from its limit of 20 requests a second.
-  @Override
-  public int workers() {
-    return 2;
   }
 
   @Override
@@ -77,8 +72,9 @@ public final class EndpointsController implements TypedController {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Service.TYPE),
-        Triggers.onChange(
-            Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after))),
+        initialSync.skip(
+            Triggers.onChange(
+                Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after)))),
         Triggers.onChange(Endpoints.TYPE, this::affectedBy));
   }
 
@@ -104,6 +100,7 @@ public final class EndpointsController implements TypedController {
 
   @Override
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    initialSync.end();
     if (key.equals(LEFTOVERS)) {
       queueLeftovers();
       return new Result.Done();

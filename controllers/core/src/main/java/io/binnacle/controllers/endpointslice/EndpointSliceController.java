@@ -1,6 +1,7 @@
 package io.binnacle.controllers.endpointslice;
 
 import io.binnacle.controllers.common.BatchPeriod;
+import io.binnacle.controllers.common.InitialSync;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.common.service.ManagedSlices;
@@ -33,6 +34,7 @@ import java.util.Optional;
 public final class EndpointSliceController implements TypedController {
   private final int capacity;
   private final BatchPeriod batches;
+  private final InitialSync initialSync = new InitialSync();
   private final TypedInformer<Service> services;
   private final TypedInformer<Node> nodes;
   private final PodsByNode podsByNode;
@@ -45,7 +47,7 @@ public final class EndpointSliceController implements TypedController {
       throws SpiException {
     settings.check();
     this.capacity = settings.maxEndpointsPerSlice();
-    this.batches = new BatchPeriod(settings.endpointsliceUpdatesBatchPeriod());
+    this.batches = new BatchPeriod(settings.endpointsliceUpdatesBatchPeriod(), context.clock());
     TypedInformer<Pod> pods = TypedInformer.of(context, Pod.TYPE);
     this.services = TypedInformer.of(context, Service.TYPE);
     this.nodes = TypedInformer.of(context, Node.TYPE);
@@ -65,9 +67,10 @@ public final class EndpointSliceController implements TypedController {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Service.TYPE),
-        Triggers.onChange(
-            Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after))),
-        Triggers.of(EndpointSlice.TYPE, slices::serviceOf),
+        initialSync.skip(
+            Triggers.onChange(
+                Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after)))),
+        batches.delayUpdates(Triggers.of(EndpointSlice.TYPE, slices::serviceOf)),
         Triggers.onChange(Node.TYPE, this::affectedByNode));
   }
 
@@ -75,8 +78,9 @@ public final class EndpointSliceController implements TypedController {
   private Collection<ObjectKey> affectedByNode(Optional<Node> before, Optional<Node> after) {
     List<ObjectKey> affected = new ArrayList<>(topologyHints.affectedByNode(before, after));
     boolean isUpdate = before.isPresent() && after.isPresent();
-    if (!isUpdate
-        || !before.flatMap(ZoneShares::zoneOf).equals(after.flatMap(ZoneShares::zoneOf))) {
+    boolean keepsZone =
+        isUpdate && before.flatMap(ZoneShares::zoneOf).equals(after.flatMap(ZoneShares::zoneOf));
+    if (!keepsZone && initialSync.isOver()) {
       String name = after.or(() -> before).map(Node::name).orElse("");
       podsByNode.on(name).forEach(pod -> affected.addAll(servicePods.servicesOf(pod)));
     }
@@ -86,6 +90,7 @@ public final class EndpointSliceController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
+    initialSync.end();
     Optional<Service> found = services.get(key);
     if (found.isEmpty()) {
       triggerTimes.forget(key);

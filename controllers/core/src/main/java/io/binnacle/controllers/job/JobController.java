@@ -4,6 +4,8 @@ import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
+import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadPacer.Turn;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -40,6 +42,7 @@ public final class JobController implements TypedController {
   private final ControllerRefManager<Job, Pod> refManager;
   private final KubernetesFeatures features;
   private final Clock clock;
+  private final WorkloadPacer pacer;
   private final RetryLimit retryLimit = new RetryLimit();
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
 
@@ -53,19 +56,26 @@ public final class JobController implements TypedController {
     this.refManager = new ControllerRefManager<>(jobs, pods).withFinalizer(TrackingFinalizer.NAME);
     this.features = context.kubernetesFeatures();
     this.clock = context.clock();
+    this.pacer = new WorkloadPacer(clock);
   }
 
   @Override
   public void setQueue(ReconcileQueue queue) {
     retryLimit.setQueue(queue);
+    pacer.setQueue(queue);
+  }
+
+  @Override
+  public int workers() {
+    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Job.TYPE),
-        refManager.trigger(JobController::selectorOf),
-        Triggers.of(Pod.TYPE, TrackingFinalizer::jobOf));
+        pacer.ofOwned(refManager.trigger(JobController::selectorOf)),
+        pacer.batched(Triggers.of(Pod.TYPE, TrackingFinalizer::jobOf)));
   }
 
   private static LabelSelector selectorOf(Job job) {
@@ -75,6 +85,13 @@ public final class JobController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
+    try (Turn turn = pacer.begin(key)) {
+      return reconcile(key, turn, client);
+    }
+  }
+
+  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+      throws SpiException, InterruptedException {
     Optional<Job> found = jobs.get(key);
     Optional<Job> running = found.filter(JobController::needsFinalizers);
     releaseOrphans(key, running, client);
@@ -83,6 +100,10 @@ public final class JobController implements TypedController {
       return new Result.Done();
     }
     Job job = running.get();
+    boolean isStarting = job.status().startTime().isEmpty() && !job.spec().suspend().orElse(false);
+    if (isStarting && !turn.tryTake()) {
+      return new Result.Done();
+    }
     List<Pod> pods = refManager.claim(job, selectorOf(job), client);
     String uid = job.uid();
     Backoff backoff =

@@ -7,6 +7,8 @@ import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.PodControl;
+import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadPacer.Turn;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -18,7 +20,6 @@ import io.binnacle.views.ApiObject;
 import io.binnacle.views.ResourceObject;
 import io.binnacle.views.ResourceType;
 import io.binnacle.views.apps.v1.ReplicaSet;
-import io.binnacle.views.apps.v1.ReplicaSetSpec;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedController;
@@ -41,15 +42,17 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
   /// How many pods one reconciliation may create or delete, as upstream's `BurstReplicas`.
   private static final int BURST = 500;
 
-  /// Each reconciliation reads all pods of the set. A very large set may therefore change this part
-  /// of them at once, so that the cost per pod does not grow with its size.
+  /// A reconciliation that has read all pods of a very large set may change this part of them at
+  /// once, so that the cost per pod does not grow with its size.
   private static final int BURST_PART_OF_SET = 10;
 
   private final TypedInformer<O> owners;
   private final Function<O, LabelSelector> selectorOf;
   private final ControllerRefManager<O, Pod> refManager;
+  private final ReplicaCounter counter;
   private final boolean reportsTerminating;
   private final Clock clock;
+  private final WorkloadPacer pacer;
   private final RetryLimit retryLimit = new RetryLimit();
 
   public static TypedController ofReplicaSets(PluginContext context) {
@@ -67,50 +70,90 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
     this.owners = TypedInformer.of(context, type);
     this.selectorOf = selectorOf;
     this.refManager = new ControllerRefManager<>(owners, TypedInformer.of(context, Pod.TYPE));
+    this.counter = new ReplicaCounter(type.kind().kind());
     this.reportsTerminating =
         type.equals(ReplicaSet.TYPE)
             && FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS.isEnabledIn(
                 context.kubernetesFeatures());
     this.clock = context.clock();
+    this.pacer = new WorkloadPacer(clock);
   }
 
   @Override
   public void setQueue(ReconcileQueue queue) {
     retryLimit.setQueue(queue);
+    pacer.setQueue(queue);
+  }
+
+  @Override
+  public int workers() {
+    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return List.of(Triggers.self(owners.type()), refManager.trigger(selectorOf));
+    ChangeTrigger.Keys ownersOfPod = pacer.ofOwned(refManager.trigger(selectorOf)).keys();
+    return List.of(
+        Triggers.self(owners.type()),
+        Triggers.onChange(
+            Pod.TYPE,
+            (before, after) ->
+                counter.update(before, after)
+                        || after.filter(ReplicaSetController::isOrphan).isPresent()
+                    ? ownersOfPod.of(before.map(Pod::json), after.map(Pod::json))
+                    : List.of()));
+  }
+
+  private static boolean isOrphan(Pod pod) {
+    return pod.controllerRef().isEmpty();
   }
 
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
+      throws SpiException, InterruptedException {
+    try (Turn turn = pacer.begin(key)) {
+      return reconcile(key, turn, client);
+    }
+  }
+
+  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
       throws SpiException, InterruptedException {
     Optional<O> stored = owners.get(key);
     if (stored.isEmpty()) {
       return new Result.Done();
     }
     O owner = stored.get();
+    ReplicaSet set = ReplicaSet.of(owner.json());
     LabelSelector selector = selectorOf.apply(owner);
-    // Pods that have ended or are being deleted keep the owner that they have, or none.
-    List<Pod> claimed =
-        refManager.claim(
-            owner,
-            pod ->
-                Pods.isActive(pod) ? selector.selects(pod.json()) : pod.controllerRef().isPresent(),
-            client);
-    List<Pod> active = claimed.stream().filter(Pods::isActive).toList();
+    Replicas counted = counter.of(owner);
+    Optional<List<Pod>> pods =
+        mustReadPods(set, selector, counted)
+            ? Optional.of(claim(owner, selector, client))
+            : Optional.empty();
+    int active = pods.map(Replicas::of).orElse(counted).active();
+    int missing = owner.isBeingDeleted() ? 0 : set.spec().replicas().orElse(0) - active;
+    boolean mustWait = missing != 0 && !turn.tryTake();
+    if (mustWait && active == 0 && set.status().observedGeneration() == 0) {
+      return new Result.Done(); // There is nothing to report yet.
+    }
     Optional<SpiException> failure =
-        owner.isBeingDeleted() ? Optional.empty() : scale(owner, active, client);
+        mustWait ? Optional.empty() : scale(owner, missing, pods.orElse(List.of()), client);
+
     Instant now = clock.instant();
-    ReplicaStatus status = new ReplicaStatus(ReplicaSet.of(owner.json()), active, now);
-    long terminating =
-        claimed.stream().filter(pod -> isTerminating(pod) && selector.selects(pod.json())).count();
-    Optional<Integer> reported = Optional.of((int) terminating).filter(_ -> reportsTerminating);
-    O updated = owners.type().view(status.update(reported, failure).json());
-    if (!updated.equals(owner)) {
-      client.updateStatus(updated);
+    // Scaling can take seconds, so the pods are counted again where that is free.
+    Replicas replicas = pods.map(Replicas::of).orElseGet(() -> counter.of(owner));
+    ReplicaStatus status =
+        new ReplicaStatus(
+            set,
+            replicas.selectedBy(selector),
+            notYetAvailable(set, pods.orElse(List.of()), now),
+            now);
+    ReplicaSet reported =
+        mustWait
+            ? status.withCounts(reportsTerminating)
+            : status.update(reportsTerminating, failure);
+    if (!reported.equals(set)) {
+      client.updateStatus(owners.type().view(reported.json()));
     }
     Optional<Duration> delay = status.nextAvailability().map(time -> Duration.between(now, time));
     if (failure.isPresent()) {
@@ -120,29 +163,48 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
     return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);
   }
 
-  private static boolean isTerminating(Pod pod) {
-    return pod.isBeingDeleted() && !Pods.hasEnded(pod);
+  /// Whether the numbers of pods are not enough: some must be deleted, released or adopted, or
+  /// their availability depends on when each became ready.
+  private boolean mustReadPods(ReplicaSet set, LabelSelector selector, Replicas counted) {
+    return counted.active() > set.spec().replicas().orElse(0)
+        || set.spec().minReadySeconds() > 0
+        || counted.selectedBy(selector).active() < counted.active()
+        || refManager.orphans(set.namespace()).stream()
+            .anyMatch(pod -> selector.selects(pod.json()));
+  }
+
+  /// Pods that have ended or are being deleted keep the owner that they have, or none.
+  private List<Pod> claim(O owner, LabelSelector selector, TypedClient client) throws SpiException {
+    return refManager.claim(
+        owner, pod -> Pods.isActive(pod) ? selector.selects(pod.json()) : !isOrphan(pod), client);
+  }
+
+  private static List<Pod> notYetAvailable(ReplicaSet set, List<Pod> pods, Instant now) {
+    return pods.stream()
+        .filter(pod -> Pods.isActive(pod) && Pods.isReady(pod))
+        .filter(pod -> !Pods.isAvailable(pod, set.spec().minReadySeconds(), now))
+        .toList();
   }
 
   /// Creates missing pods, or deletes those that are too many.
   ///
+  /// @param missing negative if there are too many
+  /// @param pods the owner's pods, if they have been read
   /// @return the first failure
-  private Optional<SpiException> scale(O owner, List<Pod> active, TypedClient client)
+  private Optional<SpiException> scale(O owner, int missing, List<Pod> pods, TypedClient client)
       throws InterruptedException {
-    ReplicaSetSpec spec = ReplicaSet.of(owner.json()).spec();
-    int missing = spec.replicas().orElse(0) - active.size();
-    int maxChanges = Math.max(BURST, active.size() / BURST_PART_OF_SET);
-    PodControl pods = new PodControl(client, owner);
+    int maxChanges = Math.max(BURST, pods.size() / BURST_PART_OF_SET);
+    PodControl control = new PodControl(client, owner);
     if (missing > 0) {
-      Pod pod = PodControl.podOf(spec.template(), owner);
-      return ConcurrentCalls.slowStart(Math.min(missing, maxChanges), _ -> pods.create(pod))
+      Pod pod = PodControl.podOf(ReplicaSet.of(owner.json()).spec().template(), owner);
+      return ConcurrentCalls.slowStart(Math.min(missing, maxChanges), _ -> control.create(pod))
           .failure();
     }
     if (missing < 0) {
       List<Pod> surplus =
           new DeletionOrder(relatedPods(owner), clock.instant())
-              .first(Math.min(-missing, maxChanges), active);
-      return ConcurrentCalls.forEach(surplus, pods::delete).failure();
+              .first(Math.min(-missing, maxChanges), pods.stream().filter(Pods::isActive).toList());
+      return ConcurrentCalls.forEach(surplus, control::delete).failure();
     }
     return Optional.empty();
   }

@@ -4,6 +4,8 @@ import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
+import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadPacer.Turn;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.kinds.meta.Selectors;
@@ -44,6 +46,7 @@ public final class StatefulSetController implements TypedController {
   private final RevisionHistory<StatefulSet> history;
   private final KubernetesFeatures features;
   private final Clock clock;
+  private final WorkloadPacer pacer;
   private final RetryLimit retryLimit = new RetryLimit();
 
   public StatefulSetController(PluginContext context) {
@@ -59,18 +62,25 @@ public final class StatefulSetController implements TypedController {
             set -> set.status().collisionCount().orElse(0));
     this.features = context.kubernetesFeatures();
     this.clock = context.clock();
+    this.pacer = new WorkloadPacer(clock);
   }
 
   @Override
   public void setQueue(ReconcileQueue queue) {
     retryLimit.setQueue(queue);
+    pacer.setQueue(queue);
+  }
+
+  @Override
+  public int workers() {
+    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(StatefulSet.TYPE),
-        refManager.trigger(StatefulSetController::selectorOf),
+        pacer.ofOwned(refManager.trigger(StatefulSetController::selectorOf)),
         history.trigger(StatefulSetController::selectorOf),
         // A new pod may wait until an old claim is gone.
         Triggers.onChange(
@@ -93,13 +103,24 @@ public final class StatefulSetController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
+    try (Turn turn = pacer.begin(key)) {
+      return reconcile(key, turn, client);
+    }
+  }
+
+  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+      throws SpiException, InterruptedException {
     Optional<StatefulSet> stored = sets.get(key);
     if (stored.isEmpty()) {
       return new Result.Done();
     }
-
+    StatefulSet set = stored.get().withTypeMeta();
+    boolean hasNewSpec = set.status().observedGeneration() < set.metadata().generation();
+    if (hasNewSpec && !turn.tryTake()) {
+      return new Result.Done();
+    }
     try {
-      return reconcile(stored.get().withTypeMeta(), client);
+      return reconcile(set, client);
     } catch (ApiFailure e) {
       if (ApiFailures.isNamespaceTerminating(e)) {
         return new Result.Done();

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,6 +84,17 @@ class ReplicaSetControllerTest {
 
   private static Optional<Long> status(String name, String field) {
     return cluster.get(REPLICA_SETS, name).integer("status", field);
+  }
+
+  @Test
+  void everyReplicaSetGetsItsTurn() {
+    List<String> names = IntStream.range(0, 30).mapToObj(i -> "web-" + i).toList();
+    cluster.withoutWaiting(() -> names.parallelStream().forEach(name -> create(name, 4)));
+    for (String name : names) {
+      eventually(name + " has its pods", () -> status(name, "replicas").equals(Optional.of(4L)));
+      assertThat(status(name, "observedGeneration")).contains(1L);
+    }
+    assertThat(pods()).hasSize(4 * names.size());
   }
 
   @Test

@@ -18,8 +18,9 @@ class ReplicaStatusTest {
   void reportsAFailedDeletionWithTheMessageOfKubernetes() {
     SpiException failure = new SpiException(ErrorKind.CALLER, "Forbidden", "denied");
     ReplicaSet updated =
-        new ReplicaStatus(new ReplicaSet(), List.of(new Pod()), Instant.EPOCH)
-            .update(Optional.of(0), Optional.of(failure));
+        new ReplicaStatus(
+                new ReplicaSet(), Replicas.of(List.of(new Pod())), List.of(), Instant.EPOCH)
+            .update(/* reportsTerminating= */ true, Optional.of(failure));
     assertThat(Conditions.find(updated, "ReplicaFailure").map(Condition::message))
         .contains("unable to delete pods: denied");
   }

@@ -1,0 +1,32 @@
+package io.binnacle.controllers.common;
+
+import io.binnacle.spi.controller.ChangeTrigger;
+import java.util.List;
+
+/// The time before a controller's first reconciliation, in which every existing object counts as a
+/// change. A controller that queues all its own objects then does not have to find out which of
+/// them each pod or node affects. Thread-safe.
+public final class InitialSync {
+  private volatile boolean isOver;
+
+  /// Must be called at the beginning of each reconciliation, before it reads an informer.
+  public void end() {
+    if (!isOver) {
+      isOver = true;
+    }
+  }
+
+  public boolean isOver() {
+    return isOver;
+  }
+
+  /// Returns a trigger that ignores the changes before the first reconciliation.
+  ///
+  /// @param trigger has no side effects, and returns only keys that another trigger returns for the
+  ///   existing objects
+  public ChangeTrigger skip(ChangeTrigger trigger) {
+    return new ChangeTrigger(
+        trigger.resource(),
+        (before, after) -> isOver ? trigger.keys().of(before, after) : List.of());
+  }
+}
