@@ -189,7 +189,9 @@ class ManyWaitingTest {
     begin();
     int count = waiting.sent().startsWith("POST") ? MANY : ENOUGH;
     for (int i = 0; i < count; i++) {
-      Socket socket = served.socket(tls, SMALL_WINDOW);
+      SSLSocket socket = (SSLSocket) served.socket(tls, SMALL_WINDOW);
+      // With TLS 1.3, a client that never reads gets no ticket, so each handshake would be full.
+      socket.setEnabledProtocols(new String[] {"TLSv1.2"});
       clients.add(socket);
       ServedFixture.send(socket, waiting.sent());
     }
