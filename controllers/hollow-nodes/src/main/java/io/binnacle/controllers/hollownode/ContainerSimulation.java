@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 record ContainerSimulation(
     Pod pod, Container spec, Role role, ContainerRules rules, PodRuntime runtime) {
   static final int KILLED = 137;
+  static final String ID_PREFIX = "hollow://";
   private static final String BACKOFF = "CrashLoopBackOff";
   private static final String CONFIG_ERROR = "CreateContainerConfigError";
 
@@ -167,7 +168,7 @@ record ContainerSimulation(
         .withRestartCount(restarts)
         .withImage(image.name())
         .withImageID(image.id())
-        .withContainerID("hollow://" + Sha256.hex(identity(restarts)))
+        .withContainerID(ID_PREFIX + Sha256.hex(identity(restarts)))
         .withStarted(true);
   }
 

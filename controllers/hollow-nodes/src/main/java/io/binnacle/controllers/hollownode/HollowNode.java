@@ -18,10 +18,12 @@ import io.binnacle.views.meta.v1.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 
 /// Builds the Node objects of hollow nodes and updates their status, as a kubelet does.
@@ -111,6 +113,22 @@ record HollowNode(
   ///
   /// @param heartbeat the time of the report
   Node report(Node node, Instant heartbeat) {
+    KubeletAddress kubelet = kubelets.apply(node.name());
+    NodeStatus status =
+        withResources(node)
+            .status()
+            .withConditions(conditions(node, heartbeat))
+            .withAddresses(kubelet.nodeAddresses())
+            .withDaemonEndpoints(
+                new NodeDaemonEndpoints()
+                    .withKubeletEndpoint(new DaemonEndpoint().withPort(kubelet.port())))
+            .withDeclaredFeatures(declaredFeatures());
+    Node reported = node.withStatus(status.withNodeInfo(nodeInfo(node)));
+    return NodeRetirement.isRetired(node) ? NodeRetirement.withoutRoom(reported) : reported;
+  }
+
+  /// Returns the node with the capacity that it reports, and with what is allocatable of it.
+  Node withResources(Node node) {
     // This runs for each new pod, so the quantities are copied without parsing them.
     ObjectValue capacity = node.status().capacity().json();
     Map<String, String> resources = new TreeMap<>(CAPACITY);
@@ -122,18 +140,9 @@ record HollowNode(
     }
     ObjectValue allocatable =
         ObjectValue.builder().putAll(capacity).putAll(node.status().allocatable().json()).build();
-    KubeletAddress kubelet = kubelets.apply(node.name());
-    NodeStatus status =
+    return node.withStatus(
         NodeStatus.of(
-                node.status().json().with("capacity", capacity).with("allocatable", allocatable))
-            .withConditions(conditions(node, heartbeat))
-            .withAddresses(kubelet.nodeAddresses())
-            .withDaemonEndpoints(
-                new NodeDaemonEndpoints()
-                    .withKubeletEndpoint(new DaemonEndpoint().withPort(kubelet.port())))
-            .withDeclaredFeatures(declaredFeatures());
-    Node reported = node.withStatus(status.withNodeInfo(nodeInfo(node)));
-    return NodeRetirement.isRetired(node) ? NodeRetirement.withoutRoom(reported) : reported;
+            node.status().json().with("capacity", capacity).with("allocatable", allocatable)));
   }
 
   private List<String> declaredFeatures() {
@@ -188,7 +197,10 @@ record HollowNode(
 
   private static NodeSystemInfo machineInfo(String name) {
     String id = Sha256.hex(name);
-    String uuid = id.replaceFirst("^(.{8})(.{4})(.{4})(.{4})(.{12}).*$", "$1-$2-$3-$4-$5");
+    String uuid =
+        new UUID(
+                HexFormat.fromHexDigitsToLong(id, 0, 16), HexFormat.fromHexDigitsToLong(id, 16, 32))
+            .toString();
     return new NodeSystemInfo()
         .withMachineID(id.substring(0, 32))
         .withSystemUUID(uuid)

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.InitialSync;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.node.RealNodes;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
@@ -59,6 +60,7 @@ final class HollowNodesController
   private final HollowPods pods;
   private final RequestHandler kubelet;
   private final Clock clock;
+  private final InitialSync initialSync = new InitialSync();
   private volatile Optional<KubeletPorts> ports = Optional.empty();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
@@ -149,7 +151,8 @@ final class HollowNodesController
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.onChange(Node.TYPE, this::affectedByNode),
-        Triggers.onChange(Pod.TYPE, pods::changed),
+        Triggers.onChange(
+            Pod.TYPE, (before, after) -> pods.changed(before, after, !initialSync.isOver())),
         waitingPods(ConfigMap.TYPE, Reference.Kind.CONFIG_MAP),
         waitingPods(Secret.TYPE, Reference.Kind.SECRET));
   }
@@ -169,9 +172,13 @@ final class HollowNodesController
     String name = after.or(() -> before).map(Node::name).orElse("");
     List<ObjectKey> keys = new ArrayList<>();
     keys.add(new ObjectKey("", name));
-    if (becomes(node -> HollowNodes.isHollow(node.json()), before, after)
-        || becomes(NodeRetirement::isRetired, before, after)) {
+    boolean becomesHollow = becomes(node -> HollowNodes.isHollow(node.json()), before, after);
+    boolean retires = becomes(NodeRetirement::isRetired, before, after);
+    if (becomesHollow || retires) {
       keys.add(NodeLeases.key(name));
+    }
+    // At startup, the trigger of pods queues those that a hollow node has work to do for.
+    if (retires || (becomesHollow && initialSync.isOver())) {
       cluster.podsOn(name).forEach(pod -> keys.add(pod.key()));
     }
     if (!allocatable(before).equals(allocatable(after))) {
@@ -203,6 +210,7 @@ final class HollowNodesController
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
+    initialSync.end();
     if (NodeLeases.isKey(key)) {
       return leases.renew(key, client);
     }

@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,7 @@ final class HollowPods {
   private final ReferencedObjects objects;
   private final Clock clock;
   private final ResizeAdmission resizes;
+  private final SettledPods settled;
   private final WaitingPods waiting = new WaitingPods();
   private final PodEventRecorder events = new PodEventRecorder();
   private final AdmittedPods admitted = new AdmittedPods();
@@ -59,19 +61,29 @@ final class HollowPods {
     this.objects = objects;
     this.clock = clock;
     this.resizes = new ResizeAdmission(pods);
+    this.settled = new SettledPods(hostAddress);
   }
 
-  /// Records a change of a pod, and returns the pod's key if it is assigned to a node, and the pods
-  /// for whose resize it may have made room.
-  List<ObjectKey> changed(Optional<Pod> before, Optional<Pod> after) {
+  /// Records a change of a pod, and returns the pod's key if it must be simulated, and the pods for
+  /// whose resize it may have made room.
+  ///
+  /// @param isInitial whether the controller is starting
+  List<ObjectKey> changed(Optional<Pod> before, Optional<Pod> after, boolean isInitial) {
+    Pod pod = after.or(() -> before).orElseThrow();
     String node = before.map(it -> it.spec().nodeName()).orElse("");
     AdmittedPods.Usage usage = admitted.on(node);
     admitted.update(before, after);
-    return Stream.concat(
-            after.or(() -> before).filter(pod -> !pod.spec().nodeName().isEmpty()).stream()
-                .map(Pod::key),
-            usage.equals(admitted.on(node)) ? Stream.empty() : waitingForRoom(node).stream())
-        .toList();
+    // After any other change, the status may be one that somebody else has written.
+    boolean hasOwnStatus = before.map(PodAdmission::isNew).orElse(isInitial);
+    boolean isSettled = hasOwnStatus && after.filter(settled::includes).isPresent();
+    List<ObjectKey> keys = new ArrayList<>();
+    if (!pod.spec().nodeName().isEmpty() && !isSettled) {
+      keys.add(pod.key());
+    }
+    if (!usage.equals(admitted.on(node))) {
+      keys.addAll(waitingForRoom(node));
+    }
+    return keys;
   }
 
   /// Returns the pods of a node whose resize is deferred.
@@ -106,7 +118,7 @@ final class HollowPods {
     Instant now = clock.instant();
     if (PodAdmission.isNew(pod) && !Pods.hasEnded(pod) && !pod.isBeingDeleted()) {
       // A node that has just become hollow has not yet reported what it has.
-      Node reported = hollowNode.report(node.get(), now);
+      Node reported = hollowNode.withResources(node.get());
       Optional<PodAdmission.Rejection> rejection =
           new PodAdmission(ParsedNode.of(reported), admitted.on(pod.spec().nodeName())).check(pod);
       if (rejection.isPresent()) {

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.WriteResult;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedClient;
@@ -81,7 +81,13 @@ final class NodeLeases {
             .filter(
                 node -> renewTime(node).filter(time -> !time.isBefore(scheduledRenewal)).isEmpty())
             .toList();
-    ConcurrentCalls.forEach(due, node -> renew(node, now, client)).check();
+    for (WriteResult<Lease> result : client.writeAll(due, node -> renew(node, now, client))) {
+      // After 404, someone has deleted the Lease: the next attempt creates it.
+      if (result instanceof WriteResult.Failed<Lease>(ApiFailure failure)
+          && failure.status().code() != NOT_FOUND) {
+        throw failure;
+      }
+    }
     return new Result.Again(Duration.between(clock.instant(), scheduledRenewal.plus(INTERVAL)));
   }
 
@@ -97,7 +103,7 @@ final class NodeLeases {
     return Optional.ofNullable(leases.get(node.name())).flatMap(lease -> lease.spec().renewTime());
   }
 
-  private void renew(Node node, Instant now, TypedClient client) throws SpiException {
+  private Lease renew(Node node, Instant now, TypedClient client) throws ApiFailure {
     String name = node.name();
     Optional<Lease> existing = Optional.ofNullable(leases.remove(name));
     if (existing.isEmpty()) {
@@ -108,18 +114,12 @@ final class NodeLeases {
             .withHolderIdentity(name)
             .withLeaseDurationSeconds(DURATION_SECONDS)
             .withRenewTime(now);
-    try {
-      Lease written =
-          existing.isPresent()
-              ? client.update(existing.get().withSpec(spec))
-              : client.create(NAMESPACE, newLease(node, spec));
-      leases.put(name, written);
-    } catch (ControllerClient.ApiFailure e) {
-      // Someone deleted the Lease: the next attempt creates it.
-      if (e.status().code() != NOT_FOUND) {
-        throw e;
-      }
-    }
+    Lease written =
+        existing.isPresent()
+            ? client.update(existing.get().withSpec(spec))
+            : client.create(NAMESPACE, newLease(node, spec));
+    leases.put(name, written);
+    return written;
   }
 
   private static Lease newLease(Node node, LeaseSpec spec) {

@@ -104,6 +104,15 @@ record PodRules(Pod pod) {
     return problems;
   }
 
+  /// Whether the pod has no rules, and does not belong to a Job.
+  boolean areDefaults() {
+    return !isOfJob() && pod.annotations().keySet().stream().noneMatch(it -> it.startsWith(PREFIX));
+  }
+
+  private boolean isOfJob() {
+    return pod.controllerRef().filter(owner -> owner.kind().equals("Job")).isPresent();
+  }
+
   private Optional<String> find(Rule rule, String container, Role role) {
     return pod.annotation(PREFIX + rule.text + "." + container)
         .or(() -> role == Role.MAIN ? pod.annotation(PREFIX + rule.text) : Optional.empty())
@@ -144,11 +153,10 @@ record PodRules(Pod pod) {
     if (role == Role.INIT) {
       return Optional.of(Duration.ZERO);
     }
-    boolean isOfJob = pod.controllerRef().filter(owner -> owner.kind().equals("Job")).isPresent();
     boolean isHook =
         HOOKS.stream().anyMatch(hook -> pod.annotation(hook).isPresent())
             && !pod.spec().restartPolicy().equals("Always");
-    return role == Role.MAIN && (isOfJob || isHook)
+    return role == Role.MAIN && (isOfJob() || isHook)
         ? Optional.of(DURATION_OF_JOBS)
         : Optional.empty();
   }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PodSimulationTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+  private static final SettledPods SETTLED = new SettledPods("10.0.0.1");
 
   private static ObjectValue pod(String annotations, String spec) {
     return TestCluster.parse(
@@ -74,6 +75,9 @@ class PodSimulationTest {
       assertThat(at(second, current).pod().json())
           .as("it does not change twice")
           .isEqualTo(current);
+      if (SETTLED.includes(step.pod())) {
+        assertThat(step.next()).as("a settled pod has no further change").isEmpty();
+      }
       if (step.next().isEmpty()) {
         return story.toString();
       }
@@ -81,6 +85,28 @@ class PodSimulationTest {
       second = (int) (step.next().get().getEpochSecond() - START.getEpochSecond());
     }
     return story.append("...").toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "'' # '' # '' # true",
+        "binnacle.io/duration: 5s # '' # '' # false",
+        "'' # 'activeDeadlineSeconds: 5,' # '' # false",
+        "'' # '' # 'envFrom: [{secretRef: {name: s}}]' # false"
+      })
+  void onlyAPodThatNeedsNoFurtherWorkIsSettled(
+      String annotations, String spec, String container, boolean isSettled) {
+    ObjectValue pod =
+        pod(
+            annotations,
+            "restartPolicy: Always, %s containers: [{name: c, image: i, %s}]"
+                .formatted(spec, container));
+    assertThat(SETTLED.includes(Pod.of(pod))).isFalse();
+    Pod started = at(0, pod).pod();
+    assertThat(SETTLED.includes(started)).isEqualTo(isSettled);
+    assertThat(new SettledPods("10.0.0.2").includes(started)).isFalse();
   }
 
   private static String state(ObjectValue status) {

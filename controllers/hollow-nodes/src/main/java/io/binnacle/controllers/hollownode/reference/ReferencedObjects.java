@@ -31,6 +31,11 @@ public final class ReferencedObjects {
     this.cache = new ReferencedObjectCache(capacity);
   }
 
+  /// Whether a container uses any objects, so that [#remember] has something to keep.
+  public static boolean areUsedBy(Pod pod, Container container) {
+    return !Use.of(pod, container).isEmpty();
+  }
+
   public Lookup current() {
     return current;
   }
