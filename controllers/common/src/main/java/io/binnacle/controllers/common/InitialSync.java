@@ -4,8 +4,8 @@ import io.binnacle.spi.controller.ChangeTrigger;
 import java.util.List;
 
 /// The time before a controller's first reconciliation, in which every existing object counts as a
-/// change. A controller that queues all its own objects then does not have to find out which of
-/// them each pod or node affects. Thread-safe.
+/// change. All keys that were queued are still waiting, so a trigger does not have to search for
+/// keys that another trigger has found more cheaply. Thread-safe.
 public final class InitialSync {
   private volatile boolean isOver;
 

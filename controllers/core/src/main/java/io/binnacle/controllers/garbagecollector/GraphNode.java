@@ -6,6 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.views.AnyObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +93,9 @@ final class GraphNode {
   boolean updateVersion(GraphNode newer) {
     boolean isSame =
         kind.equals(newer.kind)
-            && uid().equals(newer.uid())
+            && uidHighBits == newer.uidHighBits
+            && uidLowBits == newer.uidLowBits
+            && Objects.equals(unusualUid, newer.unusualUid)
             && owners.equals(newer.owners)
             && deletion == newer.deletion
             && deletionPolicy.equals(newer.deletionPolicy);

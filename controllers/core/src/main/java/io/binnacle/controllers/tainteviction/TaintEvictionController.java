@@ -1,5 +1,6 @@
 package io.binnacle.controllers.tainteviction;
 
+import io.binnacle.controllers.common.InitialSync;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.controllers.common.pod.PodsByNode;
@@ -39,6 +40,7 @@ public final class TaintEvictionController implements TypedController {
   private final TypedInformer<Pod> pods;
   private final PodsByNode podsByNode;
   private final Clock clock;
+  private final InitialSync initialSync = new InitialSync();
   private final Map<ObjectKey, Planned> planned = new ConcurrentHashMap<>();
   private Optional<ReconcileQueue> queue = Optional.empty();
 
@@ -82,18 +84,20 @@ public final class TaintEvictionController implements TypedController {
   }
 
   private Collection<ObjectKey> podChanged(Optional<Pod> before, Optional<Pod> after) {
+    Pod pod = after.or(() -> before).orElseThrow();
     boolean isSame =
         before.isPresent()
             && after.isPresent()
-            && before.get().spec().nodeName().equals(after.get().spec().nodeName())
-            && Toleration.of(before.get().json()).equals(Toleration.of(after.get().json()));
-    return after
-        .or(() -> before)
-        .filter(pod -> !isSame)
-        .filter(pod -> planned.containsKey(pod.key()) || !taintsOf(pod).isEmpty())
-        .map(Pod::key)
-        .stream()
-        .toList();
+            && before.get().spec().nodeName().equals(pod.spec().nodeName())
+            && before.get().spec().tolerations().json().equals(pod.spec().tolerations().json());
+    return !isSame && (planned.containsKey(pod.key()) || isOnTaintedNode(pod))
+        ? List.of(pod.key())
+        : List.of();
+  }
+
+  /// Until the first reconciliation, every tainted node is in the queue, and will find its pods.
+  private boolean isOnTaintedNode(Pod pod) {
+    return initialSync.isOver() && !pod.spec().nodeName().isEmpty() && !taintsOf(pod).isEmpty();
   }
 
   private List<Taint> taintsOf(Pod pod) {
@@ -102,6 +106,7 @@ public final class TaintEvictionController implements TypedController {
 
   @Override
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    initialSync.end();
     if (key.namespace().isEmpty()) {
       podsByNode.on(key.name()).forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
       return new Result.Done();

@@ -9,6 +9,7 @@ import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeSpec;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.Volume;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,14 @@ final class InlineVolumes {
   private InlineVolumes() {}
 
   static List<PersistentVolume> of(Pod pod) {
-    return pod.spec().volumes().stream()
-        .flatMap(volume -> asPersistentVolume(volume, pod.namespace()).stream())
-        .toList();
+    List<PersistentVolume> attachable = new ArrayList<>();
+    for (Volume volume : pod.spec().volumes()) {
+      // This runs for each change of a pod, and nearly every pod has a projected volume.
+      if (!volume.projected().isPresent()) {
+        asPersistentVolume(volume, pod.namespace()).ifPresent(attachable::add);
+      }
+    }
+    return attachable;
   }
 
   /// Whether a PersistentVolume comes from this class.
