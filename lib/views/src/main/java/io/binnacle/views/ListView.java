@@ -4,7 +4,9 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.Value;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.function.Predicate;
@@ -42,6 +44,29 @@ public final class ListView<T> extends AbstractList<T> implements RandomAccess {
   public T get(int index) {
     T item = itemType.read(json.get(index));
     return item == null ? itemType.zero() : item;
+  }
+
+  /// The iterator of `AbstractList` serves many classes, so the JIT cannot inline its calls.
+  @Override
+  public Iterator<T> iterator() {
+    return new Items();
+  }
+
+  private final class Items implements Iterator<T> {
+    private int index;
+
+    @Override
+    public boolean hasNext() {
+      return index < size();
+    }
+
+    @Override
+    public T next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      return get(index++);
+    }
   }
 
   /// Returns the first item that matches.

@@ -60,8 +60,8 @@ public final class MapView<T> extends AbstractMap<String, T> {
 
   @Override
   public @Nullable T get(Object key) {
-    Value member = key instanceof String name ? json.get(name).orElse(null) : null;
-    return member == null ? null : convert(member);
+    int position = key instanceof String name ? json.positionOf(name) : -1;
+    return position < 0 ? null : convert(json.valueAt(position));
   }
 
   private T convert(Value member) {

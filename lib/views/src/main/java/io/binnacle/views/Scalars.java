@@ -10,10 +10,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Locale;
@@ -145,13 +143,7 @@ final class Scalars {
 
     @Override
     public @Nullable Instant read(Value json) {
-      try {
-        return json instanceof TextValue(String text)
-            ? OffsetDateTime.parse(text).toInstant()
-            : null;
-      } catch (DateTimeParseException malformed) {
-        return null;
-      }
+      return json instanceof TextValue(String text) ? Timestamps.parse(text) : null;
     }
 
     @Override

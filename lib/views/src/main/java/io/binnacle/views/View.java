@@ -67,7 +67,11 @@ public abstract class View<V extends View<V>> {
   }
 
   private @Nullable Value member(String name) {
-    return json == null ? null : json.get(name).orElse(null);
+    if (json == null) {
+      return null;
+    }
+    int position = json.positionOf(name);
+    return position < 0 ? null : json.valueAt(position);
   }
 
   /// Reads a field; its zero value if it is missing.

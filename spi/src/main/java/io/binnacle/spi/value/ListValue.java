@@ -2,6 +2,7 @@ package io.binnacle.spi.value;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// A JSON array.
@@ -39,5 +40,27 @@ public record ListValue(List<Value> items) implements Value, Iterable<Value> {
 
   public Stream<Value> stream() {
     return items.stream();
+  }
+
+  /// Compares by index, since `List.equals` allocates an iterator.
+  @Override
+  public boolean equals(Object other) {
+    if (this == other) {
+      return true;
+    }
+    if (!(other instanceof ListValue that) || that.size() != size()) {
+      return false;
+    }
+    for (int i = 0; i < size(); i++) {
+      if (!Objects.equals(get(i), that.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public int hashCode() {
+    return items.hashCode();
   }
 }

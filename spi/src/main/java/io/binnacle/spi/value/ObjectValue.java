@@ -80,12 +80,27 @@ public final class ObjectValue implements Value {
     return values[position];
   }
 
+  /// Returns the position of the member with this name, or -1 if there is none. Unlike [#get], it
+  /// allocates nothing, which matters in code that reads every object of a large collection.
+  ///
+  /// ```java
+  /// int position = pod.positionOf("spec");
+  /// Value spec = position < 0 ? ObjectValue.empty() : pod.valueAt(position);
+  /// ```
+  ///
+  /// @since 1.4
+  public int positionOf(String name) {
+    return names.length <= MAX_SIZE_WITHOUT_INDEX
+        ? scan(names, names.length, name)
+        : searchIndex(name);
+  }
+
   public List<String> names() {
     return List.of(names);
   }
 
   public boolean has(String name) {
-    return position(name) >= 0;
+    return positionOf(name) >= 0;
   }
 
   /// The member's value; empty when there is no such member. A member that is JSON null is present.
@@ -96,24 +111,12 @@ public final class ObjectValue implements Value {
   /// The value found by following `path` through objects; empty when a step is missing or passes
   /// through something that is not an object.
   public Optional<Value> at(String... path) {
-    Value current = this;
-    for (String step : path) {
-      if (!(current instanceof ObjectValue object)) {
-        return Optional.empty();
-      }
-      Value next = object.find(step);
-      if (next == null) {
-        return Optional.empty();
-      }
-      current = next;
-    }
-    return Optional.of(current);
+    return Optional.ofNullable(findAt(path));
   }
 
   /// The string at `path`; empty when it is missing or not a string.
   public Optional<String> text(String... path) {
-    return at(path)
-        .flatMap(v -> v instanceof TextValue t ? Optional.of(t.text()) : Optional.empty());
+    return findAt(path) instanceof TextValue found ? Optional.of(found.text()) : Optional.empty();
   }
 
   /// Whether the value at `path` is the string `text`, as in `pod.hasTextAt("Running", "status",
@@ -121,34 +124,29 @@ public final class ObjectValue implements Value {
   ///
   /// @since 1.3
   public boolean hasTextAt(String text, String... path) {
-    return at(path).orElse(null) instanceof TextValue found && found.text().equals(text);
+    return findAt(path) instanceof TextValue found && found.text().equals(text);
   }
 
   /// The integer at `path`; empty when it is missing or not an integer.
   public Optional<Long> integer(String... path) {
-    return at(path)
-        .flatMap(
-            v ->
-                v instanceof NumberValue.IntegerNumber n
-                    ? Optional.of(n.number())
-                    : Optional.empty());
+    return findAt(path) instanceof NumberValue.IntegerNumber found
+        ? Optional.of(found.number())
+        : Optional.empty();
   }
 
   /// Whether the value at `path` is JSON true.
   public boolean flag(String... path) {
-    return at(path).filter(v -> v == BoolValue.TRUE).isPresent();
+    return findAt(path) == BoolValue.TRUE;
   }
 
   /// The object at `path`; empty when it is missing or not an object.
   public Optional<ObjectValue> object(String... path) {
-    return at(path).flatMap(v -> v instanceof ObjectValue o ? Optional.of(o) : Optional.empty());
+    return findAt(path) instanceof ObjectValue found ? Optional.of(found) : Optional.empty();
   }
 
   /// The items of the list at `path`; an empty list when it is missing or not a list.
   public List<Value> items(String... path) {
-    return at(path)
-        .map(v -> v instanceof ListValue l ? l.items() : List.<Value>of())
-        .orElse(List.of());
+    return findAt(path) instanceof ListValue found ? found.items() : List.of();
   }
 
   /// The objects in the list at `path`, without items of other types; an empty list when it is
@@ -181,14 +179,9 @@ public final class ObjectValue implements Value {
 
   /// This object with `name` set to `value`: in place when the member exists, at the end otherwise.
   public ObjectValue with(String name, Value value) {
-    int position = position(name);
+    int position = positionOf(name);
     if (position >= 0) {
-      if (values[position].equals(value)) {
-        return this;
-      }
-      Value[] changed = values.clone();
-      changed[position] = value;
-      return new ObjectValue(names, changed);
+      return values[position].equals(value) ? this : replaced(position, value);
     }
     String[] longerNames = Arrays.copyOf(names, names.length + 1);
     Value[] longerValues = Arrays.copyOf(values, values.length + 1);
@@ -203,15 +196,37 @@ public final class ObjectValue implements Value {
     if (path.length == 0) {
       throw new IllegalArgumentException("the path must name a member");
     }
-    if (path.length == 1) {
-      return with(path[0], value);
+    return withFrom(path, 0, value);
+  }
+
+  private ObjectValue withFrom(String[] path, int level, Value value) {
+    String name = path[level];
+    if (level == path.length - 1) {
+      return with(name, value);
     }
-    ObjectValue child = object(path[0]).orElse(EMPTY);
-    return with(path[0], child.withAt(value, Arrays.copyOfRange(path, 1, path.length)));
+    int position = positionOf(name);
+    return position >= 0 && values[position] instanceof ObjectValue child
+        ? replaced(position, child.withFrom(path, level + 1, value))
+        : with(name, EMPTY.withFrom(path, level + 1, value));
+  }
+
+  /// Returns this object with another value at a position; itself if that is the same instance.
+  @SuppressWarnings("ReferenceEquality")
+  private ObjectValue replaced(int position, Value value) {
+    if (values[position] == value) {
+      return this;
+    }
+    Value[] changed = values.clone();
+    changed[position] = value;
+    ObjectValue result = new ObjectValue(names, changed);
+    if (names.length > MAX_SIZE_WITHOUT_INDEX) {
+      result.index = index;
+    }
+    return result;
   }
 
   public ObjectValue without(String name) {
-    int position = position(name);
+    int position = positionOf(name);
     if (position < 0) {
       return this;
     }
@@ -226,24 +241,36 @@ public final class ObjectValue implements Value {
   /// This object without the member at `path`; the objects on the path are kept, even if they
   /// become empty.
   public ObjectValue withoutAt(String... path) {
-    if (path.length == 1) {
-      return without(path[0]);
+    return withoutFrom(path, 0);
+  }
+
+  private ObjectValue withoutFrom(String[] path, int level) {
+    if (level == path.length - 1) {
+      return without(path[level]);
     }
-    Optional<ObjectValue> child = object(path[0]);
-    return child.isEmpty()
-        ? this
-        : with(path[0], child.get().withoutAt(Arrays.copyOfRange(path, 1, path.length)));
+    int position = positionOf(path[level]);
+    return position >= 0 && values[position] instanceof ObjectValue child
+        ? replaced(position, child.withoutFrom(path, level + 1))
+        : this;
   }
 
   private @Nullable Value find(String name) {
-    int position = position(name);
+    int position = positionOf(name);
     return position < 0 ? null : values[position];
   }
 
-  private int position(String name) {
-    if (names.length <= MAX_SIZE_WITHOUT_INDEX) {
-      return scan(names, names.length, name);
+  private @Nullable Value findAt(String[] path) {
+    Value current = this;
+    for (String name : path) {
+      if (!(current instanceof ObjectValue object)) {
+        return null;
+      }
+      current = object.find(name);
     }
+    return current;
+  }
+
+  private int searchIndex(String name) {
     int[] slots = index;
     if (slots == null) {
       slots = buildIndex();
@@ -338,7 +365,7 @@ public final class ObjectValue implements Value {
     for (int i = 0; i < names.length; i++) {
       // Objects of the same origin usually have their members in the same order: look there first.
       Value otherValue = that.names[i].equals(names[i]) ? that.values[i] : that.find(names[i]);
-      if (otherValue == null || !values[i].equals(otherValue)) {
+      if (!Objects.equals(values[i], otherValue)) {
         return false;
       }
     }
@@ -370,6 +397,9 @@ public final class ObjectValue implements Value {
     private Value[] values;
     private int size;
 
+    /// Whether a built object has the arrays. They are then full, so that appending copies them.
+    private boolean isShared;
+
     /// The positions of the names. The first search in a large object builds it.
     private @Nullable Map<String, Integer> positions;
 
@@ -385,6 +415,10 @@ public final class ObjectValue implements Value {
     public Builder put(String name, Value value) {
       int position = position(name);
       if (position >= 0) {
+        if (isShared) {
+          values = values.clone();
+          isShared = false;
+        }
         values[position] = value;
       } else {
         append(name, value);
@@ -456,9 +490,14 @@ public final class ObjectValue implements Value {
     }
 
     public ObjectValue build() {
-      return size == 0
-          ? EMPTY
-          : new ObjectValue(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
+      if (size == 0) {
+        return EMPTY;
+      }
+      if (size < names.length) {
+        return new ObjectValue(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
+      }
+      isShared = true;
+      return new ObjectValue(names, values);
     }
   }
 }

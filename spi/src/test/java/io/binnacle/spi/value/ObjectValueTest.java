@@ -64,6 +64,37 @@ class ObjectValueTest {
     assertThat(both.names()).containsExactlyElementsOf(numbered(0, 40).names());
   }
 
+  @Test
+  void aBuilderDoesNotChangeWhatItHasBuilt() {
+    ObjectValue.Builder builder = ObjectValue.builder(2).put("a", 1).put("b", 2);
+    ObjectValue first = builder.build();
+    ObjectValue second = builder.put("a", 3).build();
+    ObjectValue third = builder.put("c", 4).put("b", 5).build();
+
+    assertThat(first).hasToString("{a: 1, b: 2}");
+    assertThat(second).hasToString("{a: 3, b: 2}");
+    assertThat(third).hasToString("{a: 3, b: 5, c: 4}");
+  }
+
+  @Test
+  void findsThePositionsOfMembersAlsoAfterAChange() {
+    ObjectValue many = numbered(0, 20);
+
+    assertThat(LETTERS.positionOf("b")).isEqualTo(1);
+    assertThat(LETTERS.positionOf("x")).isEqualTo(-1);
+    assertThat(many.with("m3", Value.of("x")).positionOf("m17")).isEqualTo(17);
+    assertThat(many.without("m3").positionOf("m17")).isEqualTo(16);
+  }
+
+  @Test
+  void aChangeWithoutEffectReturnsTheSameInstance() {
+    ObjectValue object = ObjectValue.of("spec", LETTERS);
+
+    assertThat(object.withAt(Value.of(2), "spec", "b")).isSameAs(object);
+    assertThat(object.withoutAt("spec", "x")).isSameAs(object);
+    assertThat(object.withoutAt("spec", "b", "x")).isSameAs(object);
+  }
+
   private static ObjectValue numbered(int from, int to) {
     ObjectValue.Builder object = ObjectValue.builder();
     IntStream.range(from, to).forEach(i -> object.put("m" + i, i));
