@@ -133,9 +133,13 @@ public final class FieldManager {
   }
 
   private Optional<String> versionError(ManagedFields managed) {
-    return managed.all().stream()
-        .flatMap(owned -> converter.managerVersionError(owned.apiVersion()).stream())
-        .findFirst();
+    for (ManagerEntry entry : managed.all()) {
+      Optional<String> error = converter.managerVersionError(entry.apiVersion());
+      if (error.isPresent()) {
+        return error;
+      }
+    }
+    return Optional.empty();
   }
 
   /// Returns whether each entry has a served version and a manager of its own.

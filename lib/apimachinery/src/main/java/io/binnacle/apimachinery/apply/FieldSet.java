@@ -1,7 +1,8 @@
 package io.binnacle.apimachinery.apply;
 
+import io.binnacle.apimachinery.memory.HeapSize;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -22,6 +23,10 @@ public final class FieldSet {
 
   /// Sorted by step, and none is empty.
   private final List<Branch> branches;
+
+  // 0 until they are needed. Not synchronized: every thread computes the same.
+  private int encodingHash;
+  private int encodedHeapSize;
 
   /// The fields at and below a step.
   record Branch(Step step, FieldSet fields) {}
@@ -93,8 +98,22 @@ public final class FieldSet {
   }
 
   FieldSet at(Step step) {
-    int position = Collections.binarySearch(branches, new Branch(step, EMPTY), BY_STEP);
-    return position < 0 ? EMPTY : branches.get(position).fields();
+    int low = 0;
+    int high = branches.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      Branch branch = branches.get(middle);
+      int order = branch.step().compareTo(step);
+      if (order == 0) {
+        return branch.fields();
+      }
+      if (order < 0) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return EMPTY;
   }
 
   FieldSet withoutSelf() {
@@ -171,6 +190,56 @@ public final class FieldSet {
         branch.fields().addPaths(prefix + branch.step(), paths);
       }
     }
+  }
+
+  /// Returns true only if both sets have the same `FieldsV1`, which equal sets need not have.
+  boolean encodesLike(FieldSet other) {
+    if (Values.identical(this, other)) {
+      return true;
+    }
+    if (encodingHash() != other.encodingHash()
+        || hasSelf != other.hasSelf
+        || branches.size() != other.branches.size()) {
+      return false;
+    }
+    for (int i = 0; i < branches.size(); i++) {
+      Branch mine = branches.get(i);
+      Branch theirs = other.branches.get(i);
+      if (!mine.step().encodesLike(theirs.step()) || !mine.fields().encodesLike(theirs.fields())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Returns the hash that belongs to [#encodesLike].
+  int encodingHash() {
+    int hash = encodingHash;
+    if (hash == 0) {
+      hash = hasSelf ? 1 : 2;
+      for (int i = 0; i < branches.size(); i++) {
+        Branch branch = branches.get(i);
+        hash = 31 * (31 * hash + branch.step().encodingHash()) + branch.fields().encodingHash();
+      }
+      encodingHash = hash;
+    }
+    return hash;
+  }
+
+  /// Returns about the [HeapSize] of the set's `FieldsV1`.
+  int encodedHeapSize() {
+    int size = encodedHeapSize;
+    if (size == 0) {
+      long sum = HeapSize.of(ObjectValue.empty(), Integer.MAX_VALUE);
+      for (int i = 0; i < branches.size(); i++) {
+        Branch branch = branches.get(i);
+        sum += HeapSize.of(branch.step().value(), Integer.MAX_VALUE);
+        sum += branch.fields().encodedHeapSize();
+      }
+      size = Math.clamp(sum, 1, Integer.MAX_VALUE);
+      encodedHeapSize = size;
+    }
+    return size;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.apply;
 
+import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -14,22 +15,39 @@ public final class FieldsV1 {
   private FieldsV1() {}
 
   public static ObjectValue encode(FieldSet set) {
+    ObjectValue tree = encodePart(set);
+    FieldsV1Cache.putDecoded(tree, set.encodedHeapSize(), set.withoutSelf());
+    return tree;
+  }
+
+  private static ObjectValue encodePart(FieldSet set) {
     if (set.branches().isEmpty()) {
       return ObjectValue.empty();
     }
-    ObjectValue.Builder tree = ObjectValue.builder(set.branches().size() + 1);
+    ObjectValue cached = FieldsV1Cache.treeOf(set);
+    if (cached != null) {
+      return cached;
+    }
+    ObjectValue.Builder tree = ObjectValue.builder(set.branches().size() + (set.hasSelf() ? 1 : 0));
     if (set.hasSelf()) {
       tree.append(SELF, ObjectValue.empty());
     }
     for (FieldSet.Branch branch : set.branches()) {
-      tree.append(branch.step().encode(), encode(branch.fields()));
+      tree.append(branch.step().encode(), encodePart(branch.fields()));
     }
-    return tree.build();
+    ObjectValue encoded = tree.build();
+    FieldsV1Cache.putEncoded(set, encoded);
+    return encoded;
   }
 
   /// @throws MalformedFieldsException if the tree is malformed
   public static FieldSet decode(ObjectValue tree) throws MalformedFieldsException {
-    return decode("", tree).withoutSelf();
+    FieldSet set = FieldsV1Cache.fieldsOf(tree);
+    if (set == null) {
+      set = decode("", tree).withoutSelf();
+      FieldsV1Cache.putDecoded(tree, HeapSize.of(tree, FieldsV1Cache.MAX_HEAP_SIZE), set);
+    }
+    return set;
   }
 
   private static FieldSet decode(String key, Value value) throws MalformedFieldsException {

@@ -26,7 +26,7 @@ public final class ManagedFields {
   /// Apply managers come before Update managers, the oldest first.
   private static final Comparator<ManagerEntry> ORDER =
       Comparator.comparing((ManagerEntry entry) -> entry.id().operation())
-          .thenComparingLong(ManagerEntry::seconds)
+          .thenComparing(ManagerEntry::compareTime)
           .thenComparing(entry -> entry.id().manager(), GoStrings::compare)
           .thenComparing(ManagerEntry::apiVersion, GoStrings::compare)
           .thenComparing(entry -> entry.id().subresource(), GoStrings::compare);
@@ -55,8 +55,13 @@ public final class ManagedFields {
   }
 
   ListValue encode() {
-    return new ListValue(
-        byManager.values().stream().sorted(ORDER).<Value>map(ManagerEntry::encode).toList());
+    List<ManagerEntry> sorted = new ArrayList<>(byManager.values());
+    sorted.sort(ORDER);
+    Value[] entries = new Value[sorted.size()];
+    for (int i = 0; i < entries.length; i++) {
+      entries[i] = sorted.get(i).encode();
+    }
+    return ListValue.of(entries);
   }
 
   boolean isEmpty() {
@@ -99,13 +104,17 @@ public final class ManagedFields {
   /// Merges the oldest Update managers while there are too many. The oldest of an API version is
   /// merged only together with the next, since that alone would save no entry.
   void limitUpdaters() {
+    if (byManager.size() <= MAX_UPDATERS) {
+      return;
+    }
     List<ManagerEntry> updaters = new ArrayList<>(byManager.values());
     updaters.removeIf(entry -> entry.id().operation() != Operation.UPDATE);
     int excess = updaters.size() - MAX_UPDATERS;
     if (excess <= 0) {
       return;
     }
-    updaters.sort(Comparator.comparingLong(ManagerEntry::seconds).thenComparing(ManagerEntry::id));
+    Comparator<ManagerEntry> byTime = ManagerEntry::compareTime;
+    updaters.sort(byTime.thenComparing(ManagerEntry::id));
     Map<String, ManagerEntry> oldest = new HashMap<>();
     for (ManagerEntry entry : updaters) {
       ManagerEntry older = oldest.putIfAbsent(entry.apiVersion(), entry);

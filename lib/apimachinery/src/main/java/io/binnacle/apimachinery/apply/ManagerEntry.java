@@ -13,16 +13,19 @@ import org.jspecify.annotations.Nullable;
 /// @param time when the manager last changed the object
 /// @param encoded the fields as they were read, which saves encoding them again; null once they
 ///   have changed
+/// @param source the entry as it was read, if that is what [#encode] would build; null once
+///   anything has changed
 record ManagerEntry(
     ManagerId id,
     String apiVersion,
     FieldSet fields,
     Optional<String> time,
-    @Nullable ObjectValue encoded) {
+    @Nullable ObjectValue encoded,
+    @Nullable ObjectValue source) {
   private static final String FIELDS_TYPE = "FieldsV1";
 
   ManagerEntry(ManagerId id, String apiVersion, FieldSet fields, Optional<String> time) {
-    this(id, apiVersion, fields, time, null);
+    this(id, apiVersion, fields, time, null, null);
   }
 
   /// @param position the index of the entry, for errors
@@ -44,13 +47,28 @@ record ManagerEntry(
               + " in managed fields entry "
               + position);
     }
-    ObjectValue encoded = entry.object("fieldsV1").orElse(ObjectValue.empty());
+    Optional<ObjectValue> tree = entry.object("fieldsV1");
+    ObjectValue encoded = tree.orElse(ObjectValue.empty());
+    ManagerId id = ManagerId.of(entry);
+    Optional<String> time = entry.text("time");
+    boolean isComplete = tree.isPresent() && entry.size() == memberCount(id, time);
     return new ManagerEntry(
-        ManagerId.of(entry), apiVersion, FieldsV1.decode(encoded), entry.text("time"), encoded);
+        id, apiVersion, FieldsV1.decode(encoded), time, encoded, isComplete ? entry : null);
+  }
+
+  /// Returns how many members [#encode] writes.
+  private static int memberCount(ManagerId id, Optional<String> time) {
+    return 4
+        + (id.manager().isEmpty() ? 0 : 1)
+        + (time.isEmpty() ? 0 : 1)
+        + (id.subresource().isEmpty() ? 0 : 1);
   }
 
   ObjectValue encode() {
-    ObjectValue.Builder entry = ObjectValue.builder(7);
+    if (source != null) {
+      return source;
+    }
+    ObjectValue.Builder entry = ObjectValue.builder(memberCount(id, time));
     ManagerId.putUnlessEmpty(entry, "manager", id.manager());
     entry.put("operation", id.operation().word()).put("apiVersion", apiVersion);
     time.ifPresent(present -> entry.put("time", present));
@@ -65,11 +83,25 @@ record ManagerEntry(
   }
 
   ManagerEntry at(Optional<String> otherTime) {
-    return new ManagerEntry(id, apiVersion, fields, otherTime, encoded);
+    return new ManagerEntry(
+        id, apiVersion, fields, otherTime, encoded, otherTime.equals(time) ? source : null);
+  }
+
+  /// Compares by [#seconds]. Times as the server writes them are in the order of their texts.
+  int compareTime(ManagerEntry other) {
+    String mine = time.orElse("");
+    String theirs = other.time.orElse("");
+    return isWholeSecondsInUtc(mine) && isWholeSecondsInUtc(theirs)
+        ? mine.compareTo(theirs)
+        : Long.compare(seconds(), other.seconds());
+  }
+
+  private static boolean isWholeSecondsInUtc(String time) {
+    return time.length() == "2006-01-02T15:04:05Z".length() && time.endsWith("Z");
   }
 
   /// Returns the time in seconds; 0 if there is none or it cannot be parsed.
-  long seconds() {
+  private long seconds() {
     try {
       return time.map(text -> Instant.parse(text).getEpochSecond()).orElse(0L);
     } catch (DateTimeParseException _) {

@@ -57,6 +57,35 @@ record Step(Kind kind, Value value) implements Comparable<Step> {
     return kind.letter + ":" + (kind == Kind.MEMBER ? name() : JsonWriter.text(value));
   }
 
+  /// Returns true only if [#encode] gives the same for both steps. Equality alone does not show
+  /// that for values with objects in them, since it ignores the order of members.
+  boolean encodesLike(Step other) {
+    if (Values.identical(this, other)) {
+      return true;
+    }
+    if (kind != other.kind || !value.equals(other.value)) {
+      return false;
+    }
+    if (kind == Kind.KEY && value instanceof ObjectValue sorted) {
+      for (int i = 0; i < sorted.size(); i++) {
+        if (!isScalar(sorted.valueAt(i))) {
+          return false;
+        }
+      }
+      return true;
+    }
+    return isScalar(value);
+  }
+
+  private static boolean isScalar(Value value) {
+    return !(value instanceof ObjectValue || value instanceof ListValue);
+  }
+
+  /// Returns the hash that belongs to [#encodesLike]. A String keeps its hash, a [Value] does not.
+  int encodingHash() {
+    return value instanceof TextValue text ? text.text().hashCode() : value.hashCode();
+  }
+
   /// Reverses [#encode]; empty for a kind of step that only later versions of Kubernetes know.
   static Optional<Step> decode(String text) throws MalformedFieldsException {
     if (text.length() < 2) {
@@ -93,6 +122,9 @@ record Step(Kind kind, Value value) implements Comparable<Step> {
 
   @Override
   public int compareTo(Step other) {
+    if (Values.identical(this, other)) {
+      return 0;
+    }
     if (kind != other.kind) {
       return kind.compareTo(other.kind);
     }

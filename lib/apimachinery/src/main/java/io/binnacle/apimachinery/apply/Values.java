@@ -8,7 +8,6 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Compares values for server-side apply. Integers and floats of the same amount are equal. Values
@@ -51,11 +50,9 @@ final class Values {
       return false;
     }
     for (int i = 0; i < left.size(); i++) {
-      Optional<Value> rightValue =
-          right.nameAt(i).equals(left.nameAt(i))
-              ? Optional.of(right.valueAt(i))
-              : right.get(left.nameAt(i));
-      if (rightValue.isEmpty() || !equal(left.valueAt(i), rightValue.get())) {
+      String name = left.nameAt(i);
+      int position = right.nameAt(i).equals(name) ? i : right.positionOf(name);
+      if (position < 0 || !equal(left.valueAt(i), right.valueAt(position))) {
         return false;
       }
     }
