@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.codec;
 
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// Caches the field names of JSON objects, so that objects of a kind share one String for each
@@ -20,13 +21,38 @@ public final class JsonNameCache {
     if (name.length() > MAX_NAME_LENGTH) {
       return name;
     }
-    int hash = name.hashCode();
-    int slot = (hash ^ (hash >>> 12)) & (SLOTS - 1);
+    int slot = slot(name.hashCode());
     String cached = NAMES[slot];
     if (cached != null && cached.equals(name)) {
       return cached;
     }
     NAMES[slot] = name;
     return name;
+  }
+
+  /// Like [#intern(String)], for a name in ASCII. Creates no String if the name is cached.
+  ///
+  /// @param hash the `hashCode` of the name as a String
+  static String intern(byte[] ascii, int start, int end, int hash) {
+    String cached = NAMES[slot(hash)];
+    return cached != null && matches(cached, ascii, start, end)
+        ? cached
+        : intern(new String(ascii, start, end - start, StandardCharsets.ISO_8859_1));
+  }
+
+  private static boolean matches(String name, byte[] ascii, int start, int end) {
+    if (name.length() != end - start) {
+      return false;
+    }
+    for (int i = start; i < end; i++) {
+      if (name.charAt(i - start) != ascii[i]) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static int slot(int hash) {
+    return (hash ^ (hash >>> 12)) & (SLOTS - 1);
   }
 }
