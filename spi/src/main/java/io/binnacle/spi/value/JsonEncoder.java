@@ -2,9 +2,14 @@ package io.binnacle.spi.value;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /// Writes JSON byte for byte as Go's `json.Marshal` does: `<`, `>`, `&`, U+2028 and U+2029 are
 /// escaped.
+///
+/// An inner object that is written again and again keeps its JSON, which is then only copied. Such
+/// objects are the parts that updates leave unchanged, and those that many objects share.
 ///
 /// Confined to one thread; the static methods are thread-safe.
 final class JsonEncoder {
@@ -14,6 +19,24 @@ final class JsonEncoder {
   private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
   private static final int INDENT = 2;
 
+  /// The number of writes after which an object keeps its JSON. The parts of a single pod are
+  /// written three times when it starts, and then rarely again.
+  private static final byte WRITES_BEFORE_KEEPING = 3;
+
+  /// The value of [ObjectValue#writes] for an object whose JSON is too long to keep.
+  private static final byte TOO_LONG = -1;
+
+  private static final int MAX_KEPT_BYTES = 4096;
+
+  /// Objects that keep their JSON can be inside of one another, so this limits the copies.
+  private static final int MAX_KEPT_DEPTH = 6;
+
+  /// Buffers that no encoder is using, so that a write allocates only its result.
+  private static final AtomicReferenceArray<byte @Nullable []> SPARE_BUFFERS =
+      new AtomicReferenceArray<>(8);
+
+  private static final int MAX_SPARE_BYTES = 64 << 10;
+
   /// The ASCII characters that are not escaped.
   private static final boolean[] UNESCAPED = unescapedCharacters();
 
@@ -22,8 +45,11 @@ final class JsonEncoder {
   private final boolean pretty;
   private int depth;
 
-  private JsonEncoder(int expectedSize, boolean pretty) {
-    this.buffer = new byte[expectedSize];
+  /// Whether the JSON of an enclosing object is about to be kept.
+  private boolean isInsideKept;
+
+  private JsonEncoder(byte[] buffer, boolean pretty) {
+    this.buffer = buffer;
     this.pretty = pretty;
   }
 
@@ -38,35 +64,73 @@ final class JsonEncoder {
 
   /// Writes compact JSON without a line break at the end.
   static byte[] write(Value value) {
-    JsonEncoder writer = new JsonEncoder(1024, /* pretty= */ false);
+    int slot = (int) (Thread.currentThread().threadId() % SPARE_BUFFERS.length());
+    byte[] spare = SPARE_BUFFERS.getAndSet(slot, null);
+    JsonEncoder writer =
+        new JsonEncoder(spare == null ? new byte[1024] : spare, /* pretty= */ false);
     writer.writeValue(value);
-    return Arrays.copyOf(writer.buffer, writer.length);
+    byte[] json = Arrays.copyOf(writer.buffer, writer.length);
+    SPARE_BUFFERS.set(slot, writer.buffer.length <= MAX_SPARE_BYTES ? writer.buffer : spare);
+    return json;
   }
 
   /// Writes compact JSON as a String.
   static String text(Value value) {
     // Most texts are short: keys of lists, and values in messages.
-    JsonEncoder writer = new JsonEncoder(64, /* pretty= */ false);
+    JsonEncoder writer = new JsonEncoder(new byte[64], /* pretty= */ false);
     writer.writeValue(value);
     return new String(writer.buffer, 0, writer.length, StandardCharsets.UTF_8);
   }
 
   /// Writes JSON indented by two spaces.
   static String pretty(Value value) {
-    JsonEncoder writer = new JsonEncoder(1024, /* pretty= */ true);
+    JsonEncoder writer = new JsonEncoder(new byte[1024], /* pretty= */ true);
     writer.writeValue(value);
     return new String(writer.buffer, 0, writer.length, StandardCharsets.UTF_8);
   }
 
   private void writeValue(Value value) {
     switch (value) {
-      case ObjectValue object -> writeObject(object);
+      case ObjectValue object -> {
+        byte[] kept = pretty ? null : object.json;
+        if (kept != null) {
+          writeBytes(kept);
+        } else if (countWrite(object)) {
+          writeAndKeep(object);
+        } else {
+          writeObject(object);
+        }
+      }
       case ListValue list -> writeList(list);
       case TextValue text -> writeText(text.text(), /* quoted= */ true);
       case NumberValue.IntegerNumber integer -> writeInteger(integer.number());
       case NumberValue.FloatNumber floating -> writeAscii(floating.text());
       case BoolValue flag -> writeBytes(flag.flag() ? TRUE : FALSE);
       case NullValue none -> writeBytes(NULL);
+    }
+  }
+
+  /// Counts a write of an object, and returns whether it is time to keep its JSON.
+  private boolean countWrite(ObjectValue object) {
+    byte writes = object.writes;
+    if (pretty || isInsideKept || depth == 0 || depth > MAX_KEPT_DEPTH || writes == TOO_LONG) {
+      return false;
+    }
+    if (writes < WRITES_BEFORE_KEEPING) {
+      object.writes = (byte) (writes + 1);
+    }
+    return writes == WRITES_BEFORE_KEEPING;
+  }
+
+  private void writeAndKeep(ObjectValue object) {
+    int start = length;
+    isInsideKept = true;
+    writeObject(object);
+    isInsideKept = false;
+    if (length - start <= MAX_KEPT_BYTES) {
+      object.json = Arrays.copyOfRange(buffer, start, length);
+    } else {
+      object.writes = TOO_LONG;
     }
   }
 

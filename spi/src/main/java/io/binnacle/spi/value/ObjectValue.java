@@ -35,6 +35,13 @@ public final class ObjectValue implements Value {
   /// first search in a large object builds it.
   private volatile int @Nullable [] index;
 
+  /// The JSON of an object that is written again and again. Only [JsonEncoder] uses it.
+  volatile byte @Nullable [] json;
+
+  /// How often [JsonEncoder] has written this object without keeping its JSON. Not synchronized:
+  /// after a lost update, the JSON is only kept later.
+  byte writes;
+
   private ObjectValue(String[] names, Value[] values) {
     this.names = names;
     this.values = values;
