@@ -99,7 +99,9 @@ final class Connection {
   void start(String name) throws IOException {
     socket.setSoTimeout(READ_TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
-    Thread.ofVirtual().name(name + "-ping").start(this::ping);
+    // On a busy server, a virtual thread may wait for a carrier until the other end has given up.
+    // The handshakes of the new connections would then keep the carriers even busier.
+    Thread.ofPlatform().daemon().name(name + "-ping").start(this::ping);
     Thread.ofPlatform().daemon().name(name + "-read").start(this::read);
   }
 

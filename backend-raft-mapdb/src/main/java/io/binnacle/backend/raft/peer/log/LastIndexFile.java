@@ -49,7 +49,7 @@ public final class LastIndexFile {
 
   public void start() {
     // A virtual thread would hold its carrier while a slow disk creates and renames the file, and
-    // delay the pings and read confirmations that wait for a carrier.
+    // delay the read confirmations that wait for a carrier.
     Thread.ofPlatform().daemon().name("raft-last-index").start(this::run);
   }
 
