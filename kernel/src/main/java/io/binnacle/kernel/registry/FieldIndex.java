@@ -1,6 +1,12 @@
 package io.binnacle.kernel.registry;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import io.binnacle.spi.model.ObjectKey;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The keys of a resource's objects by the value of one field. It has no objects, so that only a
@@ -22,6 +28,20 @@ final class FieldIndex {
   /// Returns an empty index.
   static FieldIndex of(String path) {
     return new FieldIndex(path, ImmutableSortedMap.empty());
+  }
+
+  /// Returns an index of the same field for these objects.
+  FieldIndex rebuiltFor(List<ObjectVersion> objects) {
+    if (path.isEmpty()) {
+      return this;
+    }
+    Map<String, List<ObjectKey>> keys =
+        objects.stream().collect(groupingBy(this::valueOf, mapping(ObjectVersion::key, toList())));
+    FieldIndex index = of(path);
+    for (Map.Entry<String, List<ObjectKey>> entry : keys.entrySet()) {
+      index = index.with(entry.getKey(), ImmutableSortedMap.of(entry.getValue(), key -> key));
+    }
+    return index;
   }
 
   /// Returns the index after a change of one object.

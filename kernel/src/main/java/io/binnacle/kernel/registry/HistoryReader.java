@@ -109,7 +109,7 @@ final class HistoryReader implements ChangeListener {
       Optional<ObjectVersion> after =
           event instanceof Event.Put ? Optional.of(served.next()) : Optional.empty();
       // The state is not needed for an event.
-      ObjectChange.of(batch.revision(), after, before, ImmutableSortedMap.empty())
+      ObjectChange.of(batch.revision(), after, before, Optional.empty())
           .eventFor(filter)
           .ifPresent(events::add);
     }

@@ -2,10 +2,14 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable map of a resource's objects in the order of the store, an AVL tree. A change
@@ -28,6 +32,26 @@ final class ImmutableSortedMap<V> {
 
   static <V> ImmutableSortedMap<V> empty() {
     return new ImmutableSortedMap<>(null);
+  }
+
+  /// Builds a map of values with different keys. Takes linear time if they are in order.
+  static <V> ImmutableSortedMap<V> of(List<V> values, Function<V, ObjectKey> keyOf) {
+    List<V> sorted = new ArrayList<>(values);
+    sorted.sort(Comparator.comparing(keyOf, StorageKeys::compare));
+    return new ImmutableSortedMap<>(balancedTree(sorted, keyOf, 0, sorted.size()));
+  }
+
+  private static <V> @Nullable Node<V> balancedTree(
+      List<V> sorted, Function<V, ObjectKey> keyOf, int from, int to) {
+    if (from == to) {
+      return null;
+    }
+    int middle = (from + to) >>> 1;
+    return node(
+        keyOf.apply(sorted.get(middle)),
+        sorted.get(middle),
+        balancedTree(sorted, keyOf, from, middle),
+        balancedTree(sorted, keyOf, middle + 1, to));
   }
 
   int size() {

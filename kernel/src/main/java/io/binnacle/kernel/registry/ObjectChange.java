@@ -1,14 +1,15 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.spi.model.ObjectKey;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// One change of one object, with the watch events for it and the state after it.
+/// One change of one object, with the watch events for it.
 ///
 /// @param revision the revision of the change
 /// @param after the object; empty when it was deleted
 /// @param before the object before the change; empty when it is new
-/// @param state all objects of the resource after the change
+/// @param state all objects of the resource after the change; empty in most changes
 /// @param added the event for watchers that select only the new version
 /// @param modified the event for watchers that select both versions
 /// @param deleted the event for watchers that select only the old version
@@ -16,7 +17,7 @@ record ObjectChange(
     long revision,
     Optional<ObjectVersion> after,
     Optional<ObjectVersion> before,
-    ImmutableSortedMap<ObjectVersion> state,
+    Optional<ImmutableSortedMap<ObjectVersion>> state,
     Optional<WatchEvent> added,
     Optional<WatchEvent> modified,
     Optional<WatchEvent> deleted) {
@@ -26,7 +27,7 @@ record ObjectChange(
       long revision,
       Optional<ObjectVersion> after,
       Optional<ObjectVersion> before,
-      ImmutableSortedMap<ObjectVersion> state) {
+      Optional<ImmutableSortedMap<ObjectVersion>> state) {
     return new ObjectChange(
         revision,
         after,
@@ -56,10 +57,16 @@ record ObjectChange(
     return selectedBefore ? deleted : Optional.empty();
   }
 
-  /// The estimated memory that this change keeps from being freed: the former version, and the
-  /// nodes of the map with the state.
+  /// The estimated memory that this change keeps from being freed: the former version, and its
+  /// share of the states that are kept.
   long size() {
     return OVERHEAD + before.map(object -> object.stored().lengthInMemory()).orElse(0);
+  }
+
+  /// Returns the objects before this change, given those after it.
+  ImmutableSortedMap<ObjectVersion> undoIn(ImmutableSortedMap<ObjectVersion> objects) {
+    ObjectKey key = newestVersion().key();
+    return before.isPresent() ? objects.with(key, before.get()) : objects.without(key);
   }
 
   ObjectVersion newestVersion() {

@@ -125,14 +125,19 @@ final class ObjectCommitter {
   private CommitResult put(EncodedWrite encoded, long expected, long lease, Deadline deadline)
       throws StorageException {
     Bytes key = encoded.storageKey();
-    return commit(
-        encoded.resource(),
-        expected == ABSENT ? "create" : "update",
-        newCommit(
-            new Condition(key, expected),
-            new Change.Put(key, encoded.write().stored(), lease),
-            encoded.related(),
-            deadline));
+    CommitResult result =
+        commit(
+            encoded.resource(),
+            expected == ABSENT ? "create" : "update",
+            newCommit(
+                new Condition(key, expected),
+                new Change.Put(key, encoded.write().stored(), lease),
+                encoded.related(),
+                deadline));
+    if (result instanceof CommitResult.Committed committed) {
+      pending.keepUntilCached(key, encoded.write(), committed.revision());
+    }
+    return result;
   }
 
   /// Commits a change, measured as the given operation.

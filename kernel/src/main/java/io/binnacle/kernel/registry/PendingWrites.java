@@ -5,16 +5,30 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The writes that this server has begun and that have not returned yet. When the store reports one
-/// of them, the watch cache finds its object here and need not decode it. So the cache and the
-/// response to the write share one [ObjectVersion]. Thread-safe.
+/// The writes of this server that the watch cache has not received yet. When the store reports one
+/// of them, the cache finds its object here and need not decode it. So the cache and the response
+/// to the write share one [ObjectVersion]. Thread-safe.
 final class PendingWrites {
+  /// Limits the JSON of the committed writes, in case the cache falls behind.
+  static final int MAX_COMMITTED_BYTES = 2 << 20;
+
+  /// The writes that have not returned, by their storage keys.
   private final Map<Bytes, Write> writes = new ConcurrentHashMap<>();
 
-  /// One write that has not returned yet.
+  /// The writes that returned before the cache had them, by their revisions. Guarded by `this`,
+  /// like the next two fields.
+  private final TreeMap<Long, Committed> committed = new TreeMap<>();
+
+  private long committedBytes;
+  private long cachedRevision;
+
+  private record Committed(Bytes storageKey, Write write) {}
+
+  /// One write of an object.
   static final class Write {
     private final ObjectKey key;
     private final ObjectValue value;
@@ -33,24 +47,49 @@ final class PendingWrites {
       return stored;
     }
 
-    /// Returns the object as this write stored it at a revision: the same instance at each call.
-    ObjectVersion version(long revision) {
-      return version(revision, stored);
+    /// Returns the object as this write stored it at a revision.
+    synchronized ObjectVersion version(long revision) {
+      ObjectVersion cached = version;
+      return cached != null && cached.revision() == revision
+          ? cached
+          : newVersion(revision, stored);
     }
 
-    /// @param bytes the store's own copy of the JSON, so that there is no other in memory
+    /// @param bytes the store's own copy of the JSON, so that the cache keeps no other in memory
+    @SuppressWarnings("ReferenceEquality")
     private synchronized ObjectVersion version(long revision, Bytes bytes) {
       ObjectVersion cached = version;
-      if (cached == null || cached.revision() != revision) {
-        cached = ObjectVersion.of(key, revision, value, bytes, context);
-        version = cached;
-      }
-      return cached;
+      return cached != null && cached.revision() == revision && cached.stored() == bytes
+          ? cached
+          : newVersion(revision, bytes);
+    }
+
+    private ObjectVersion newVersion(long revision, Bytes bytes) {
+      ObjectVersion created = ObjectVersion.of(key, revision, value, bytes, context);
+      version = created;
+      return created;
     }
   }
 
   void begin(Bytes storageKey, Write write) {
     writes.put(storageKey, write);
+  }
+
+  /// Keeps a write beyond its [#end], until the cache has its revision.
+  synchronized void keepUntilCached(Bytes storageKey, Write write, long revision) {
+    if (revision > cachedRevision
+        && committedBytes + write.stored.length() <= MAX_COMMITTED_BYTES
+        && committed.putIfAbsent(revision, new Committed(storageKey, write)) == null) {
+      committedBytes += write.stored.length();
+    }
+  }
+
+  /// Called when the cache has all changes up to a revision.
+  synchronized void forgetUpTo(long revision) {
+    cachedRevision = Math.max(cachedRevision, revision);
+    while (!committed.isEmpty() && committed.firstKey() <= revision) {
+      committedBytes -= committed.pollFirstEntry().getValue().write().stored.length();
+    }
   }
 
   void end(Bytes storageKey, Write write) {
@@ -59,9 +98,18 @@ final class PendingWrites {
 
   /// Returns the object that was written at a revision, if its write is still pending here.
   Optional<ObjectVersion> find(Bytes storageKey, long revision, Bytes stored) {
-    Write write = writes.get(storageKey);
+    // In this order, since a write is among the committed ones before it ends.
+    Write running = writes.get(storageKey);
+    Write write = findCommitted(storageKey, revision).orElse(running);
     return write != null && write.stored.equals(stored)
         ? Optional.of(write.version(revision, stored))
+        : Optional.empty();
+  }
+
+  private synchronized Optional<Write> findCommitted(Bytes storageKey, long revision) {
+    Committed found = committed.get(revision);
+    return found != null && found.storageKey().equals(storageKey)
+        ? Optional.of(found.write())
         : Optional.empty();
   }
 }

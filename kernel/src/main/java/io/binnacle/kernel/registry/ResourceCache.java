@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,12 @@ import org.slf4j.LoggerFactory;
 /// One thread applies the changes; any thread may call the other methods. Reads take no lock.
 final class ResourceCache {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceCache.class);
+
+  /// One in so many recent changes keeps the state after it. Each kept state holds a path of old
+  /// nodes, which the garbage collector has to copy.
+  private static final int CHANGES_PER_STATE = 32;
+
+  private static final int MIN_PARALLEL_ITEMS = 10_000;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final StorageConversion conversion;
@@ -52,6 +59,7 @@ final class ResourceCache {
   /// Commits that were reported before the objects were loaded.
   private final List<EarlyCommit> earlyCommits = new ArrayList<>();
 
+  private long changeCount;
   private boolean loaded;
   private volatile State state = new State(0, ImmutableSortedMap.empty(), FieldIndex.NONE);
 
@@ -187,25 +195,26 @@ final class ResourceCache {
       if (revision < forgottenRevision) {
         return Optional.empty();
       }
+      // The changes to undo in the earliest known state that is not before the revision.
+      List<ObjectChange> later = new ArrayList<>();
       ImmutableSortedMap<ObjectVersion> objects = state.objects();
-      for (var changes = recent.descendingIterator(); changes.hasNext(); ) {
-        ObjectChange change = changes.next();
-        if (change.revision() <= revision) {
-          return Optional.of(change.state());
+      for (ObjectChange change : recent.reversed()) {
+        if (change.state().isPresent()) {
+          objects = change.state().get();
+          later.clear();
         }
-        objects = stateBefore(change);
+        if (change.revision() <= revision) {
+          break;
+        }
+        later.add(change);
+      }
+      for (ObjectChange change : later) {
+        objects = change.undoIn(objects);
       }
       return Optional.of(objects);
     } finally {
       lock.unlock();
     }
-  }
-
-  private static ImmutableSortedMap<ObjectVersion> stateBefore(ObjectChange change) {
-    ObjectKey key = change.newestVersion().key();
-    return change.before().isPresent()
-        ? change.state().with(key, change.before().get())
-        : change.state().without(key);
   }
 
   /// Waits until the changes up to a revision, which the store has reported, are in the cache. Only
@@ -229,17 +238,18 @@ final class ResourceCache {
     if (conversions.isPresent()) {
       conversions.get().load(revision, stored);
     } else {
-      replace(revision, ObjectVersion.toServed(stored, conversion));
+      replace(revision, parallelIfMany(stored).map(object -> object.toServed(conversion)).toList());
     }
   }
 
+  /// Returns a stream that uses all CPU cores if there is enough to load.
+  static <T> Stream<T> parallelIfMany(List<T> items) {
+    return items.size() < MIN_PARALLEL_ITEMS ? items.stream() : items.parallelStream();
+  }
+
   private void replace(long revision, List<ObjectVersion> objects) {
-    ImmutableSortedMap<ObjectVersion> byKey = ImmutableSortedMap.empty();
-    FieldIndex index = emptyIndex;
-    for (ObjectVersion object : objects) {
-      byKey = byKey.with(object.key(), object);
-      index = index.changed(object.key(), Optional.empty(), Optional.of(object));
-    }
+    ImmutableSortedMap<ObjectVersion> byKey = ImmutableSortedMap.of(objects, ObjectVersion::key);
+    FieldIndex index = emptyIndex.rebuiltFor(objects);
     List<Watcher> ended;
     List<EarlyCommit> missed;
     lock.lock();
@@ -347,7 +357,10 @@ final class ResourceCache {
                   ? objects.with(after.get().key(), after.get())
                   : objects.without(update.key());
           index = index.changed(after.map(ObjectVersion::key).orElse(update.key()), before, after);
-          changes.add(ObjectChange.of(revision, after, before, objects));
+          boolean keepsState = ++changeCount % CHANGES_PER_STATE == 0;
+          changes.add(
+              ObjectChange.of(
+                  revision, after, before, keepsState ? Optional.of(objects) : Optional.empty()));
         }
       }
       if (changes.isEmpty()) {

@@ -83,6 +83,9 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private volatile @Nullable Subscription subscription;
   private volatile @Nullable StoreListener newestListener;
 
+  /// The lowest revision that a reader waits for. Guarded by `lock`.
+  private long awaitedRevision = Long.MAX_VALUE;
+
   private volatile LongConsumer commitListener = _ -> {};
 
   /// When the watch on the store was interrupted, on the monotonic clock.
@@ -349,6 +352,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
               StorageException.Code.TIMEOUT,
               "the cache is at revision " + appliedRevision + " and is waiting for " + revision);
         }
+        awaitedRevision = Math.min(awaitedRevision, revision);
         if (advanced.awaitNanos(Math.min(remaining, PROGRESS_REQUEST_NANOS)) <= 0) {
           // The revision may have reached this member of the store only now.
           requestProgress();
@@ -397,27 +401,42 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       byCache.put(cache, new ArrayList<>());
       unreadableObjects.put(cache, new HashMap<>());
     }
-    for (Entry entry : page.entries()) {
-      Optional<CachedResources.CachedKey> key = resources.find(entry.key());
-      if (key.isPresent()) {
-        Optional<String> undecryptable = UnreadableValue.reasonOf(entry.value());
-        if (undecryptable.isPresent()) {
-          logUndecryptable(entry, undecryptable.get());
-          for (ResourceCache cache : key.get().caches()) {
-            unreadableObjects
-                .computeIfAbsent(cache, _ -> new HashMap<>())
-                .put(key.get().objectKey(), undecryptable.get());
-          }
-          continue;
-        }
-        Optional<ObjectVersion> stored = tryDecode(entry, key.get());
-        for (ResourceCache cache : key.get().caches()) {
-          stored.ifPresent(byCache.computeIfAbsent(cache, _ -> new ArrayList<>())::add);
-        }
+    for (LoadedEntry loadedEntry : decodeAll(page.entries())) {
+      CachedResources.CachedKey key = loadedEntry.key();
+      for (ResourceCache cache : key.caches()) {
+        loadedEntry.object().ifPresent(byCache.computeIfAbsent(cache, _ -> new ArrayList<>())::add);
+        loadedEntry
+            .undecryptable()
+            .ifPresent(
+                reason ->
+                    unreadableObjects
+                        .computeIfAbsent(cache, _ -> new HashMap<>())
+                        .put(key.objectKey(), reason));
       }
     }
     byCache.forEach((cache, objects) -> cache.load(objects, page.revision()));
     unreadableObjects.forEach(ResourceCache::replaceUnreadable);
+  }
+
+  /// @param undecryptable why the object cannot be decrypted
+  private record LoadedEntry(
+      CachedResources.CachedKey key,
+      Optional<ObjectVersion> object,
+      Optional<String> undecryptable) {}
+
+  /// Decodes the entries of the cached resources, in order.
+  private List<LoadedEntry> decodeAll(List<Entry> entries) {
+    CachedResources current = resources;
+    return ResourceCache.parallelIfMany(entries)
+        .flatMap(entry -> current.find(entry.key()).map(key -> decode(entry, key)).stream())
+        .toList();
+  }
+
+  private LoadedEntry decode(Entry entry, CachedResources.CachedKey key) {
+    Optional<String> undecryptable = UnreadableValue.reasonOf(entry.value());
+    undecryptable.ifPresent(reason -> logUndecryptable(entry, reason));
+    return new LoadedEntry(
+        key, undecryptable.isPresent() ? Optional.empty() : tryDecode(entry, key), undecryptable);
   }
 
   private static void logUndecryptable(Entry entry, String reason) {
@@ -464,10 +483,14 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   }
 
   private void advance(long revision) {
+    pending.forgetUpTo(revision);
     lock.lock();
     try {
       appliedRevision = Math.max(appliedRevision, revision);
-      advanced.signalAll();
+      if (appliedRevision >= awaitedRevision) {
+        awaitedRevision = Long.MAX_VALUE;
+        advanced.signalAll();
+      }
     } finally {
       lock.unlock();
     }

@@ -1,8 +1,11 @@
 package io.binnacle.kernel.registry;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +42,13 @@ class ImmutableSortedMapTest {
       }
     }
     kept.add(new Kept(map, model));
+    Map<Integer, ObjectKey> keys = new HashMap<>();
+    model.forEach((key, value) -> keys.put(value, StorageKeys.parse(key)));
+    kept.add(
+        new Kept(
+            ImmutableSortedMap.of(
+                List.copyOf(keys.keySet()), value -> requireNonNull(keys.get(value))),
+            model));
     for (Kept one : kept) {
       same(one, random, seed);
     }

@@ -1,0 +1,77 @@
+package io.binnacle.kernel.registry;
+
+import static io.binnacle.kernel.registry.RegistryFixture.GIZMOS;
+import static io.binnacle.kernel.registry.RegistryFixture.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class WatchCacheTest {
+  @AutoClose private final RegistryFixture fixture;
+
+  WatchCacheTest() throws Exception {
+    fixture = new RegistryFixture();
+  }
+
+  @Test
+  void theCacheSharesTheObjectsOfWritesThatReturnedBeforeItReceivedThem() {
+    fixture.backend.holdFeed();
+    ObjectVersion first = fixture.create("ns/a", "1");
+    ObjectVersion second = fixture.create("ns/b", "2");
+    fixture.backend.releaseFeed();
+
+    assertThat(cached()).containsExactly(first, second);
+  }
+
+  @Test
+  void onlyALimitedSizeOfWritesIsKeptForACacheThatIsBehind() {
+    String text = "x".repeat(PendingWrites.MAX_COMMITTED_BYTES * 2 / 5);
+    fixture.backend.holdFeed();
+    ObjectVersion first = fixture.create("ns/a", text);
+    ObjectVersion second = fixture.create("ns/b", text);
+    ObjectVersion third = fixture.create("ns/c", text);
+    fixture.backend.releaseFeed();
+
+    assertThat(cached()).hasSize(3).startsWith(first, second).doesNotContain(third);
+
+    fixture.backend.holdFeed();
+    ObjectVersion later = fixture.create("ns/d", text);
+    fixture.backend.releaseFeed();
+
+    assertThat(cached()).endsWith(later);
+  }
+
+  @Test
+  void eachRecentRevisionCanBeListed() {
+    Map<Long, List<String>> lists = new LinkedHashMap<>();
+    for (int i = 0; i < 80; i++) {
+      String key = "ns/" + i % 7;
+      if (i > 7 && i % 5 == 0) {
+        fixture.delete(key);
+      } else {
+        fixture.put(key, true, "text " + i);
+      }
+      ResourceSnapshot latest = fixture.store.snapshot(GIZMOS, new ListVersion.Latest(), soon());
+      lists.put(latest.revision(), RegistryFixture.texts(latest.in("")));
+    }
+    fixture.backend.beforeList =
+        () -> {
+          throw new AssertionError("the store was read");
+        };
+
+    lists.forEach(
+        (revision, texts) ->
+            assertThat(fixture.list(new ListVersion.Exact(revision), "")).isEqualTo(texts));
+  }
+
+  private List<ObjectVersion> cached() {
+    List<ObjectVersion> objects = new ArrayList<>();
+    fixture.store.snapshot(GIZMOS, new ListVersion.Latest(), soon()).in("").forEach(objects::add);
+    return objects;
+  }
+}
