@@ -3,10 +3,10 @@
 ///
 /// # The path of a write
 ///
-/// On the leader: `RaftStore.commit` proposes an operation → `ProposalBatcher` gathers all waiting
-/// operations into one log entry → `RatisProposer` appends it to the log → Ratis replicates it
-/// until a quorum has it on disk → every member's `RatisStateMachine` applies it, in the order of
-/// the log → the caller gets the outcome.
+/// On the leader: `RaftStore.commit` proposes an operation → `ProposalBatcher` gathers the
+/// operations of concurrent writers into one log entry → `RatisProposer` appends it to the log →
+/// Ratis replicates it until a quorum has it on disk → every member's `RatisStateMachine` applies
+/// it, in the order of the log → the caller gets the outcome.
 ///
 /// A follower forwards: its `ProposalBatcher` hands the log entry to `ProposalForwarder`, which
 /// sends it to the leader over the members' own connections. There `PeerListener` receives it,

@@ -124,10 +124,10 @@ public final class RevisionTimeline {
       for (StoreRevision revision : revisions) {
         addRecent(revision);
         newest = revision;
-        // A subscription whose queue overflows is removed from the set during this loop.
-        for (WatchSubscription subscription : List.copyOf(subscriptions)) {
-          subscription.offer(revision);
-        }
+      }
+      // A subscription whose queue overflows is removed from the set during this loop.
+      for (WatchSubscription subscription : List.copyOf(subscriptions)) {
+        subscription.offer(revisions);
       }
       evict();
     } finally {

@@ -64,37 +64,37 @@ final class WatchSubscription implements Subscription {
     Thread.ofVirtual().name("store-watch").start(() -> run(historyEnd, recent));
   }
 
-  /// Called for each published revision, in order.
-  void offer(StoreRevision revision) {
+  /// Called for all published revisions, in order. Wakes the delivering thread at most once.
+  void offer(List<StoreRevision> revisions) {
     lock.lock();
     try {
-      if (ended) {
-        return;
+      for (StoreRevision revision : revisions) {
+        if (ended) {
+          return;
+        }
+        newest = revision.number();
+        if (newest > after) {
+          revision.batch(range, options.previous()).ifPresent(this::enqueue);
+        }
       }
-      newest = revision.number();
-      if (progressRevision > 0) {
+      if (progressRevision > 0 || !queue.isEmpty()) {
         changed.signal();
       }
-      if (revision.number() <= after) {
-        return;
-      }
-      Optional<ChangeBatch> batch = revision.batch(range, options.previous());
-      if (batch.isEmpty()) {
-        return;
-      }
-      if (queue.size() >= options.buffer()) {
-        end(
-            Optional.of(
-                new StorageException(
-                    StorageException.Code.SLOW_CONSUMER,
-                    "the watch fell " + queue.size() + " batches behind",
-                    deliveredRevision)));
-        return;
-      }
-      queue.add(batch.get());
-      changed.signal();
     } finally {
       lock.unlock();
+    }
+  }
+
+  private void enqueue(ChangeBatch batch) {
+    if (queue.size() < options.buffer()) {
+      queue.add(batch);
+    } else {
+      end(
+          Optional.of(
+              new StorageException(
+                  StorageException.Code.SLOW_CONSUMER,
+                  "the watch fell " + queue.size() + " batches behind",
+                  deliveredRevision)));
     }
   }
 

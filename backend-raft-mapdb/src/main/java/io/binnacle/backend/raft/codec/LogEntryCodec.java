@@ -48,7 +48,11 @@ public final class LogEntryCodec {
   private LogEntryCodec() {}
 
   public static byte[] encode(List<Operation> operations) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(4096);
+    int size = 0;
+    for (Operation operation : operations) {
+      size += estimateSize(operation);
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(size);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(VERSION);
       out.writeInt(operations.size());
@@ -59,6 +63,23 @@ public final class LogEntryCodec {
       throw new UncheckedIOException("writing to memory cannot fail", e);
     }
     return bytes.toByteArray();
+  }
+
+  /// Estimates the bytes that an operation takes in a log entry.
+  public static int estimateSize(Operation operation) {
+    int size = 64;
+    if (operation instanceof Operation.Write write) {
+      for (Condition condition : write.conditions()) {
+        size += condition.key().length() + 12;
+      }
+      for (Change change : write.changes()) {
+        size += change.key().length() + 32;
+        if (change instanceof Change.Put put) {
+          size += put.value().length();
+        }
+      }
+    }
+    return size;
   }
 
   /// @throws IOException when the bytes are not an entry of a known version

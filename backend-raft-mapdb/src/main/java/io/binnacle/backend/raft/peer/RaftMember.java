@@ -174,7 +174,7 @@ public final class RaftMember {
     batcher =
         new ProposalBatcher(
             status,
-            new RatisProposer(division, identity.groupId(), machine, status),
+            new RatisProposer(division, identity.groupId(), status),
             new ProposalForwarder(status, leaderCalls));
     meters.register(status, applied, batcher);
     ReadIndex readIndex = new ReadIndex(status, connections, leaderCalls);

@@ -80,7 +80,7 @@ class LeaseManagerTest {
     batcher =
         new ProposalBatcher(
             status,
-            new RatisProposer(division, identity.groupId(), machine, status),
+            new RatisProposer(division, identity.groupId(), status),
             new ProposalForwarder(status, calls));
     leases =
         new LeaseManager(

@@ -15,10 +15,8 @@ import io.binnacle.mvcc.LargeValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -51,7 +49,6 @@ public final class RatisStateMachine extends BaseStateMachine {
   private final SnapshotTransferState transfers = new SnapshotTransferState();
   private final AtomicLong loadedBytes = new AtomicLong();
   private final LogDirectory logDirectory;
-  private final Map<Long, Runnable> actionsBeforeAppend = new ConcurrentHashMap<>();
 
   /// Held while an entry changes the state, and while the state is read for a snapshot.
   private final ReentrantLock lock = new ReentrantLock();
@@ -118,16 +115,6 @@ public final class RatisStateMachine extends BaseStateMachine {
   /// Returns a number that changes while a snapshot is being loaded.
   public long loadedBytes() {
     return loadedBytes.get();
-  }
-
-  /// Registers an action to run before the entry of a call is appended to the log.
-  public void runBeforeAppend(long callId, Runnable action) {
-    actionsBeforeAppend.put(callId, action);
-  }
-
-  /// Removes the action of a call that has ended.
-  public void forgetCall(long callId) {
-    actionsBeforeAppend.remove(callId);
   }
 
   @Override
@@ -204,9 +191,9 @@ public final class RatisStateMachine extends BaseStateMachine {
   /// Called only on the leader, before the entry is appended.
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    Runnable action = actionsBeforeAppend.get(request.getCallId());
-    if (action != null) {
-      action.run();
+    if (request.getMessage() instanceof ProposedEntry proposed) {
+      proposed.beforeAppend();
+      return super.startTransaction(request).setStateMachineContext(proposed);
     }
     return super.startTransaction(request);
   }
@@ -216,7 +203,9 @@ public final class RatisStateMachine extends BaseStateMachine {
     RaftProtos.LogEntryProto entry = transaction.getLogEntry();
     try {
       List<Operation> operations =
-          LogEntryCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
+          transaction.getStateMachineContext() instanceof ProposedEntry proposed
+              ? proposed.operations()
+              : LogEntryCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
       List<Outcome> outcomes;
       lock.lock();
       try {

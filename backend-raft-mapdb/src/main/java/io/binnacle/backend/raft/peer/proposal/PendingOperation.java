@@ -1,15 +1,14 @@
 package io.binnacle.backend.raft.peer.proposal;
 
+import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
-import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// An operation that is being proposed to the Raft log. Thread-safe.
@@ -20,6 +19,7 @@ final class PendingOperation {
   private final Operation operation;
   private final Deadline deadline;
   private final boolean forwarded;
+  private final int size;
 
   /// When the operation began to wait for a leader, on the monotonic clock.
   private volatile long withoutLeaderSince = System.nanoTime();
@@ -33,6 +33,7 @@ final class PendingOperation {
     this.operation = operation;
     this.deadline = deadline;
     this.forwarded = forwarded;
+    this.size = LogEntryCodec.estimateSize(operation);
   }
 
   /// Creates an operation that this server's own caller proposes. It is complete when this member
@@ -49,6 +50,10 @@ final class PendingOperation {
 
   Operation operation() {
     return operation;
+  }
+
+  Deadline deadline() {
+    return deadline;
   }
 
   boolean isForwarded() {
@@ -71,15 +76,6 @@ final class PendingOperation {
 
   /// Estimates the operation's size in a log entry, in bytes.
   int size() {
-    int size = 64;
-    if (operation instanceof Operation.Write write) {
-      for (Change change : write.changes()) {
-        size += change.key().length() + 32;
-        if (change instanceof Change.Put put) {
-          size += put.value().length();
-        }
-      }
-    }
     return size;
   }
 
@@ -119,18 +115,16 @@ final class PendingOperation {
             withdrawn ? codeIfNotInLog : StorageException.Code.INDETERMINATE, message));
   }
 
+  /// Waits for the outcome. [OperationTimeouts] ends the wait at the deadline.
   Outcome await() throws StorageException {
     try {
-      return outcome.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      return outcome.get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof StorageException failure) {
         throw failure;
       }
       throw new StorageException(
           StorageException.Code.INDETERMINATE, "the write to the Raft log failed", e);
-    } catch (TimeoutException e) {
-      fail(StorageException.Code.TIMEOUT, "the write was not confirmed before the deadline");
-      return outcomeAfterWait();
     } catch (InterruptedException e) {
       fail(StorageException.Code.TIMEOUT, "the wait was interrupted");
       Thread.currentThread().interrupt();

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,16 +23,17 @@ import org.jspecify.annotations.Nullable;
 /// Gathers operations into log entries, and proposes these entries to the leader. The operations
 /// come from this server's own callers, or from followers that forward them.
 ///
-/// A separate thread submits the entries, since submitting blocks. A few entries are in flight at a
-/// time; operations that arrive meanwhile wait for the next entry. If there is no leader, or the
-/// leader does not answer, an operation is proposed again with the same id, so that the state
-/// machine applies it only once. Thread-safe.
+/// A separate thread submits the entries when the [ProposalQueue] has one due. A few entries are in
+/// flight at a time; operations that arrive meanwhile wait for the next entry. If there is no
+/// leader, or the leader does not answer, an operation is proposed again with the same id, so that
+/// the state machine applies it only once. Thread-safe.
 public final class ProposalBatcher {
   /// How long an operation is proposed again and again while there is no leader.
   public static final long NO_LEADER_TIMEOUT_MILLIS = 3000;
 
-  private static final int MAX_ENTRY_OPERATIONS = 256;
-  private static final int MAX_ENTRY_BYTES = 1 << 20;
+  /// Under load, there is about one log entry in this time. See [ProposalQueue].
+  private static final Duration GATHER_TIME = Duration.ofMillis(2);
+
   private static final int ENTRIES_IN_FLIGHT = 4;
   private static final long RETRY_MILLIS = 20;
   private static final String CLOSED_MESSAGE = "the store is closed";
@@ -48,21 +48,16 @@ public final class ProposalBatcher {
   private final RaftStatus status;
   private final RatisProposer proposer;
   private final ProposalForwarder forwarder;
-  private final LinkedBlockingDeque<PendingOperation> waiting = new LinkedBlockingDeque<>();
+  private final ProposalQueue queue = new ProposalQueue(GATHER_TIME, System::nanoTime);
 
   /// The operations of this server's callers that are not applied yet, by the second part of their
   /// ids.
   private final Map<Long, PendingOperation> unapplied = new ConcurrentHashMap<>();
 
+  private final OperationTimeouts timeouts = new OperationTimeouts(unapplied.values());
   private final Semaphore freeEntries = new Semaphore(ENTRIES_IN_FLIGHT);
   private final Thread thread =
       Thread.ofPlatform().daemon().name("raft-batcher").unstarted(this::run);
-
-  /// An operation that wakes the thread, so that it ends. Its deadline has passed already, so it is
-  /// never proposed.
-  private final PendingOperation wakeUp =
-      PendingOperation.forwarded(
-          new Operation.SetQuota(new OperationId(client, 0), 0), Deadline.after(Duration.ZERO));
 
   private volatile boolean closed;
 
@@ -79,6 +74,7 @@ public final class ProposalBatcher {
   public void close() {
     closed = true;
     failWaiting();
+    timeouts.close();
     // The thread may be waiting for an entry in flight.
     freeEntries.release();
   }
@@ -90,7 +86,8 @@ public final class ProposalBatcher {
     PendingOperation pending = PendingOperation.own(operation.apply(id), deadline);
     unapplied.put(id.sequence(), pending);
     try {
-      enqueue(pending);
+      timeouts.checkBy(deadline);
+      enqueue(List.of(pending));
       return pending.await();
     } finally {
       unapplied.remove(id.sequence());
@@ -123,12 +120,12 @@ public final class ProposalBatcher {
                         : forwarded.stream().anyMatch(PendingOperation::mayBeInLog)
                             ? ProposalResult.UNKNOWN
                             : ProposalResult.NOT_PROPOSED);
-    forwarded.forEach(this::enqueue);
+    enqueue(forwarded);
     return result;
   }
 
-  private void enqueue(PendingOperation pending) {
-    waiting.add(pending);
+  private void enqueue(List<PendingOperation> operations) {
+    queue.add(operations);
     if (closed) {
       failWaiting();
     }
@@ -158,15 +155,13 @@ public final class ProposalBatcher {
 
   private void run() {
     try {
-      while (!closed) {
-        PendingOperation first = waiting.take();
+      while (queue.awaitEntry()) {
         // What arrives during this wait goes into the same entry.
         freeEntries.acquire();
         if (closed) {
-          first.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
           break;
         }
-        List<PendingOperation> entry = gatherEntry(first);
+        List<PendingOperation> entry = withoutExpired(queue.takeEntry());
         if (!status.isLeader() && status.otherLeader().isEmpty()) {
           // Without an attempt, so that callers can be told for certain that nothing was applied.
           finishAttempt(entry, ProposalResult.NOT_PROPOSED);
@@ -180,33 +175,19 @@ public final class ProposalBatcher {
     failWaiting();
   }
 
-  /// Gathers waiting operations for one log entry, and drops those that have expired.
-  private List<PendingOperation> gatherEntry(PendingOperation first) {
-    List<PendingOperation> entry = new ArrayList<>();
-    int bytes = 0;
-    for (PendingOperation next = first; next != null; next = nextFitting(entry, bytes)) {
-      if (next.hasExpired()) {
+  private static List<PendingOperation> withoutExpired(List<PendingOperation> operations) {
+    List<PendingOperation> entry = new ArrayList<>(operations.size());
+    for (PendingOperation pending : operations) {
+      if (pending.hasExpired()) {
         // Without this, a follower that forwarded the operation would never get a result.
-        next.fail(
+        pending.fail(
             StorageException.Code.TIMEOUT,
             "the deadline passed while the write was queued for the Raft log");
       } else {
-        entry.add(next);
-        bytes += next.size();
+        entry.add(pending);
       }
     }
     return entry;
-  }
-
-  /// Removes and returns the next waiting operation; null if there is none that fits into the
-  /// entry.
-  private @Nullable PendingOperation nextFitting(List<PendingOperation> entry, int bytes) {
-    PendingOperation next = waiting.peek();
-    boolean fits =
-        next != null
-            && entry.size() < MAX_ENTRY_OPERATIONS
-            && (entry.isEmpty() || bytes + next.size() <= MAX_ENTRY_BYTES);
-    return fits ? waiting.poll() : null;
   }
 
   // Every result, including a failure, is handled by `finishAttempt`.
@@ -217,12 +198,14 @@ public final class ProposalBatcher {
       freeEntries.release();
       return;
     }
-    byte[] bytes = LogEntryCodec.encode(entry.stream().map(PendingOperation::operation).toList());
+    List<Operation> operations = entry.stream().map(PendingOperation::operation).toList();
     // Operations that a follower forwarded must not be forwarded again to a third member.
     boolean proposeHere =
         status.isLeader() || entry.stream().anyMatch(PendingOperation::isForwarded);
     CompletableFuture<ProposalResult> attempt =
-        proposeHere ? proposer.propose(bytes) : forwarder.forward(bytes);
+        proposeHere
+            ? proposer.propose(operations)
+            : forwarder.forward(LogEntryCodec.encode(operations));
     attempt.whenComplete(
         (result, failure) -> {
           if (result == ProposalResult.NOT_PROPOSED) {
@@ -263,11 +246,9 @@ public final class ProposalBatcher {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    for (PendingOperation pending : entry.reversed()) {
-      waiting.addFirst(pending);
-    }
+    queue.putBack(entry);
     // Operations that wait behind these would not find a leader either.
-    for (PendingOperation pending : waiting) {
+    for (PendingOperation pending : queue.waiting()) {
       if (pending.hasBeenWithoutLeaderFor(NO_LEADER_TIMEOUT_MILLIS)) {
         pending.fail(StorageException.Code.NO_LEADER, NO_LEADER_MESSAGE);
       }
@@ -279,13 +260,11 @@ public final class ProposalBatcher {
   }
 
   private void failWaiting() {
-    for (PendingOperation pending = waiting.poll(); pending != null; pending = waiting.poll()) {
+    for (PendingOperation pending : queue.close()) {
       pending.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
     }
     for (PendingOperation pending : unapplied.values()) {
       pending.fail(StorageException.Code.CLOSED, CLOSED_MESSAGE);
     }
-    // Wakes the thread, since the operation that would have woken it may have been removed above.
-    waiting.add(wakeUp);
   }
 }

@@ -1,19 +1,18 @@
 package io.binnacle.backend.raft.peer.proposal;
 
-import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.peer.apply.ProposedEntry;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /// Appends entries to the log of Ratis while this member leads. Thread-safe.
 public final class RatisProposer {
@@ -24,15 +23,10 @@ public final class RatisProposer {
   private final RaftClientAsynchronousProtocol division;
 
   private final RaftGroupId group;
-  private final RatisStateMachine stateMachine;
   private final RaftStatus status;
   private final ClientId client = ClientId.randomId();
 
-  public RatisProposer(
-      RaftServer.Division division,
-      RaftGroupId group,
-      RatisStateMachine stateMachine,
-      RaftStatus status) {
+  public RatisProposer(RaftServer.Division division, RaftGroupId group, RaftStatus status) {
     if (!(division instanceof RaftClientAsynchronousProtocol asyncProtocol)) {
       throw new IllegalStateException(
           "the division of the Ratis server accepts no client requests");
@@ -40,25 +34,22 @@ public final class RatisProposer {
     this.self = division.getId();
     this.division = asyncProtocol;
     this.group = group;
-    this.stateMachine = stateMachine;
     this.status = status;
   }
 
   /// Appends an entry to the log if this member is the leader. Does not try again after a failure.
-  CompletableFuture<ProposalResult> propose(byte[] entry) {
+  CompletableFuture<ProposalResult> propose(List<Operation> operations) {
     if (!status.isLeader()) {
       return CompletableFuture.completedFuture(ProposalResult.NOT_PROPOSED);
     }
-    AtomicBoolean mayBeInLog = new AtomicBoolean();
-    long call = CallId.getAndIncrement();
-    stateMachine.runBeforeAppend(call, () -> mayBeInLog.set(true));
+    ProposedEntry entry = new ProposedEntry(operations);
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(client)
             .setServerId(self)
             .setGroupId(group)
-            .setCallId(call)
-            .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+            .setCallId(CallId.getAndIncrement())
+            .setMessage(entry)
             .setType(RaftClientRequest.writeRequestType())
             .build();
     try {
@@ -66,15 +57,13 @@ public final class RatisProposer {
           .submitClientRequestAsync(request)
           .handle(
               (reply, failure) -> {
-                stateMachine.forgetCall(call);
                 if (reply != null && reply.isSuccess()) {
                   return ProposalResult.COMMITTED;
                 }
-                return failedResult(mayBeInLog.get());
+                return failedResult(entry.mayBeInLog());
               });
     } catch (IOException e) {
-      stateMachine.forgetCall(call);
-      return CompletableFuture.completedFuture(failedResult(mayBeInLog.get()));
+      return CompletableFuture.completedFuture(failedResult(entry.mayBeInLog()));
     }
   }
 
