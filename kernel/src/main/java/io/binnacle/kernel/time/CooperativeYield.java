@@ -24,8 +24,11 @@ public final class CooperativeYield {
 
   private CooperativeYield() {}
 
-  /// Lets the threads run that are ready.
+  /// Lets the threads run that are ready. Does nothing on a platform thread, which has no carrier.
   public static void giveWay() {
+    if (!Thread.currentThread().isVirtual()) {
+      return;
+    }
     lastArrival = System.nanoTime();
     LINE.lock();
     try {

@@ -114,12 +114,17 @@ final class ResponseWriter {
         // cached copy.
         return;
       }
+      ContentBody body = content.body();
+      HttpOutput output = getServletContextRequest(request).getHttpOutput();
       if (request.getMethod().equals("HEAD")) {
-        response.setContentLengthLong(content.body().length());
-      } else if (content.body().length() > COMPRESSION_THRESHOLD && acceptsGzip(request)) {
-        writeCompressed(response, content);
+        response.setContentLengthLong(body.length());
+      } else if (body.length() > COMPRESSION_THRESHOLD && acceptsGzip(request)) {
+        response.addHeader("Content-Encoding", "gzip");
+        response.addHeader("Vary", "Accept-Encoding");
+        writeCompressed(body, output);
       } else {
-        writePlain(response, content);
+        response.setContentLengthLong(body.length());
+        writePlain(body, output);
       }
     } catch (IOException clientLeft) {
       LOG.atDebug()
@@ -129,27 +134,31 @@ final class ResponseWriter {
     }
   }
 
-  private static void writeCompressed(HttpServletResponse response, Response.Content content)
-      throws IOException {
-    response.addHeader("Content-Encoding", "gzip");
-    response.addHeader("Vary", "Accept-Encoding");
-    try (OutputStream zipped = new FastGzip(response.getOutputStream())) {
-      YieldingOutputStream.writeBody(content.body()::writeTo, zipped);
+  private static void writeCompressed(ContentBody body, HttpOutput output) throws IOException {
+    if (body.length() >= TransferThreads.MIN_BODY_BYTES
+        && TransferThreads.tryWrite(out -> compress(body::writeTo, out), output)) {
+      output.close();
+    } else {
+      compress(zipped -> YieldingOutputStream.writeBody(body::writeTo, zipped), output);
     }
   }
 
-  private static void writePlain(HttpServletResponse response, Response.Content content)
-      throws IOException {
-    response.setContentLengthLong(content.body().length());
-    OutputStream out = response.getOutputStream();
-    if (content.body() instanceof ContentBody.Chunks(List<byte[]> chunks, var _)
-        && chunks.size() == 1
-        && out instanceof HttpOutput output) {
+  private static void compress(BodyWriter body, OutputStream out) throws IOException {
+    try (OutputStream zipped = new FastGzip(out)) {
+      body.writeTo(zipped);
+    }
+  }
+
+  private static void writePlain(ContentBody body, HttpOutput output) throws IOException {
+    if (body instanceof ContentBody.Chunks(List<byte[]> chunks, var _) && chunks.size() == 1) {
       output.sendContent(ByteBuffer.wrap(chunks.getFirst()));
       return;
     }
-    YieldingOutputStream.writeBody(content.body()::writeTo, out);
-    out.close();
+    if (body.length() < TransferThreads.MIN_BODY_BYTES
+        || !TransferThreads.tryWrite(body::writeTo, output)) {
+      YieldingOutputStream.writeBody(body::writeTo, output);
+    }
+    output.close();
   }
 
   private static boolean acceptsGzip(HttpServletRequest request) {

@@ -1,8 +1,7 @@
 package io.binnacle.apimachinery.codec;
 
+import io.binnacle.apimachinery.thread.PlatformThread;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /// Runs recursive code on a thread with a large stack, for documents that are nested too deeply for
@@ -25,30 +24,9 @@ public final class LargeStackThread {
   /// Runs the call and waits for its result. An interrupt is passed on to the call, which decides
   /// whether it ends early.
   static <T> T call(Callable<T> recursion) throws MalformedException {
-    FutureTask<T> task = new FutureTask<>(recursion);
-    Thread thread = new Thread(null, task, "large-stack", STACK_BYTES);
-    thread.start();
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          return task.get();
-        } catch (InterruptedException e) {
-          interrupted = true;
-          thread.interrupt();
-        }
-      }
-    } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case MalformedException malformed -> throw malformed;
-        case RuntimeException defect -> throw defect;
-        case Error error -> throw error;
-        case null, default -> throw new IllegalStateException(e);
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    return PlatformThread.call(
+        Thread.ofPlatform().name("large-stack").stackSize(STACK_BYTES),
+        MalformedException.class,
+        recursion);
   }
 }

@@ -1,0 +1,43 @@
+package io.binnacle.apimachinery.thread;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/// Moves one call from a virtual thread to a new platform thread. The call has the caller's
+/// [ContextValue]s, but not its scoped values. Thread-safe.
+public final class PlatformThread {
+  private PlatformThread() {}
+
+  /// Runs the call and waits for its result. An interrupt is passed on to the call, which decides
+  /// whether it ends early.
+  ///
+  /// @param checked the only checked exception that the call throws
+  public static <T, X extends Exception> T call(
+      Thread.Builder.OfPlatform builder, Class<X> checked, Callable<T> call) throws X {
+    FutureTask<T> task = new FutureTask<>(call);
+    Thread thread = builder.start(task);
+    boolean interrupted = false;
+    try {
+      while (true) {
+        try {
+          return task.get();
+        } catch (InterruptedException e) {
+          interrupted = true;
+          thread.interrupt();
+        }
+      }
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case RuntimeException defect -> throw defect;
+        case Error error -> throw error;
+        case Exception expected when checked.isInstance(expected) -> throw checked.cast(expected);
+        case null, default -> throw new IllegalStateException(e);
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}
