@@ -85,6 +85,9 @@ final class QuotaBatches {
   /// @throws SpiException when the quotas cannot be read
   Optional<Status> evaluate(AdmissionRequest request, Evaluator evaluator) throws SpiException {
     String namespace = request.key().namespace();
+    if (!ledger.hasQuotas(namespace)) {
+      return required.refusal(List.of(), request, evaluator);
+    }
     Waiter waiter = new Waiter(request, evaluator);
     NamespaceQueue queue =
         queues.compute(

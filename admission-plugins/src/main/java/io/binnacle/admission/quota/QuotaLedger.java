@@ -29,6 +29,10 @@ final class QuotaLedger {
     this.client = client;
   }
 
+  boolean hasQuotas(String namespace) throws SpiException {
+    return !client.list(ResourceQuota.TYPE, namespace).isEmpty();
+  }
+
   List<QuotaAccount> open(String namespace) throws SpiException {
     return client.list(ResourceQuota.TYPE, namespace).stream()
         .map(this::latest)

@@ -8,14 +8,18 @@ import io.binnacle.spi.admission.AdmissionPlugin;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
+import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -27,7 +31,11 @@ public final class AdmissionChain {
   private static final String MUTATING = "admit";
   private static final String VALIDATING = "validate";
 
-  private final List<MeasuredPlugin> plugins;
+  /// Far more than a cluster uses at a time. Reached only if many CRDs come and go.
+  private static final int MAX_TARGETS = 2_000;
+
+  private final List<OrderedPlugin> plugins;
+  private final Map<Target, Steps> stepsByTarget = new ConcurrentHashMap<>();
   private final AdmissionObjectConverter objects;
   private final AdmissionMetrics metrics;
 
@@ -42,13 +50,37 @@ public final class AdmissionChain {
     }
   }
 
-  /// A plugin with its name in metrics, which is computed once and not for each request.
-  private record MeasuredPlugin(
-      String name, String metricsName, AdmissionPlugin plugin, BooleanSupplier isActive) {
+  /// What decides which plugins handle a request.
+  private record Target(Operation operation, GroupVersionResource resource, String subresource) {}
 
-    static MeasuredPlugin of(OrderedPlugin entry) {
-      return new MeasuredPlugin(
-          entry.name(), AdmissionChain.metricsName(entry.name()), entry.plugin(), entry.isActive());
+  /// The calls for one [Target], in their order.
+  private record Steps(
+      List<Step<MutatingAdmission>> mutating,
+      AdmissionMetrics.Timer mutation,
+      List<Step<ValidatingAdmission>> validating,
+      AdmissionMetrics.Timer validation) {}
+
+  private record Step<P extends AdmissionPlugin>(
+      String name, P plugin, BooleanSupplier isActive, AdmissionMetrics.Timer timer) {
+
+    /// @throws ApiException if the plugin cannot take part in a dry run
+    boolean isCalledFor(AdmissionRequest request) {
+      if (!isActive.getAsBoolean()) {
+        return false;
+      }
+      if (request.dryRun() && plugin.sideEffects()) {
+        throw ApiErrors.badRequest(
+            "admission plugin \"" + name + "\" has side effects and does not support dry run");
+      }
+      return true;
+    }
+
+    ApiException failed(SpiException cause) {
+      return ApiException.causeOf(cause)
+          .orElseGet(
+              () ->
+                  ApiErrors.internal(
+                      "admission plugin \"" + name + "\" failed: " + cause.getMessage(), cause));
     }
   }
 
@@ -58,7 +90,6 @@ public final class AdmissionChain {
         plugins.stream()
             .sorted(
                 Comparator.comparingInt(OrderedPlugin::order).thenComparing(OrderedPlugin::name))
-            .map(MeasuredPlugin::of)
             .toList();
     this.objects = objects;
     this.metrics = metrics;
@@ -77,48 +108,82 @@ public final class AdmissionChain {
         .collect(Collectors.joining());
   }
 
+  private Steps stepsOf(AdmissionRequest request) {
+    Target target = new Target(request.operation(), request.resource(), request.subresource());
+    Steps steps = stepsByTarget.get(target);
+    if (steps == null) {
+      String operation = target.operation().name();
+      steps =
+          new Steps(
+              select(MutatingAdmission.class, MUTATING, target),
+              metrics.stepTimer(MUTATING, operation),
+              select(ValidatingAdmission.class, VALIDATING, target),
+              metrics.stepTimer(VALIDATING, operation));
+      if (stepsByTarget.size() >= MAX_TARGETS) {
+        stepsByTarget.clear();
+      }
+      stepsByTarget.put(target, steps);
+    }
+    return steps;
+  }
+
+  private <P extends AdmissionPlugin> List<Step<P>> select(
+      Class<P> phase, String type, Target target) {
+    List<Step<P>> steps = new ArrayList<>();
+    for (OrderedPlugin entry : plugins) {
+      AdmissionPlugin plugin = entry.plugin();
+      if (phase.isInstance(plugin)
+          && plugin.handles(target.operation(), target.resource(), target.subresource())) {
+        AdmissionMetrics.Timer timer =
+            metrics.pluginTimer(metricsName(entry.name()), type, target.operation().name());
+        steps.add(new Step<>(entry.name(), phase.cast(plugin), entry.isActive(), timer));
+      }
+    }
+    return steps;
+  }
+
   /// Calls the mutating plugins and returns the object as they changed it; empty if the request has
   /// none. Calls them all once more if one of them asks for it.
   ///
   /// @throws ApiException when a plugin denies the request
   public Optional<ObjectValue> mutate(AdmissionRequest request, RequestScope scope) {
+    Steps steps = stepsOf(request);
     RequestAdmission admission =
         new RequestAdmission(request, scope, objects, metrics, /* validating= */ false);
     long start = System.nanoTime();
     boolean rejected = true;
     try {
-      AdmissionRequest mutated = mutateOnce(request, scope, admission);
+      AdmissionRequest mutated = mutateOnce(steps, request, scope, admission);
       if (admission.startReinvocation()) {
-        mutated = mutateOnce(mutated, scope, admission);
+        mutated = mutateOnce(steps, mutated, scope, admission);
       }
       rejected = false;
       return mutated.object();
     } finally {
-      metrics.observeStep(MUTATING, request.operation().name(), rejected, since(start));
+      steps.mutation().observeSince(start, rejected);
     }
   }
 
   private AdmissionRequest mutateOnce(
-      AdmissionRequest request, RequestScope scope, RequestAdmission admission) {
+      Steps steps, AdmissionRequest request, RequestScope scope, RequestAdmission admission) {
     AdmissionRequest current = request;
-    for (MeasuredPlugin entry : plugins) {
-      if (entry.plugin() instanceof MutatingAdmission plugin && handles(entry, current)) {
-        current = mutate(entry, plugin, current, scope, admission);
+    for (Step<MutatingAdmission> step : steps.mutating()) {
+      if (step.isCalledFor(current)) {
+        current = mutate(step, current, scope, admission);
       }
     }
     return current;
   }
 
   private AdmissionRequest mutate(
-      MeasuredPlugin entry,
-      MutatingAdmission plugin,
+      Step<MutatingAdmission> step,
       AdmissionRequest request,
       RequestScope scope,
       RequestAdmission admission) {
     long start = System.nanoTime();
     boolean rejected = true;
     try {
-      Mutation mutation = plugin.mutate(request, admission.contextOf(entry.name()));
+      Mutation mutation = step.plugin().mutate(request, admission.contextOf(step.name()));
       AdmissionRequest mutated =
           switch (mutation) {
             case Mutation.Unchanged _ -> request;
@@ -131,9 +196,9 @@ public final class AdmissionChain {
       rejected = false;
       return mutated;
     } catch (SpiException e) {
-      throw failed(entry, e);
+      throw step.failed(e);
     } finally {
-      observe(entry, MUTATING, request, rejected, start);
+      step.timer().observeSince(start, rejected);
     }
   }
 
@@ -141,74 +206,40 @@ public final class AdmissionChain {
   ///
   /// @throws ApiException when a plugin denies the request
   public void validate(AdmissionRequest request, RequestScope scope) {
+    Steps steps = stepsOf(request);
     RequestAdmission admission =
         new RequestAdmission(request, scope, objects, metrics, /* validating= */ true);
     long start = System.nanoTime();
     boolean rejected = true;
     try {
-      for (MeasuredPlugin entry : plugins) {
-        if (entry.plugin() instanceof ValidatingAdmission plugin && handles(entry, request)) {
-          validate(entry, plugin, request, scope, admission);
+      for (Step<ValidatingAdmission> step : steps.validating()) {
+        if (step.isCalledFor(request)) {
+          validate(step, request, scope, admission);
         }
       }
       rejected = false;
     } finally {
-      metrics.observeStep(VALIDATING, request.operation().name(), rejected, since(start));
+      steps.validation().observeSince(start, rejected);
     }
   }
 
-  private void validate(
-      MeasuredPlugin entry,
-      ValidatingAdmission plugin,
+  private static void validate(
+      Step<ValidatingAdmission> step,
       AdmissionRequest request,
       RequestScope scope,
       RequestAdmission admission) {
     long start = System.nanoTime();
     boolean rejected = true;
     try {
-      switch (plugin.validate(request, admission.contextOf(entry.name()))) {
+      switch (step.plugin().validate(request, admission.contextOf(step.name()))) {
         case Verdict.Allowed allowed -> allowed.warnings().forEach(scope.warnings());
         case Verdict.Denied denied -> throw admission.denial(denied.status());
       }
       rejected = false;
     } catch (SpiException e) {
-      throw failed(entry, e);
+      throw step.failed(e);
     } finally {
-      observe(entry, VALIDATING, request, rejected, start);
+      step.timer().observeSince(start, rejected);
     }
-  }
-
-  private void observe(
-      MeasuredPlugin entry, String type, AdmissionRequest request, boolean rejected, long start) {
-    metrics.observePlugin(
-        entry.metricsName(), type, request.operation().name(), rejected, since(start));
-  }
-
-  private static Duration since(long start) {
-    return Duration.ofNanos(System.nanoTime() - start);
-  }
-
-  private static boolean handles(MeasuredPlugin entry, AdmissionRequest request) {
-    AdmissionPlugin plugin = entry.plugin();
-    if (!entry.isActive().getAsBoolean()
-        || !plugin.handles(request.operation(), request.resource(), request.subresource())) {
-      return false;
-    }
-    if (request.dryRun() && plugin.sideEffects()) {
-      throw ApiErrors.badRequest(
-          "admission plugin \""
-              + entry.name()
-              + "\" has side effects and does not support dry run");
-    }
-    return true;
-  }
-
-  private static ApiException failed(MeasuredPlugin entry, SpiException cause) {
-    return ApiException.causeOf(cause)
-        .orElseGet(
-            () ->
-                ApiErrors.internal(
-                    "admission plugin \"" + entry.name() + "\" failed: " + cause.getMessage(),
-                    cause));
   }
 }

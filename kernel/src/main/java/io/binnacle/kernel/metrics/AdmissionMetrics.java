@@ -3,6 +3,8 @@ package io.binnacle.kernel.metrics;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import java.time.Duration;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The metrics `apiserver_admission_*`, with kube-apiserver's names, labels and buckets.
 /// Thread-safe.
@@ -141,21 +143,36 @@ public final class AdmissionMetrics {
     return failingWebhooks;
   }
 
-  /// Records a run through all plugins.
-  public void observeStep(String type, String operation, boolean rejected, Duration duration) {
-    stepDuration
-        .labelValues(type, operation, Boolean.toString(rejected))
-        .observe(seconds(duration));
+  /// Returns the timer for runs through all plugins.
+  public Timer stepTimer(String type, String operation) {
+    return new Timer(rejected -> stepDuration.labelValues(type, operation, rejected));
   }
 
-  /// Records the call of a plugin.
+  /// Returns the timer for the calls of a plugin.
   ///
   /// @param name its name in kube-apiserver, such as `NamespaceLifecycle`
-  public void observePlugin(
-      String name, String type, String operation, boolean rejected, Duration duration) {
-    pluginDuration
-        .labelValues(name, type, operation, Boolean.toString(rejected))
-        .observe(seconds(duration));
+  public Timer pluginTimer(String name, String type, String operation) {
+    return new Timer(rejected -> pluginDuration.labelValues(name, type, operation, rejected));
+  }
+
+  /// Records durations. A time series appears with its first observation. Thread-safe.
+  public static final class Timer {
+    private final Function<String, Histogram.Series> byRejected;
+    private volatile Histogram.@Nullable Series admitted;
+
+    private Timer(Function<String, Histogram.Series> byRejected) {
+      this.byRejected = byRejected;
+    }
+
+    /// @param start a value of `System.nanoTime()`
+    public void observeSince(long start, boolean rejected) {
+      Histogram.Series series = rejected ? byRejected.apply("true") : admitted;
+      if (series == null) {
+        series = byRejected.apply("false");
+        admitted = series;
+      }
+      series.observe((System.nanoTime() - start) / 1e9);
+    }
   }
 
   /// Records the call of a webhook.

@@ -30,6 +30,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -155,6 +156,35 @@ class AdmissionChainTest {
             "idle saw it",
             "a saw it",
             "b saw it");
+  }
+
+  @Test
+  void aPluginIsAskedOnceWhetherItHandlesATarget() {
+    AdmissionPlugin statusOnly =
+        new ValidatingAdmission() {
+          @Override
+          public boolean handles(
+              Operation operation, GroupVersionResource resource, String subresource) {
+            asked.add("handles '" + subresource + "'");
+            return subresource.equals("status");
+          }
+
+          @Override
+          public Verdict validate(AdmissionRequest request) {
+            asked.add("validate");
+            return Verdict.allowed();
+          }
+        };
+    AtomicBoolean isActive = new AtomicBoolean();
+    AdmissionChain chain = chain(List.of(new OrderedPlugin("a", 1, statusOnly, isActive::get)));
+
+    chain.validate(request("status", false), scope);
+    isActive.set(true);
+    for (String subresource : List.of("", "status", "", "status")) {
+      chain.validate(request(subresource, false), scope);
+    }
+
+    assertThat(asked).containsExactly("handles 'status'", "handles ''", "validate", "validate");
   }
 
   @Test
