@@ -22,7 +22,7 @@ public final class ClientCertificateAuthenticator implements Authenticator {
   private static final String UID = "1.3.6.1.4.1.57683.2";
 
   /// Parsing the subject and hashing the certificate would be a twentieth of each request's cost.
-  /// An entry lasts as long as a connection or the server's verifier keeps its certificate.
+  /// An entry lasts as long as a connection keeps its certificate.
   private final Map<X509Certificate, AuthenticationResult> results =
       Collections.synchronizedMap(new WeakHashMap<>());
 

@@ -1,10 +1,14 @@
 package io.binnacle.tls;
 
 import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.spi.admission.Verdict;
+import io.binnacle.spi.value.Bytes;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.PKIXParameters;
@@ -33,25 +37,45 @@ import java.util.stream.Stream;
 public final class ClientCertificates implements CertificateVerifier {
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
   private static final String ANY_USAGE = "2.5.29.37.0";
-  private static final int MAX_CACHED = 1024;
   private static final int MAX_SUBJECT_LENGTH = 200;
+
+  /// Twice the kubelets of the largest cluster. They take turns to renew their Leases, so in a
+  /// cache that is too small for all of them, each verdict is evicted before its next use.
+  private static final int MAX_VALID = 10_000;
+
+  private static final int MAX_INVALID = 1024;
 
   private final Supplier<List<X509Certificate>> cas;
   private final Clock clock;
   private final Consumer<Duration> remainingValidity;
   private final Consumer<List<X509Certificate>> accepted;
 
-  /// Separate caches, so that many invalid certificates cannot evict the valid ones.
-  private final Map<List<X509Certificate>, CachedVerdict> validCache = newCache();
+  /// The verdicts by [#fingerprint]. Separate caches, so that many invalid certificates cannot
+  /// evict the valid ones.
+  private final Map<Bytes, CachedVerdict> validCache =
+      Collections.synchronizedMap(new LruMap<>(MAX_VALID));
 
-  private final Map<List<X509Certificate>, CachedVerdict> invalidCache = newCache();
+  private final Map<Bytes, CachedVerdict> invalidCache =
+      Collections.synchronizedMap(new LruMap<>(MAX_INVALID));
 
   /// A result and the period for which it holds, in which no certificate of the chain becomes valid
-  /// or expires.
+  /// or expires. Does not keep the client's certificates, which can be large.
   ///
+  /// @param refusal empty if the certificates are valid
+  /// @param chain the positions of the [Verified#chain] among the presented certificates
   /// @param trusted the CAs that were trusted then
   private record CachedVerdict(
-      Verdict verdict, Instant from, Instant until, List<X509Certificate> trusted) {
+      Optional<Refused> refusal,
+      List<Integer> chain,
+      Instant from,
+      Instant until,
+      List<X509Certificate> trusted) {
+    Verdict verdict(List<X509Certificate> presented) {
+      return refusal.isPresent()
+          ? refusal.get()
+          : new Verified(chain.stream().map(presented::get).toList());
+    }
+
     boolean isCurrent(Instant now, List<X509Certificate> nowTrusted) {
       return !now.isBefore(from) && now.isBefore(until) && trusted.equals(nowTrusted);
     }
@@ -77,10 +101,6 @@ public final class ClientCertificates implements CertificateVerifier {
     this.accepted = accepted;
   }
 
-  private static Map<List<X509Certificate>, CachedVerdict> newCache() {
-    return Collections.synchronizedMap(new LruMap<>(MAX_CACHED));
-  }
-
   @Override
   public Verdict verify(List<X509Certificate> presented) {
     if (presented.isEmpty()) {
@@ -98,19 +118,35 @@ public final class ClientCertificates implements CertificateVerifier {
 
   private Verdict cachedOrNewVerdict(List<X509Certificate> presented, Instant now) {
     List<X509Certificate> trusted = cas.get();
-    CachedVerdict cached = validCache.get(presented);
+    Bytes key;
+    try {
+      key = fingerprint(presented);
+    } catch (CertificateEncodingException e) {
+      return refused(presented.getFirst(), "it cannot be encoded");
+    }
+    CachedVerdict cached = validCache.get(key);
     if (cached == null) {
-      cached = invalidCache.get(presented);
+      cached = invalidCache.get(key);
     }
     if (cached != null && cached.isCurrent(now, trusted)) {
-      return cached.verdict();
+      return cached.verdict(presented);
     }
     Verdict verdict = verifyChain(presented, trusted, now);
     CachedVerdict entry = cachedVerdict(verdict, presented, trusted, now);
     boolean verified = verdict instanceof Verified;
-    (verified ? invalidCache : validCache).remove(presented);
-    (verified ? validCache : invalidCache).put(presented, entry);
+    (verified ? invalidCache : validCache).remove(key);
+    (verified ? validCache : invalidCache).put(key, entry);
     return verdict;
+  }
+
+  /// The encoding of a certificate begins with its length, so they need no separator.
+  private static Bytes fingerprint(List<X509Certificate> certificates)
+      throws CertificateEncodingException {
+    MessageDigest digest = Sha256.newDigest();
+    for (X509Certificate certificate : certificates) {
+      digest.update(certificate.getEncoded());
+    }
+    return Bytes.wrap(digest.digest());
   }
 
   private static CachedVerdict cachedVerdict(
@@ -132,7 +168,17 @@ public final class ClientCertificates implements CertificateVerifier {
         }
       }
     }
-    return new CachedVerdict(verdict, from, until, trusted);
+    return switch (verdict) {
+      case Verified(List<X509Certificate> chain) ->
+          new CachedVerdict(
+              Optional.empty(),
+              chain.stream().map(presented::indexOf).toList(),
+              from,
+              until,
+              trusted);
+      case Refused refused ->
+          new CachedVerdict(Optional.of(refused), List.of(), from, until, trusted);
+    };
   }
 
   /// Builds chains from the trusted CAs down to the client certificate. So signatures are only

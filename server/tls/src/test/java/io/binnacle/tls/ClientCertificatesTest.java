@@ -138,6 +138,29 @@ class ClientCertificatesTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("cases")
+  void aCachedVerdictEqualsTheFirstOne(Case one) {
+    ClientCertificates certificates =
+        new ClientCertificates(() -> chain(one.ca()), Clock.fixed(NOW, ZoneOffset.UTC), _ -> {});
+    Verdict first = certificates.verify(one.shown());
+
+    assertThat(certificates.verify(one.shown())).isEqualTo(first);
+  }
+
+  @Test
+  void aVerdictHoldsOnlyForTheSameCertificates() throws Exception {
+    CertificateAndKey root = Wish.ca("ca", 1).selfSigned();
+    CertificateAndKey middle = Wish.ca("middle", 0).signedBy(root);
+    CertificateAndKey alice = alice(middle);
+    ClientCertificates certificates =
+        new ClientCertificates(() -> chain(root), Clock.fixed(NOW, ZoneOffset.UTC), _ -> {});
+
+    assertThat(certificates.verify(chain(alice, middle))).isInstanceOf(Verified.class);
+    assertThat(certificates.verify(chain(alice))).isInstanceOf(Refused.class);
+    assertThat(certificates.verify(chain(alice(alice), middle))).isInstanceOf(Refused.class);
+  }
+
   @Test
   void whoShowsNothingIsNotRefused() throws Exception {
     assertThat(verify(Wish.ca("ca", 0).selfSigned(), NOW, List.of()))
@@ -179,7 +202,7 @@ class ClientCertificatesTest {
     Verdict verified = certificates.verify(shown);
     assertThat(verified).isInstanceOf(Verified.class);
     clock.set(end);
-    assertThat(certificates.verify(List.copyOf(shown))).isSameAs(verified);
+    assertThat(certificates.verify(List.copyOf(shown))).isEqualTo(verified);
     clock.set(end.plusMillis(1));
     Verdict refused = certificates.verify(shown);
     assertThat(refused).isInstanceOf(Refused.class);
