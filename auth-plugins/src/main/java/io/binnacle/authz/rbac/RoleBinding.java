@@ -76,6 +76,11 @@ record RoleBinding(
 
   /// The first subject that matches the user.
   Optional<Subject> matchingSubject(UserInfo user) {
-    return subjects.stream().filter(subject -> subject.matches(user)).findFirst();
+    for (Subject subject : subjects) {
+      if (subject.matches(user)) {
+        return Optional.of(subject);
+      }
+    }
+    return Optional.empty();
   }
 }

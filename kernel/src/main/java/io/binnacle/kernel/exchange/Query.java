@@ -16,6 +16,8 @@ import java.util.StringJoiner;
 /// @param byName the decoded parameters
 /// @param text the query string as in the URL
 public record Query(Map<String, List<String>> byName, String text) {
+  private static final Query NONE = new Query(Map.of());
+
   public Query {
     Map<String, List<String>> copy = new LinkedHashMap<>();
     byName.forEach((name, values) -> copy.put(name, List.copyOf(values)));
@@ -41,7 +43,7 @@ public record Query(Map<String, List<String>> byName, String text) {
   }
 
   public static Query none() {
-    return new Query(Map.of());
+    return NONE;
   }
 
   /// Parses the part of a URL after `?` as net/http does with Go's `url.ParseQuery`: parameters

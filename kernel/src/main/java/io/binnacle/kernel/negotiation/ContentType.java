@@ -20,6 +20,9 @@ final class ContentType {
 
   /// The bare media type in lower case; empty when the header is malformed.
   static Optional<String> mediaType(String header) {
+    if (Negotiation.MEDIA_TYPES.contains(header)) {
+      return Optional.of(header);
+    }
     int semicolon = header.indexOf(';');
     String name = (semicolon < 0 ? header : header.substring(0, semicolon)).trim();
     return NAME.matcher(name).matches()

@@ -86,7 +86,8 @@ public final class Negotiation {
     if (!pretty && (accept.equals("application/json") || accept.equals("application/json, */*"))) {
       return PLAIN_JSON;
     }
-    if (accept.equals("application/vnd.kubernetes.protobuf,application/json")) {
+    if (accept.equals("application/vnd.kubernetes.protobuf,application/json")
+        || (!pretty && accept.equals("application/vnd.kubernetes.protobuf, */*"))) {
       return PLAIN_PROTOBUF;
     }
     checkRoute(accept, MEDIA_TYPES, servesWatches ? WATCH_MEDIA_TYPES : List.of());

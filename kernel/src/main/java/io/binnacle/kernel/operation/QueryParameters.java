@@ -65,6 +65,9 @@ public final class QueryParameters {
   }
 
   public static List<FieldError> fieldManagerErrors(String fieldManager) {
+    if (isShortPrintableAscii(fieldManager)) {
+      return List.of();
+    }
     List<FieldError> errors = new ArrayList<>();
     if (bytes(fieldManager) > LONGEST_FIELD_MANAGER) {
       errors.add(FieldError.tooLong("fieldManager", LONGEST_FIELD_MANAGER));
@@ -86,6 +89,9 @@ public final class QueryParameters {
   /// Makes the name of a field manager from a user agent: its printable characters, cut to the
   /// maximum length.
   public static String fieldManager(String userAgent) {
+    if (isShortPrintableAscii(userAgent)) {
+      return userAgent;
+    }
     StringBuilder manager = new StringBuilder();
     int size = 0;
     for (int c : userAgent.codePoints().toArray()) {
@@ -99,6 +105,16 @@ public final class QueryParameters {
       }
     }
     return manager.toString();
+  }
+
+  /// Whether a text is a field manager's name of the usual sort, which needs no further checks.
+  private static boolean isShortPrintableAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return text.length() <= LONGEST_FIELD_MANAGER;
   }
 
   private static int bytes(String text) {

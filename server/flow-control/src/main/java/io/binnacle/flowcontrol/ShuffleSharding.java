@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.BitSet;
 import java.util.SplittableRandom;
 
 /// Assigns flows to queues by shuffle sharding: each flow gets a hand of queues, and hardly two
@@ -24,10 +25,16 @@ final class ShuffleSharding {
 
   /// Returns different numbers below `queues`, chosen by the hash.
   static int[] deal(long hash, int queues, int handSize) {
-    return new SplittableRandom(hash)
-        .ints(0, queues)
-        .distinct()
-        .limit(Math.min(handSize, queues))
-        .toArray();
+    SplittableRandom random = new SplittableRandom(hash);
+    BitSet dealt = new BitSet();
+    int[] hand = new int[Math.min(handSize, queues)];
+    for (int size = 0; size < hand.length; ) {
+      int queue = random.nextInt(0, queues);
+      if (!dealt.get(queue)) {
+        dealt.set(queue);
+        hand[size++] = queue;
+      }
+    }
+    return hand;
   }
 }

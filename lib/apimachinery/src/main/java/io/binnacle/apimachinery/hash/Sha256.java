@@ -7,14 +7,25 @@ import java.util.HexFormat;
 
 /// Hashes by SHA-256.
 public final class Sha256 {
+  /// Never updated. A copy costs far less than a search through the security providers.
+  private static final MessageDigest PROTOTYPE = lookUp();
+
   private Sha256() {}
 
-  /// Returns a digest for what comes in parts.
-  public static MessageDigest newDigest() {
+  private static MessageDigest lookUp() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+
+  /// Returns a digest for what comes in parts.
+  public static MessageDigest newDigest() {
+    try {
+      return (MessageDigest) PROTOTYPE.clone();
+    } catch (CloneNotSupportedException otherProvider) {
+      return lookUp();
     }
   }
 
