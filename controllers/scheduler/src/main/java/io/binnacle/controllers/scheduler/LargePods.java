@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
@@ -20,9 +21,6 @@ final class LargePods {
       "the scheduler has no memory for this large pod until other large pods have been scheduled"
           + " or deleted";
 
-  /// The [HeapSize] of about 35 KB of ordinary JSON.
-  private static final long LARGE_BYTES = 256 << 10;
-
   private final MemoryBudget budget;
   private final Map<ObjectKey, RequestMemory> admitted = new HashMap<>();
 
@@ -34,13 +32,9 @@ final class LargePods {
     this.budget = budget;
   }
 
-  static boolean isLarge(Pod pod) {
-    return HeapSize.of(pod.json(), LARGE_BYTES) > LARGE_BYTES;
-  }
-
   /// Records the new state of a pod.
   ///
-  /// @param large the pod if it exists and [#isLarge]
+  /// @param large the pod if it exists and [PodInfo#isLarge]
   /// @return the deferred pods for which there is room now
   synchronized List<ObjectKey> update(ObjectKey key, Optional<Pod> large) {
     RequestMemory released = admitted.remove(key);
@@ -70,7 +64,7 @@ final class LargePods {
   }
 
   private boolean tryAdmit(ObjectKey key, long bytes) {
-    RequestMemory memory = budget.open(key.namespace(), LARGE_BYTES);
+    RequestMemory memory = budget.open(key.namespace(), PodInfo.LARGE_BYTES);
     // A pod that another server has accepted must not wait forever.
     boolean hasRoom = memory.tryReserve(Math.min(bytes, memory.limit()));
     if (hasRoom) {

@@ -5,6 +5,7 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Decision;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
+import io.binnacle.controllers.scheduler.framework.Parallelism;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.Profile;
@@ -80,7 +81,9 @@ final class Scheduler {
     this.clock = clock;
     this.wakeUps = wakeUps;
     this.queue = new SchedulingQueue(backoff);
-    this.search = new NodeSearch(cluster, random);
+    this.search =
+        new NodeSearch(
+            cluster, random, Parallelism.ofCores(Runtime.getRuntime().availableProcessors()));
     boolean readsWholePods = profiles.values().stream().anyMatch(Profile::readsWholePods);
     boolean exposesPods = profiles.values().stream().anyMatch(Profile::exposesPods);
     this.updates =

@@ -145,12 +145,11 @@ final class SchedulerController implements TypedController, Lifecycle {
 
   private List<ObjectKey> podChanged(Optional<Pod> before, Optional<Pod> after) {
     ObjectKey key = after.or(() -> before).orElseThrow().key();
-    Optional<Pod> large = after.filter(LargePods::isLarge);
+    Optional<Pod> large = after.filter(PodInfo::isLarge);
     List<ObjectKey> resumed = largePods.update(key, large);
     // To the scheduler, a deferred pod does not exist.
     Optional<Pod> shown = after.filter(_ -> large.isEmpty() || !largePods.isDeferred(key));
-    boolean isLarge =
-        after.isPresent() ? large.isPresent() : LargePods.isLarge(before.orElseThrow());
+    boolean isLarge = after.isPresent() ? large.isPresent() : PodInfo.isLarge(before.orElseThrow());
     List<ObjectKey> keys = new ArrayList<>(resumed);
     List<ObjectKey> wakeUps = changed(ObjectChange.ofPod(before, shown), isLarge);
     keys.addAll(

@@ -118,6 +118,11 @@ public record Resources(
 
   /// Returns the amount of a resource by its name, CPU in thousandths.
   public long get(String name) {
-    return reader(name).applyAsLong(this);
+    return switch (name) {
+      case CPU -> milliCpu;
+      case MEMORY -> memory;
+      case EPHEMERAL_STORAGE -> ephemeralStorage;
+      default -> others.getOrDefault(name, 0L);
+    };
   }
 }

@@ -44,9 +44,9 @@ public final class Cluster {
     return nodes.all().size();
   }
 
-  /// Returns the node at a position of the order in which nodes are tried.
-  public NodeInfo at(int position) {
-    return nodes.at(position);
+  /// Returns the nodes in the order in which they are tried.
+  public NodeOrder order() {
+    return nodes.order();
   }
 
   /// Adds a node or replaces it.

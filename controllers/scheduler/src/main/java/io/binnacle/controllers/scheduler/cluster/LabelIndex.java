@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Sets of entries by [IndexKey]. Not thread-safe.
@@ -28,6 +29,12 @@ final class LabelIndex<T> {
 
   int count(IndexKey key) {
     return entries.getOrDefault(key, Set.of()).size();
+  }
+
+  void forEach(List<IndexKey> keys, Consumer<T> action) {
+    for (IndexKey key : keys) {
+      entries.getOrDefault(key, Set.of()).forEach(action);
+    }
   }
 
   /// Returns the entries of all keys.

@@ -50,6 +50,11 @@ public final class Nominations {
     }
   }
 
+  /// Returns the names of the nominated nodes.
+  public Collection<String> nodes() {
+    return podsByNode.keySet();
+  }
+
   /// Returns the pods that have a certain nominated node.
   public Collection<PodInfo> on(String node) {
     Map<String, PodInfo> pods = podsByNode.get(node);

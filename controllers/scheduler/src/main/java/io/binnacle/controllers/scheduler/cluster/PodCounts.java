@@ -1,10 +1,11 @@
 package io.binnacle.controllers.scheduler.cluster;
 
-import io.binnacle.apimachinery.cache.LruMap;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /// Counts the pods that selectors select on each node. Not thread-safe.
 ///
@@ -14,16 +15,31 @@ final class PodCounts {
   /// The maximum number of cached counts.
   private static final int MAX_CACHED = 128;
 
-  private final Map<String, CachedCount> cache = new LruMap<>(MAX_CACHED);
+  /// The least recently used first.
+  private final SequencedMap<Query, CachedCount> cache = new LinkedHashMap<>();
+
+  /// Finds the cached counts that may include a pod.
+  private final LabelIndex<CachedCount> index = new LabelIndex<>();
+
   private final LabeledPods pods = new LabeledPods();
 
-  private record CachedCount(
-      List<PodSelector> selectors, boolean includesTerminating, Map<String, Integer> byNode) {
+  private record Query(List<PodSelector> selectors, boolean includesTerminating) {}
+
+  private static final class CachedCount {
+    private final Query query;
+    private final List<IndexKey> keys;
+    private final Map<String, Integer> byNode = new HashMap<>();
+
+    CachedCount(Query query, List<IndexKey> keys) {
+      this.query = query;
+      this.keys = keys;
+    }
+
     void count(PodInfo pod, int change) {
-      if (!includesTerminating && pod.isBeingDeleted()) {
+      if (!query.includesTerminating() && pod.isBeingDeleted()) {
         return;
       }
-      for (PodSelector selector : selectors) {
+      for (PodSelector selector : query.selectors()) {
         if (!selector.selects(pod)) {
           return;
         }
@@ -36,21 +52,37 @@ final class PodCounts {
   ///
   /// @param includesTerminating whether pods that are being deleted count
   Map<String, Integer> byNode(List<PodSelector> selectors, boolean includesTerminating) {
-    String key = includesTerminating + selectors.toString();
-    CachedCount cached = cache.computeIfAbsent(key, _ -> countAll(selectors, includesTerminating));
-    return Collections.unmodifiableMap(cached.byNode());
+    Query query = new Query(List.copyOf(selectors), includesTerminating);
+    CachedCount cached = cache.get(query);
+    if (cached == null) {
+      cached = countAll(query);
+      index.add(cached.keys, cached);
+    }
+    cache.putLast(cached.query, cached);
+    if (cache.size() > MAX_CACHED) {
+      CachedCount evicted = cache.pollFirstEntry().getValue();
+      index.remove(evicted.keys, evicted);
+    }
+    return Collections.unmodifiableMap(cached.byNode);
   }
 
-  private CachedCount countAll(List<PodSelector> selectors, boolean includesTerminating) {
+  private CachedCount countAll(Query query) {
     CachedCount count =
-        new CachedCount(List.copyOf(selectors), includesTerminating, new HashMap<>());
-    pods.candidates(selectors).forEach(pod -> count.count(pod, 1));
+        new CachedCount(query, IndexKey.ofSelectors(query.selectors(), index::count));
+    pods.candidates(query.selectors()).forEach(pod -> count.count(pod, 1));
     return count;
+  }
+
+  private void updateCache(PodInfo pod, int change) {
+    if (!cache.isEmpty()) {
+      index.forEach(
+          IndexKey.ofPod(pod.namespace(), pod.labels()), cached -> cached.count(pod, change));
+    }
   }
 
   void add(PodInfo pod) {
     pods.add(pod);
-    cache.values().forEach(cached -> cached.count(pod, 1));
+    updateCache(pod, 1);
   }
 
   /// Replaces a pod by another version of it.
@@ -67,6 +99,6 @@ final class PodCounts {
 
   void remove(PodInfo pod) {
     pods.remove(pod);
-    cache.values().forEach(cached -> cached.count(pod, -1));
+    updateCache(pod, -1);
   }
 }

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.controllers.common.pod.HostPort;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
-import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
@@ -38,6 +38,14 @@ public record PodInfo(
   private static final ResourceList NON_ZERO_DEFAULTS =
       ResourceList.at(
           ObjectValue.builder().put(Resources.CPU, "100m").put(Resources.MEMORY, "200Mi").build());
+
+  /// The [HeapSize] of about 35 KB of ordinary JSON.
+  public static final long LARGE_BYTES = 256 << 10;
+
+  /// Whether a pod is so far larger than ordinary ones that only few such may be kept parsed.
+  public static boolean isLarge(Pod pod) {
+    return HeapSize.of(pod.json(), LARGE_BYTES) > LARGE_BYTES;
+  }
 
   /// Parses a pod that no node runs yet.
   public static PodInfo of(Pod pod) {
@@ -130,15 +138,6 @@ public record PodInfo(
         ports,
         tolerations,
         affinity);
-  }
-
-  public boolean tolerates(Taint taint) {
-    for (Toleration toleration : tolerations) {
-      if (toleration.tolerates(taint)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /// Whether both are versions of the same pod.

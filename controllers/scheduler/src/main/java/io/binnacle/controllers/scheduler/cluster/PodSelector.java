@@ -3,8 +3,6 @@ package io.binnacle.controllers.scheduler.cluster;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /// Selects pods of certain namespaces by their labels.
 ///
@@ -29,16 +27,5 @@ public record PodSelector(
       }
     }
     return true;
-  }
-
-  /// Returns a text that is different for each selector.
-  @Override
-  public String toString() {
-    return (hasAllNamespaces ? "*" : new TreeSet<>(namespaces).toString())
-        + labels.stream().map(PodSelector::text).collect(Collectors.joining(";", "{", "}"));
-  }
-
-  private static String text(LabelSelector selector) {
-    return selector.selectsNothing() ? "nothing" : "(" + selector + ")";
   }
 }

@@ -55,6 +55,12 @@ record DeviceFilter(
         : Optional.of(NOT_AVAILABLE);
   }
 
+  /// The inventory and the matcher cache what they have computed.
+  @Override
+  public boolean isThreadSafe() {
+    return false;
+  }
+
   /// Returns the new allocations on a node; empty if the node lacks devices.
   Optional<List<ClaimAllocation>> allocate(ParsedNode node) {
     return run(allocator(node), claimsToAllocate(node));

@@ -9,6 +9,7 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Decision;
@@ -206,7 +207,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     return needs(pod, cluster)
         .filter(needs -> needs.hasAlternatives() && shared.version().isAtLeast(1, 35))
         .map(needs -> new FirstAvailableScorer(filter(needs)));

@@ -74,8 +74,8 @@ public record Filters(
             : "node(s) didn't satisfy plugin(s) [" + names + "] simultaneously");
   }
 
-  boolean isCandidate(String node) {
-    return candidates.isEmpty() || candidates.get().contains(node);
+  boolean isThreadSafe() {
+    return filters.stream().allMatch(named -> named.filter().isThreadSafe());
   }
 
   /// Returns the reason for the nodes that are not candidates.

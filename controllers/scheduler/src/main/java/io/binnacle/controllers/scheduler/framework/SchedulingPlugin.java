@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.framework;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.List;
@@ -28,7 +29,7 @@ public interface SchedulingPlugin {
   /// `Score` in upstream).
   ///
   /// @param nodes those on which the pod can run
-  default Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  default Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     return Optional.empty();
   }
 

@@ -21,6 +21,11 @@ record FilterAdapter(Filter filter, PluginCalls calls) implements NodeFilter {
   }
 
   @Override
+  public boolean isThreadSafe() {
+    return false;
+  }
+
+  @Override
   public NodeFilter withPod(PodInfo other, NodeInfo node) {
     return calls.call(
         "running AddPod on PreFilter plugin %s",

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.scheduler.outoftree;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
-import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
@@ -60,13 +60,13 @@ public record OutOfTreePlugin(String name, SchedulerPlugin plugin, AtomicBoolean
         "running PreFilter plugin %s",
         () ->
             filters
-                .preFilter(pod.object().json(), NodeView.of(cluster.size(), cluster::at))
+                .preFilter(pod.object().json(), NodeView.of(cluster.size(), cluster.order()::at))
                 .map(filter -> PreFilterResult.filter(new FilterAdapter(filter, calls)))
                 .orElseGet(PreFilterResult::skip));
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     if (!(plugin instanceof ScorePlugin scores)) {
       return Optional.empty();
     }

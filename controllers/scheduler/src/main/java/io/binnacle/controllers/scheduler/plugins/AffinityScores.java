@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Scores nodes by the preferred affinity and anti-affinity between a waiting pod and others. Not
-/// thread-safe.
+/// Scores nodes by the preferred affinity and anti-affinity between a waiting pod and others.
+/// [#add] is not thread-safe.
 final class AffinityScores implements NodeScorer {
   private final Cluster cluster;
 
@@ -51,6 +51,11 @@ final class AffinityScores implements NodeScorer {
       }
     }
     return score;
+  }
+
+  @Override
+  public boolean scoresInParallel() {
+    return true;
   }
 
   @Override

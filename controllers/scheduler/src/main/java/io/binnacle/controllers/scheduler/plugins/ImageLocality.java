@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
@@ -28,7 +29,7 @@ public record ImageLocality(KubernetesVersion version) implements SchedulingPlug
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     List<String> images = new ArrayList<>();
     PodSpec spec = pod.object().spec();
     spec.initContainers().forEach(container -> images.add(withTag(container.image())));
@@ -40,26 +41,40 @@ public record ImageLocality(KubernetesVersion version) implements SchedulingPlug
       }
     }
     int counted = version.isAtLeast(1, 37) ? images.size() : containers;
-    return images.stream().allMatch(image -> cluster.nodesWithImage(image) == 0)
+    List<Image> present = new ArrayList<>();
+    for (String image : images) {
+      int nodesWithImage = cluster.nodesWithImage(image);
+      if (nodesWithImage > 0) {
+        present.add(new Image(image, nodesWithImage));
+      }
+    }
+    return present.isEmpty()
         ? Optional.empty()
-        : Optional.of(node -> score(images, counted, node, cluster));
+        : Optional.of(new PresentImages(present, counted, cluster.size()));
   }
 
   private static String withTag(String image) {
     return image.lastIndexOf(':') <= image.lastIndexOf('/') ? image + ":latest" : image;
   }
 
+  /// @param nodes how many nodes have it
+  private record Image(String name, int nodes) {}
+
   /// The more nodes have an image, the more it counts. Otherwise the first node with an image would
   /// get all pods that use it.
   ///
   /// @param counted how many large images give the highest score
-  private static long score(List<String> images, int counted, NodeInfo node, Cluster cluster) {
-    long sum = 0;
-    for (String image : images) {
-      long size = node.node().images().getOrDefault(image, 0L);
-      sum += (long) ((double) size * cluster.nodesWithImage(image) / cluster.size());
+  private record PresentImages(List<Image> images, int counted, int allNodes)
+      implements NodeScorer.Local {
+    @Override
+    public long score(NodeInfo node) {
+      long sum = 0;
+      for (Image image : images) {
+        long size = node.node().images().getOrDefault(image.name(), 0L);
+        sum += (long) ((double) size * image.nodes() / allNodes);
+      }
+      long max = LARGE * counted;
+      return MAX_SCORE * (Math.clamp(sum, SMALL, max) - SMALL) / (max - SMALL);
     }
-    long max = LARGE * counted;
-    return NodeScorer.MAX_SCORE * (Math.clamp(sum, SMALL, max) - SMALL) / (max - SMALL);
   }
 }

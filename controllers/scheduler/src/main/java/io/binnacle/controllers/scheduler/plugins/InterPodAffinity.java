@@ -3,7 +3,7 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.scheduler.cluster.AffinityTerm;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.ExistingAffinityTerms;
-import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodSelector;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
@@ -98,7 +98,7 @@ public record InterPodAffinity(
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     if (!pod.affinity().hasPreferences()
         && (ignoresExistingPods || cluster.affinityTerms().isEmpty())) {
       return Optional.empty();

@@ -3,11 +3,13 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.AffinityTerm;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeOrder;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodSelector;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,6 +48,18 @@ record InterPodAffinityFilter(
       }
     }
     return isNearObjector(node) ? EXISTING_ANTI_AFFINITY : Optional.empty();
+  }
+
+  /// Anti-affinity excludes only the domains that have certain pods.
+  @Override
+  public Optional<BitSet> mayReject(NodeOrder order) {
+    if (!pod.affinity().required().isEmpty()) {
+      return Optional.empty();
+    }
+    BitSet positions = new BitSet();
+    avoided.addNodes(order, positions);
+    objectors.addNodes(order, positions);
+    return Optional.of(positions);
   }
 
   private boolean isNearWanted(ParsedNode node) {

@@ -5,8 +5,10 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
+import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
@@ -53,21 +55,25 @@ public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedul
     Optional<Set<String>> names = required.affinity().flatMap(NodeMatcher::nodeNames);
     return names.filter(Set::isEmpty).isPresent()
         ? new PreFilterResult.Rejected(CONFLICT)
-        : new PreFilterResult.Filter(
-            node -> {
-              if (enforced.filter(selector -> !selector.selects(node.node())).isPresent()) {
-                return ENFORCED;
-              }
-              return required.includes(node.node()) ? Optional.empty() : MISMATCH;
-            },
-            names);
+        : new PreFilterResult.Filter(new Selected(enforced, required), names);
+  }
+
+  private record Selected(Optional<NodeMatcher> enforced, RequiredNodes required)
+      implements NodeFilter.Local {
+    @Override
+    public Optional<Rejection> check(NodeInfo node) {
+      if (enforced.filter(selector -> !selector.selects(node.node())).isPresent()) {
+        return ENFORCED;
+      }
+      return required.includes(node.node()) ? Optional.empty() : MISMATCH;
+    }
   }
 
   /// A term with the score of the nodes that it selects.
   private record Preference(NodeMatcher.Term term, long weight) {}
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     List<PreferredSchedulingTerm> terms = new ArrayList<>(preferred);
     terms.addAll(
         pod.object()
@@ -75,14 +81,17 @@ public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedul
             .affinity()
             .nodeAffinity()
             .preferredDuringSchedulingIgnoredDuringExecution());
+    if (terms.isEmpty()) {
+      return Optional.empty();
+    }
     List<Preference> preferences =
         terms.stream()
             .map(term -> new Preference(NodeMatcher.Term.of(term.preference()), term.weight()))
             .toList();
-    return preferences.isEmpty() ? Optional.empty() : Optional.of(new Preferences(preferences));
+    return Optional.of(new Preferences(preferences));
   }
 
-  private record Preferences(List<Preference> preferences) implements NodeScorer {
+  private record Preferences(List<Preference> preferences) implements NodeScorer.Local {
     @Override
     public long score(NodeInfo node) {
       long sum = 0;

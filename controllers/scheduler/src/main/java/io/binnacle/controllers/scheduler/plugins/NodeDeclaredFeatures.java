@@ -2,12 +2,15 @@ package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
+import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.ContainerRestartRule;
 import io.binnacle.views.core.v1.PodSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +32,14 @@ public final class NodeDeclaredFeatures implements SchedulingPlugin {
     List<String> required = requiredBy(pod.object().spec());
     return required.isEmpty()
         ? PreFilterResult.skip()
-        : PreFilterResult.filter(
-            node -> declaredBy(node.node()).containsAll(required) ? Optional.empty() : MISSING);
+        : PreFilterResult.filter(new Declared(required));
+  }
+
+  private record Declared(List<String> required) implements NodeFilter.Local {
+    @Override
+    public Optional<Rejection> check(NodeInfo node) {
+      return declaredBy(node.node()).containsAll(required) ? Optional.empty() : MISSING;
+    }
   }
 
   private static List<String> requiredBy(PodSpec spec) {
@@ -45,9 +54,14 @@ public final class NodeDeclaredFeatures implements SchedulingPlugin {
   }
 
   private static boolean restartsAll(List<Container> containers) {
-    return containers.stream()
-        .flatMap(container -> container.restartPolicyRules().stream())
-        .anyMatch(rule -> rule.action().equals("RestartAllContainers"));
+    for (Container container : containers) {
+      for (ContainerRestartRule rule : container.restartPolicyRules()) {
+        if (rule.action().equals("RestartAllContainers")) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static List<String> declaredBy(ParsedNode node) {

@@ -5,9 +5,11 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
+import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import java.util.List;
 import java.util.Optional;
 
 /// Excludes nodes on which other pods use the host ports that a pod needs.
@@ -25,16 +27,21 @@ public final class NodePorts implements SchedulingPlugin {
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return pod.ports().isEmpty()
         ? PreFilterResult.skip()
-        : PreFilterResult.filter(node -> isFree(pod, node) ? Optional.empty() : TAKEN);
+        : PreFilterResult.filter(new FreePorts(pod.ports()));
   }
 
-  private static boolean isFree(PodInfo pod, NodeInfo node) {
-    return node.pods().stream().noneMatch(other -> conflict(pod, other));
+  private record FreePorts(List<HostPort> ports) implements NodeFilter.Local {
+    @Override
+    public Optional<Rejection> check(NodeInfo node) {
+      return node.pods().stream().anyMatch(other -> conflict(ports, other))
+          ? TAKEN
+          : Optional.empty();
+    }
   }
 
-  private static boolean conflict(PodInfo pod, PodInfo other) {
+  private static boolean conflict(List<HostPort> ports, PodInfo other) {
     for (HostPort taken : other.ports()) {
-      if (pod.ports().stream().anyMatch(taken::conflictsWith)) {
+      if (ports.stream().anyMatch(taken::conflictsWith)) {
         return true;
       }
     }
@@ -46,7 +53,8 @@ public final class NodePorts implements SchedulingPlugin {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) -> before.isEmpty() && after.isPresent();
       case ClusterChange.OfPod changed ->
-          changed.isRemoval() && changed.before().filter(old -> conflict(pod, old)).isPresent();
+          changed.isRemoval()
+              && changed.before().filter(old -> conflict(pod.ports(), old)).isPresent();
       case ClusterChange.OfObject _ -> false;
     };
   }

@@ -3,15 +3,16 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 
 /// Prefers nodes of which the pods would then request equal shares of several resources.
 ///
@@ -36,39 +37,43 @@ public record NodeResourcesBalancedAllocation(List<String> resources, Kubernetes
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     Resources requests = pod.requests();
-    if (resources.stream().allMatch(name -> requests.get(name) == 0)) {
-      return Optional.empty();
+    List<String> counted = new ArrayList<>();
+    boolean requestsAny = false;
+    for (String name : resources) {
+      requestsAny |= requests.get(name) != 0;
+      if (BASIC.contains(name) || requests.get(name) > 0) {
+        counted.add(name);
+      }
     }
-    List<ToLongFunction<Resources>> amounts =
-        resources.stream()
-            .filter(name -> BASIC.contains(name) || requests.get(name) > 0)
-            .map(Resources::reader)
-            .toList();
-    return Optional.of(
-        node ->
-            version.isAtLeast(1, 36)
-                ? score(amounts, requests, node)
-                : balance(amounts, requests, node));
+    return requestsAny
+        ? Optional.of(new Balance(counted, requests, version.isAtLeast(1, 36)))
+        : Optional.empty();
   }
 
-  /// Returns 75 if the pod does not change the balance, more if it improves it.
-  private static long score(
-      List<ToLongFunction<Resources>> amounts, Resources requests, NodeInfo node) {
-    long change = balance(amounts, requests, node) - balance(amounts, Resources.NONE, node);
-    long half = NodeScorer.MAX_SCORE / 2;
-    return half + (half + change) / 2;
+  /// @param scoresChange whether the score is 75 if the pod does not change the balance, and more
+  ///   if it improves it. Otherwise the score is the balance with the pod.
+  private record Balance(List<String> resources, Resources requests, boolean scoresChange)
+      implements NodeScorer.Local {
+    @Override
+    public long score(NodeInfo node) {
+      long withPod = balance(resources, requests, node);
+      if (!scoresChange) {
+        return withPod;
+      }
+      long half = MAX_SCORE / 2;
+      return half + (half + withPod - balance(resources, Resources.NONE, node)) / 2;
+    }
   }
 
-  private static long balance(
-      List<ToLongFunction<Resources>> amounts, Resources added, NodeInfo node) {
-    double[] shares = new double[amounts.size()];
+  private static long balance(List<String> resources, Resources added, NodeInfo node) {
+    double[] shares = new double[resources.size()];
     int count = 0;
-    for (ToLongFunction<Resources> amount : amounts) {
-      long allocatable = amount.applyAsLong(node.node().allocatable());
+    for (String name : resources) {
+      long allocatable = node.node().allocatable().get(name);
       if (allocatable > 0) {
-        long requested = amount.applyAsLong(node.requested()) + amount.applyAsLong(added);
+        long requested = node.requested().get(name) + added.get(name);
         shares[count++] = Math.min(1, (double) requested / allocatable);
       }
     }

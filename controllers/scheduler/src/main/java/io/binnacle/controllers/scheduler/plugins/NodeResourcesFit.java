@@ -5,14 +5,14 @@ import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
-import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +41,14 @@ public record NodeResourcesFit(
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
+    return PreFilterResult.filter(filter(pod));
+  }
+
+  private FreeResourcesFilter filter(PodInfo pod) {
     Resources requests = checkedRequests(pod);
-    return PreFilterResult.filter(node -> check(requests, node));
+    Set<String> ofDeviceClasses = new HashSet<>(requests.others().keySet());
+    ofDeviceClasses.removeIf(hasDeviceClass.negate());
+    return new FreeResourcesFilter(requests, ofDeviceClasses);
   }
 
   /// Returns the requests without the ignored resources.
@@ -62,53 +68,21 @@ public record NodeResourcesFit(
         && (ignored.contains(name) || ignored.contains(name.split("/", 2)[0]));
   }
 
-  private Optional<Rejection> check(Resources requests, NodeInfo node) {
-    Resources allocatable = node.node().allocatable();
-    Resources requested = node.requested();
-    boolean fits =
-        node.pods().size() < node.node().maxPods()
-            && isFree(requests.milliCpu(), allocatable.milliCpu(), requested.milliCpu())
-            && isFree(requests.memory(), allocatable.memory(), requested.memory())
-            && isFree(
-                requests.ephemeralStorage(),
-                allocatable.ephemeralStorage(),
-                requested.ephemeralStorage())
-            && requests.others().isEmpty();
-    return fits ? Optional.empty() : rejection(requests, node);
-  }
-
-  private static boolean isFree(long request, long allocatable, long requested) {
-    return request == 0 || request <= allocatable - requested;
-  }
-
-  /// Returns all reasons why the pod does not fit on the node; empty if it fits.
-  private Optional<Rejection> rejection(Resources requests, NodeInfo node) {
-    List<String> reasons = new ArrayList<>();
-    if (node.pods().size() >= node.node().maxPods()) {
-      reasons.add("Too many pods");
-    }
-    boolean isUnresolvable = false;
-    List<String> names =
-        new ArrayList<>(List.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE));
-    names.addAll(requests.others().keySet());
-    for (String name : names) {
-      long request = requests.get(name);
-      long allocatable = node.node().allocatable().get(name);
-      if (!isFree(request, allocatable, node.requested().get(name))
-          && (allocatable > 0 || !hasDeviceClass.test(name))) {
-        reasons.add("Insufficient " + name);
-        isUnresolvable |= request > allocatable;
-      }
-    }
-    return reasons.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Rejection(reasons, isUnresolvable));
-  }
-
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
-    DeviceCounter counter = pod.requests().others().isEmpty() ? DeviceCounter.NONE : devices.get();
-    return Optional.of(node -> score.score(pod, node, counter));
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
+    if (!score.mayCountDevices(pod.requests())) {
+      return Optional.of(new Usage(score, pod.requests(), pod.nonZeroRequests()));
+    }
+    DeviceCounter counter = devices.get();
+    return Optional.of(node -> score.score(pod.requests(), pod.nonZeroRequests(), node, counter));
+  }
+
+  private record Usage(ResourceScore strategy, Resources requests, Resources nonZeroRequests)
+      implements NodeScorer.Local {
+    @Override
+    public long score(NodeInfo node) {
+      return strategy.score(requests, nonZeroRequests, node, DeviceCounter.NONE);
+    }
   }
 
   @Override
@@ -133,7 +107,7 @@ public record NodeResourcesFit(
   }
 
   private boolean fitsEmpty(PodInfo pod, ParsedNode node) {
-    return check(checkedRequests(pod), NodeInfo.of(node, List.of())).isEmpty();
+    return filter(pod).check(NodeInfo.of(node, List.of())).isEmpty();
   }
 
   /// Whether a node has more than before of a resource that is requested.

@@ -1,8 +1,10 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
+import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
@@ -23,10 +25,16 @@ public final class NodeUnschedulable implements SchedulingPlugin {
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    return pod.tolerates(CORDONED)
+    return TaintToleration.isTolerated(pod.tolerations(), CORDONED)
         ? PreFilterResult.skip()
-        : PreFilterResult.filter(
-            node -> node.node().isUnschedulable() ? UNSCHEDULABLE : Optional.empty());
+        : PreFilterResult.filter(new Uncordoned());
+  }
+
+  private record Uncordoned() implements NodeFilter.Local {
+    @Override
+    public Optional<Rejection> check(NodeInfo node) {
+      return node.node().isUnschedulable() ? UNSCHEDULABLE : Optional.empty();
+    }
   }
 
   @Override
@@ -35,7 +43,8 @@ public final class NodeUnschedulable implements SchedulingPlugin {
       case ClusterChange.OfNode(var before, var after) ->
           after.filter(node -> !node.isUnschedulable()).isPresent()
               && before.filter(node -> !node.isUnschedulable()).isEmpty();
-      case ClusterChange.OfPod changed -> changed.isOf(pod) && pod.tolerates(CORDONED);
+      case ClusterChange.OfPod changed ->
+          changed.isOf(pod) && TaintToleration.isTolerated(pod.tolerations(), CORDONED);
       case ClusterChange.OfObject _ -> false;
     };
   }

@@ -5,6 +5,7 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
@@ -88,12 +89,12 @@ public record PodTopologySpread(
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     List<SpreadConstraint> constraints = constraints(pod, SpreadConstraint.SOFT);
     return constraints.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            PodTopologySpreadScorer.of(
+            new PodTopologySpreadScorer(
                 pod, constraints, hasConstraints(pod) || !isSystemDefault, nodes, cluster));
   }
 

@@ -4,84 +4,144 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeOrder;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.cluster.Topology;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.function.IntUnaryOperator;
 
 /// Prefers nodes in domains with few pods of an application.
 ///
-/// @param hasAllLabels whether nodes without the topology labels of all constraints are ignored
-record PodTopologySpreadScorer(List<Part> parts, boolean hasAllLabels) implements NodeScorer {
+/// Almost every pod has the default constraints, and each placement changes their scores. So the
+/// scores are computed from the positions of the nodes, without reading the nodes themselves.
+final class PodTopologySpreadScorer implements NodeScorer {
   /// The score of a node that is in no domain.
   private static final long IGNORED = -1;
 
+  private final NodeOrder order;
+
+  /// The topologies in which a node must have a domain, or else it is ignored.
+  private final List<Topology> required = new ArrayList<>();
+
+  private final List<Part> parts = new ArrayList<>();
+
   /// One constraint.
   ///
-  /// @param counts the numbers of pods by domain, or by node for the label of the host's name
+  /// @param podsNear returns the number of pods in the domain of the node at a position
   /// @param weight increases with the number of domains: the more there are, the fewer pods each of
   ///   them has
-  record Part(SpreadConstraint constraint, Map<String, Integer> counts, double weight) {}
+  private record Part(Topology topology, int maxSkew, IntUnaryOperator podsNear, double weight) {}
 
-  static PodTopologySpreadScorer of(
+  /// @param hasAllLabels whether nodes without the topology labels of all constraints are ignored
+  PodTopologySpreadScorer(
       PodInfo pod,
       List<SpreadConstraint> constraints,
       boolean hasAllLabels,
-      List<NodeInfo> nodes,
+      NodeSample nodes,
       Cluster cluster) {
-    List<NodeInfo> counted =
-        nodes.stream()
-            .filter(
-                info -> !hasAllLabels || SpreadConstraint.hasAllLabels(info.node(), constraints))
-            .toList();
-    RequiredNodes required = RequiredNodes.of(pod.object().spec());
-    List<Part> parts = new ArrayList<>();
+    this.order = nodes.order();
+    if (hasAllLabels) {
+      constraints.forEach(constraint -> required.add(order.topology(constraint.topologyKey())));
+    }
     for (SpreadConstraint constraint : constraints) {
-      Map<String, Integer> byNode = constraint.podsByNode(cluster);
-      if (constraint.topologyKey().equals(ParsedNode.HOSTNAME_LABEL)) {
-        parts.add(new Part(constraint, byNode, Math.log(counted.size() + 2.0)));
+      Topology topology = order.topology(constraint.topologyKey());
+      if (topology.size() == 0) {
         continue;
       }
-      if (!hasAllLabels
-          && counted.stream()
-              .allMatch(info -> info.node().label(constraint.topologyKey()).isEmpty())) {
-        continue; // No score would read the counts, which take a pass over the workload's nodes.
-      }
-      Set<String> domains = new HashSet<>();
-      for (NodeInfo info : counted) {
-        domains.add(info.node().label(constraint.topologyKey()).orElse(""));
-      }
-      Map<String, Integer> counts = new HashMap<>();
-      byNode.forEach(
-          (name, count) ->
-              cluster
-                  .node(name)
-                  .map(NodeInfo::node)
-                  .filter(node -> !hasAllLabels || SpreadConstraint.hasAllLabels(node, constraints))
-                  .filter(node -> constraint.includes(node, pod, required))
-                  .flatMap(node -> node.label(constraint.topologyKey()))
-                  .ifPresent(domain -> counts.merge(domain, count, Integer::sum)));
-      parts.add(new Part(constraint, counts, Math.log(domains.size() + 2.0)));
+      Map<String, Integer> byNode = constraint.podsByNode(cluster);
+      boolean isByNode = constraint.topologyKey().equals(ParsedNode.HOSTNAME_LABEL);
+      parts.add(
+          new Part(
+              topology,
+              constraint.maxSkew(),
+              isByNode
+                  ? podsOnNode(byNode, nodes)
+                  : podsInDomain(byNode, topology, constraint, pod),
+              Math.log((isByNode ? countNodes(nodes) : countDomains(nodes, topology)) + 2.0)));
     }
-    return new PodTopologySpreadScorer(List.copyOf(parts), hasAllLabels);
+  }
+
+  private boolean isIgnored(int position) {
+    for (int i = 0; i < required.size(); i++) {
+      if (required.get(i).domainAt(position) == Topology.NONE) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int countNodes(NodeSample nodes) {
+    int count = 0;
+    for (int i = 0; i < nodes.size(); i++) {
+      count += isIgnored(nodes.positionAt(i)) ? 0 : 1;
+    }
+    return count;
+  }
+
+  /// As in kube-scheduler, nodes without the label count as if its value were empty.
+  private int countDomains(NodeSample nodes, Topology topology) {
+    int empty = topology.domainOf("");
+    int unlabeled = empty == Topology.NONE ? topology.size() : empty;
+    BitSet domains = new BitSet();
+    for (int i = 0; i < nodes.size(); i++) {
+      if (!isIgnored(nodes.positionAt(i))) {
+        int domain = topology.domainAt(nodes.positionAt(i));
+        domains.set(domain == Topology.NONE ? unlabeled : domain);
+      }
+    }
+    return domains.cardinality();
+  }
+
+  /// Looks up either the nodes with pods or those of the sample, whichever are fewer.
+  private IntUnaryOperator podsOnNode(Map<String, Integer> byNode, NodeSample nodes) {
+    if (byNode.size() > nodes.size()) {
+      return position -> byNode.getOrDefault(order.at(position).name(), 0);
+    }
+    BitSet hosts = order.positionsOf(byNode.keySet());
+    return position -> hosts.get(position) ? byNode.getOrDefault(order.at(position).name(), 0) : 0;
+  }
+
+  private IntUnaryOperator podsInDomain(
+      Map<String, Integer> byNode, Topology topology, SpreadConstraint constraint, PodInfo pod) {
+    RequiredNodes allowed = RequiredNodes.of(pod.object().spec());
+    int[] counts = new int[topology.size()];
+    byNode.forEach(
+        (name, count) -> {
+          int position = order.positionOf(name);
+          if (position != NodeOrder.ABSENT
+              && topology.domainAt(position) != Topology.NONE
+              && !isIgnored(position)
+              && constraint.includes(order.at(position).node(), pod, allowed)) {
+            counts[topology.domainAt(position)] += count;
+          }
+        });
+    return position -> counts[topology.domainAt(position)];
   }
 
   @Override
   public long score(NodeInfo node) {
+    return scoreAt(order.positionOf(node.name()));
+  }
+
+  @Override
+  public long score(NodeSample nodes, int index) {
+    return scoreAt(nodes.positionAt(index));
+  }
+
+  private long scoreAt(int position) {
+    if (isIgnored(position)) {
+      return IGNORED;
+    }
     double score = 0;
-    for (Part part : parts) {
-      Optional<String> domain = node.node().label(part.constraint().topologyKey());
-      if (domain.isPresent()) {
-        boolean isByNode = part.constraint().topologyKey().equals(ParsedNode.HOSTNAME_LABEL);
-        int count = part.counts().getOrDefault(isByNode ? node.name() : domain.get(), 0);
-        score += count * part.weight() + part.constraint().maxSkew() - 1;
-      } else if (hasAllLabels) {
-        return IGNORED;
+    for (int i = 0; i < parts.size(); i++) {
+      Part part = parts.get(i);
+      if (part.topology().domainAt(position) != Topology.NONE) {
+        score += part.podsNear().applyAsInt(position) * part.weight() + part.maxSkew() - 1;
       }
     }
     return Math.round(score);

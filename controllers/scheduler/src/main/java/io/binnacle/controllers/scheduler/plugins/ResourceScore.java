@@ -3,7 +3,6 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
-import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.UtilizationShape;
 import io.binnacle.spi.value.ObjectValue;
@@ -63,16 +62,21 @@ public record ResourceScore(List<Weighted> resources, UtilizationShape shape, bo
         strategy.hasTextAt("RequestedToCapacityRatio", "type"));
   }
 
-  /// Returns the weighted mean of the scores of the resources, as if the pod was on the node.
-  long score(PodInfo pod, NodeInfo node, DeviceCounter devices) {
+  /// Whether the score may depend on the devices of DeviceClasses.
+  boolean mayCountDevices(Resources requests) {
+    return !requests.others().isEmpty() && resources.stream().anyMatch(Weighted::isScalar);
+  }
+
+  /// Returns the weighted mean of the scores of the resources, as if a pod with these requests was
+  /// on the node.
+  long score(Resources requests, Resources nonZeroRequests, NodeInfo node, DeviceCounter devices) {
     long sum = 0;
     long weights = 0;
     for (Weighted weighted : resources) {
       ToLongFunction<Resources> amount = weighted.amount();
       boolean usesNonZeroRequests = weighted.usesNonZeroRequests();
       long allocatable = amount.applyAsLong(node.node().allocatable());
-      long requested =
-          amount.applyAsLong(usesNonZeroRequests ? pod.nonZeroRequests() : pod.requests());
+      long requested = amount.applyAsLong(usesNonZeroRequests ? nonZeroRequests : requests);
       if (requested == 0 && weighted.isScalar()) {
         continue;
       }

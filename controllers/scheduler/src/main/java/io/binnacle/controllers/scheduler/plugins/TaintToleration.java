@@ -3,13 +3,16 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
+import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.kinds.pod.Taint;
+import io.binnacle.kinds.pod.Toleration;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,17 +29,36 @@ public final class TaintToleration implements SchedulingPlugin {
 
   @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
-    return PreFilterResult.filter(
-        node -> isTolerated(pod, node.node()) ? Optional.empty() : UNTOLERATED);
+    return PreFilterResult.filter(new HardTaints(pod.tolerations()));
+  }
+
+  private record HardTaints(List<Toleration> tolerations) implements NodeFilter.Local {
+    @Override
+    public Optional<Rejection> check(NodeInfo node) {
+      return isTolerated(tolerations, node.node()) ? Optional.empty() : UNTOLERATED;
+    }
   }
 
   static boolean isTolerated(PodInfo pod, ParsedNode node) {
+    return isTolerated(pod.tolerations(), node);
+  }
+
+  private static boolean isTolerated(List<Toleration> tolerations, ParsedNode node) {
     for (Taint taint : node.taints()) {
-      if (isHard(taint) && !pod.tolerates(taint)) {
+      if (isHard(taint) && !isTolerated(tolerations, taint)) {
         return false;
       }
     }
     return true;
+  }
+
+  static boolean isTolerated(List<Toleration> tolerations, Taint taint) {
+    for (Toleration toleration : tolerations) {
+      if (toleration.tolerates(taint)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Whether a taint excludes the node, and does not only lower its score.
@@ -45,17 +67,17 @@ public final class TaintToleration implements SchedulingPlugin {
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
-    return Optional.of(new SoftTaints(pod));
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
+    return Optional.of(new SoftTaints(pod.tolerations()));
   }
 
   /// Prefers nodes with few `PreferNoSchedule` taints.
-  private record SoftTaints(PodInfo pod) implements NodeScorer {
+  private record SoftTaints(List<Toleration> tolerations) implements NodeScorer.Local {
     @Override
     public long score(NodeInfo node) {
       long count = 0;
       for (Taint taint : node.node().taints()) {
-        if (taint.effect().equals(PREFER_NO_SCHEDULE) && !pod.tolerates(taint)) {
+        if (taint.effect().equals(PREFER_NO_SCHEDULE) && !isTolerated(tolerations, taint)) {
           count++;
         }
       }

@@ -3,7 +3,10 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeOrder;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -54,6 +57,15 @@ record TopologyCounts(Map<Domain, Integer> counts, Map<Domain, Integer> changes)
   /// Whether the domain of a node has any pods.
   boolean has(ParsedNode node, String key) {
     return Domain.of(node, key).filter(domain -> get(domain) > 0).isPresent();
+  }
+
+  /// Adds the positions of the nodes whose domains may have pods.
+  void addNodes(NodeOrder order, BitSet positions) {
+    for (Map<Domain, Integer> numbers : List.of(counts, changes)) {
+      for (Domain domain : numbers.keySet()) {
+        order.topology(domain.key()).addNodes(domain.value(), positions);
+      }
+    }
   }
 
   boolean isEmpty() {

@@ -38,6 +38,11 @@ record StorageCapacityScorer(VolumeBindingFilter filter, UtilizationShape shape)
             .orElse(0));
   }
 
+  @Override
+  public boolean scoresInParallel() {
+    return true;
+  }
+
   private static Map<String, Usage> ofBindings(VolumePlan plan) {
     Map<String, Usage> byClass = new HashMap<>();
     for (VolumePlan.Binding binding : plan.bindings()) {

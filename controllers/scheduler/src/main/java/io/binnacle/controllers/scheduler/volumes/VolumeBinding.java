@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.volumes;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
@@ -162,7 +163,7 @@ public final class VolumeBinding implements SchedulingPlugin {
   }
 
   @Override
-  public Optional<NodeScorer> scorer(PodInfo pod, List<NodeInfo> nodes, Cluster cluster) {
+  public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     return shape.flatMap(
         scores ->
             filterOfUnbound(pod, cluster).map(filter -> new StorageCapacityScorer(filter, scores)));

@@ -7,6 +7,7 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -35,7 +36,11 @@ class ImageLocalityTest {
                     "spec: {containers: [{image: 'app:1'}], volumes: [{image: {reference: data}}]}")));
     NodeInfo node = cluster.node("node").orElseThrow();
     ImageLocality plugin = new ImageLocality(KubernetesRelease.of(version).defaults().version());
-    assertThat(plugin.scorer(pod, List.of(node), cluster).orElseThrow().score(node))
+    assertThat(
+            plugin
+                .scorer(pod, NodeSample.of(List.of(node), cluster), cluster)
+                .orElseThrow()
+                .score(node))
         .isEqualTo(score);
   }
 }

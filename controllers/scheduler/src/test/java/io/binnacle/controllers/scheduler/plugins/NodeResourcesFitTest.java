@@ -7,6 +7,7 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
@@ -43,7 +44,10 @@ class NodeResourcesFitTest {
 
   @Test
   void scoresDevicesUnlessTheNodeAdvertisesTheResource() {
-    NodeScorer scorer = plugin.scorer(pod("x.io/gpu: 1"), List.of(), new Cluster()).orElseThrow();
+    NodeScorer scorer =
+        plugin
+            .scorer(pod("x.io/gpu: 1"), NodeSample.of(List.of(), new Cluster()), new Cluster())
+            .orElseThrow();
     assertThat(scorer.score(NodeInfo.of(node(""), List.of()))).isEqualTo(75);
     assertThat(scorer.score(NodeInfo.of(node("x.io/gpu: 10"), List.of()))).isEqualTo(10);
   }

@@ -44,7 +44,11 @@ class ResourceScoreTest {
                         + " example.com/gpu: 2, pods: 10}}}")));
     assertThat(
             ResourceScore.of(TestCluster.parse(strategy))
-                .score(pod, NodeInfo.of(node, List.of(pod)), DeviceCounter.NONE))
+                .score(
+                    pod.requests(),
+                    pod.nonZeroRequests(),
+                    NodeInfo.of(node, List.of(pod)),
+                    DeviceCounter.NONE))
         .isEqualTo(score);
   }
 }

@@ -8,6 +8,7 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.value.ObjectValue;
@@ -54,7 +55,11 @@ class ScoreArgumentsTest {
             TestCluster.parse("resources: [" + Objects.toString(resources, "") + "]"),
             KubernetesRelease.DEFAULT.version());
     PodInfo pod = pod("containers: [{resources: {requests: {" + requests + "}}}]");
-    assertThat(plugin.scorer(pod, List.of(NODE), new Cluster()).orElseThrow().score(NODE))
+    assertThat(
+            plugin
+                .scorer(pod, NodeSample.of(List.of(), new Cluster()), new Cluster())
+                .orElseThrow()
+                .score(NODE))
         .isEqualTo(score);
   }
 
@@ -64,7 +69,11 @@ class ScoreArgumentsTest {
         NodeResourcesBalancedAllocation.of(
             ObjectValue.empty(), KubernetesRelease.of("1.35").version());
     PodInfo pod = pod("containers: [{resources: {requests: {cpu: '2'}}}]");
-    assertThat(plugin.scorer(pod, List.of(NODE), new Cluster()).orElseThrow().score(NODE))
+    assertThat(
+            plugin
+                .scorer(pod, NodeSample.of(List.of(), new Cluster()), new Cluster())
+                .orElseThrow()
+                .score(NODE))
         .isEqualTo(75);
   }
 
@@ -81,7 +90,8 @@ class ScoreArgumentsTest {
     for (boolean ignores : List.of(false, true)) {
       SchedulingPlugin plugin =
           new InterPodAffinity(FakeInformer.of(Namespace.TYPE, List.of()), 1, ignores);
-      assertThat(plugin.scorer(pod(""), List.of(NODE), cluster).isEmpty()).isEqualTo(ignores);
+      assertThat(plugin.scorer(pod(""), NodeSample.of(List.of(), new Cluster()), cluster).isEmpty())
+          .isEqualTo(ignores);
     }
   }
 }

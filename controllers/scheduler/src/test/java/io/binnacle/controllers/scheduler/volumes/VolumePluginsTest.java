@@ -7,6 +7,7 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
+import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
@@ -296,17 +297,24 @@ class VolumePluginsTest {
             .formatted(affinity("zone")));
     VolumeBinding plugin = new VolumeBinding(objects);
     PodInfo pod = pod(claim("data"));
-    assertThat(plugin.scorer(pod, List.of(), new Cluster())).isEmpty();
+    assertThat(plugin.scorer(pod, NodeSample.of(List.of(), new Cluster()), new Cluster()))
+        .isEmpty();
 
     NodeScorer byDefault =
-        plugin.withScoring(ObjectValue.empty()).scorer(pod, List.of(), new Cluster()).orElseThrow();
+        plugin
+            .withScoring(ObjectValue.empty())
+            .scorer(pod, NodeSample.of(List.of(), new Cluster()), new Cluster())
+            .orElseThrow();
     assertThat(byDefault.score(node("zone: a"))).as("the existing volume").isEqualTo(75);
     assertThat(byDefault.score(node("zone: b"))).as("a new volume").isEqualTo(90);
 
     ObjectValue packing =
         TestCluster.parse("shape: [{utilization: 0, score: 0}, {utilization: 50, score: 10}]");
     NodeScorer configured =
-        plugin.withScoring(packing).scorer(pod, List.of(), new Cluster()).orElseThrow();
+        plugin
+            .withScoring(packing)
+            .scorer(pod, NodeSample.of(List.of(), new Cluster()), new Cluster())
+            .orElseThrow();
     assertThat(configured.score(node("zone: a"))).isEqualTo(50);
   }
 }
