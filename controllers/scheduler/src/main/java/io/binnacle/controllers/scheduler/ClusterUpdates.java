@@ -6,6 +6,7 @@ import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.cluster.PodParser;
 import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.PreBind;
@@ -41,6 +42,7 @@ record ClusterUpdates(
     Map<String, Profile> profiles,
     boolean readsWholePods,
     boolean exposesPods,
+    PodParser parser,
     Cluster cluster,
     SchedulingQueue queue,
     Map<String, QueuedPod> binding,
@@ -114,14 +116,13 @@ record ClusterUpdates(
     } else if (current.spec().nodeName().isEmpty()) {
       // Very many pods may wait, and this is half of each.
       applyWaiting(
-          PodInfo.of(
+          parser.waiting(
               exposesPods
                   ? current
                   : current.withMetadata(meta -> meta.withManagedFields(List.of()))));
     } else {
       boolean wasAssigned = before.filter(pod -> !pod.spec().nodeName().isEmpty()).isPresent();
-      PodInfo pod = PodInfo.ofAssigned(current, features.version());
-      applyAssigned(exposesPods ? pod : pod.summary(), wasAssigned);
+      applyAssigned(exposesPods ? parser.assigned(current) : parser.summary(current), wasAssigned);
     }
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
+import io.binnacle.controllers.scheduler.cluster.PodParser;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
 import io.binnacle.controllers.scheduler.framework.Decision;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
@@ -91,6 +92,7 @@ final class Scheduler {
             Map.copyOf(profiles),
             readsWholePods,
             exposesPods,
+            new PodParser(features.version()),
             cluster,
             queue,
             binding,

@@ -1,7 +1,10 @@
 package io.binnacle.kinds.pod;
 
 import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +26,9 @@ public final class PodResources {
     NODE
   }
 
+  /// Each field that is read of it must be among the [#relevantFields].
   private final ObjectValue pod;
+
   private final Purpose purpose;
 
   /// Whether a resize counts with the greater of the pod's totals, not of each container's amounts.
@@ -61,6 +66,48 @@ public final class PodResources {
   /// more.
   public PodResources in(KubernetesVersion version) {
     return new PodResources(pod, purpose, purpose != Purpose.SPEC && version.isAtLeast(1, 37));
+  }
+
+  /// Returns a pod with only the fields on which its requests and limits depend. The pods of a
+  /// template have equal ones, so the result is a key for caches.
+  public static ObjectValue relevantFields(ObjectValue pod) {
+    ObjectValue spec = pod.object("spec").orElse(ObjectValue.empty());
+    ObjectValue.Builder ofSpec = only(spec, "resources", "overhead");
+    putItems(ofSpec, spec, "containers", "name", "resources");
+    putItems(ofSpec, spec, "initContainers", "name", "resources", "restartPolicy");
+    ObjectValue status = pod.object("status").orElse(ObjectValue.empty());
+    ObjectValue.Builder ofStatus = only(status, "resources", "allocatedResources");
+    putItems(ofStatus, status, "containerStatuses", "name", "resources", "allocatedResources");
+    putItems(ofStatus, status, "initContainerStatuses", "name", "resources", "allocatedResources");
+    resizePending(pod)
+        .ifPresent(
+            condition ->
+                ofStatus.put(
+                    "conditions", ListValue.of(only(condition, "type", "reason").build())));
+    return ObjectValue.builder(2)
+        .put("spec", ofSpec.build())
+        .put("status", ofStatus.build())
+        .build();
+  }
+
+  private static ObjectValue.Builder only(ObjectValue object, String... names) {
+    ObjectValue.Builder members = ObjectValue.builder(names.length);
+    for (String name : names) {
+      object.get(name).ifPresent(value -> members.append(name, value));
+    }
+    return members;
+  }
+
+  /// Copies a list with only some members of its items.
+  private static void putItems(
+      ObjectValue.Builder target, ObjectValue source, String list, String... names) {
+    List<Value> items = new ArrayList<>();
+    for (ObjectValue item : source.objects(list)) {
+      items.add(only(item, names).build());
+    }
+    if (!items.isEmpty()) {
+      target.append(list, new ListValue(items));
+    }
   }
 
   /// Returns the resources of all containers in a pod spec together.
@@ -253,10 +300,17 @@ public final class PodResources {
 
   /// Whether the node rejected a resize for good.
   private boolean isResizeInfeasible() {
-    return pod.objects("status", "conditions").stream()
-        .filter(condition -> condition.hasTextAt("PodResizePending", "type"))
-        .findFirst()
+    return resizePending(pod)
         .filter(condition -> condition.hasTextAt("Infeasible", "reason"))
         .isPresent();
+  }
+
+  private static Optional<ObjectValue> resizePending(ObjectValue pod) {
+    for (ObjectValue condition : pod.objects("status", "conditions")) {
+      if (condition.hasTextAt("PodResizePending", "type")) {
+        return Optional.of(condition);
+      }
+    }
+    return Optional.empty();
   }
 }

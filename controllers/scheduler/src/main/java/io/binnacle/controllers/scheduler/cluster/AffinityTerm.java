@@ -5,7 +5,6 @@ import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Namespace;
-import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodAffinityTerm;
 import io.binnacle.views.core.v1.WeightedPodAffinityTerm;
 import java.util.HashSet;
@@ -26,18 +25,20 @@ public record AffinityTerm(
     String topologyKey,
     int weight) {
 
-  static List<AffinityTerm> required(List<PodAffinityTerm> terms, Pod pod) {
-    return terms.stream().map(term -> of(term, pod, 0)).toList();
+  static List<AffinityTerm> required(List<PodAffinityTerm> terms, String namespace) {
+    return terms.stream().map(term -> of(term, namespace, 0)).toList();
   }
 
-  static List<AffinityTerm> preferred(List<WeightedPodAffinityTerm> terms, Pod pod) {
-    return terms.stream().map(term -> of(term.podAffinityTerm(), pod, term.weight())).toList();
+  static List<AffinityTerm> preferred(List<WeightedPodAffinityTerm> terms, String namespace) {
+    return terms.stream()
+        .map(term -> of(term.podAffinityTerm(), namespace, term.weight()))
+        .toList();
   }
 
-  private static AffinityTerm of(PodAffinityTerm term, Pod pod, int weight) {
+  private static AffinityTerm of(PodAffinityTerm term, String namespace, int weight) {
     return new AffinityTerm(
         term.namespaces().isEmpty() && !term.namespaceSelector().isPresent()
-            ? Set.of(pod.namespace())
+            ? Set.of(namespace)
             : Set.copyOf(term.namespaces()),
         Selectors.of(term.namespaceSelector()),
         Selectors.of(term.labelSelector()),

@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
 import io.binnacle.views.core.v1.Affinity;
-import io.binnacle.views.core.v1.Pod;
 import java.util.List;
 
 /// The affinity and anti-affinity of a pod to other pods.
@@ -15,21 +14,19 @@ public record PodAffinity(
     List<AffinityTerm> requiredAnti,
     List<AffinityTerm> preferred,
     List<AffinityTerm> preferredAnti) {
-  private static final PodAffinity NONE =
-      new PodAffinity(List.of(), List.of(), List.of(), List.of());
+  static final PodAffinity NONE = new PodAffinity(List.of(), List.of(), List.of(), List.of());
 
-  static PodAffinity of(Pod pod) {
-    Affinity affinity = pod.spec().affinity();
+  static PodAffinity of(Affinity affinity, String namespace) {
     if (!affinity.isPresent()) {
       return NONE;
     }
     var near = affinity.podAffinity();
     var apart = affinity.podAntiAffinity();
     return new PodAffinity(
-        AffinityTerm.required(near.requiredDuringSchedulingIgnoredDuringExecution(), pod),
-        AffinityTerm.required(apart.requiredDuringSchedulingIgnoredDuringExecution(), pod),
-        AffinityTerm.preferred(near.preferredDuringSchedulingIgnoredDuringExecution(), pod),
-        AffinityTerm.preferred(apart.preferredDuringSchedulingIgnoredDuringExecution(), pod));
+        AffinityTerm.required(near.requiredDuringSchedulingIgnoredDuringExecution(), namespace),
+        AffinityTerm.required(apart.requiredDuringSchedulingIgnoredDuringExecution(), namespace),
+        AffinityTerm.preferred(near.preferredDuringSchedulingIgnoredDuringExecution(), namespace),
+        AffinityTerm.preferred(apart.preferredDuringSchedulingIgnoredDuringExecution(), namespace));
   }
 
   public boolean hasPreferences() {

@@ -4,9 +4,7 @@ import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.controllers.common.pod.HostPort;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.kinds.pod.PodResources;
-import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Toleration;
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Pod;
@@ -33,12 +31,6 @@ public record PodInfo(
     List<Toleration> tolerations,
     PodAffinity affinity) {
 
-  /// The default requests of a container without any, used for the scores of nodes, so that such
-  /// containers are spread as well.
-  private static final ResourceList NON_ZERO_DEFAULTS =
-      ResourceList.at(
-          ObjectValue.builder().put(Resources.CPU, "100m").put(Resources.MEMORY, "200Mi").build());
-
   /// The [HeapSize] of about 35 KB of ordinary JSON.
   public static final long LARGE_BYTES = 256 << 10;
 
@@ -47,17 +39,9 @@ public record PodInfo(
     return HeapSize.of(pod.json(), LARGE_BYTES) > LARGE_BYTES;
   }
 
-  /// Parses a pod that no node runs yet.
+  /// Parses a single pod that no node runs yet. [PodParser] is cheaper for many.
   public static PodInfo of(Pod pod) {
-    return of(pod, PodResources.onNode(pod.json()));
-  }
-
-  /// Parses a pod that may be in the middle of a resize, which versions count differently.
-  public static PodInfo ofAssigned(Pod pod, KubernetesVersion version) {
-    return of(pod, PodResources.onNode(pod.json()).in(version));
-  }
-
-  private static PodInfo of(Pod pod, PodResources resources) {
+    PodRequests requests = PodRequests.of(PodResources.onNode(pod.json()));
     return new PodInfo(
         pod,
         pod.key(),
@@ -65,11 +49,11 @@ public record PodInfo(
         pod.labels().json(),
         pod.spec().priority().orElse(0),
         pod.spec().nodeName(),
-        Resources.of(resources.requests()),
-        Resources.of(resources.requests(NON_ZERO_DEFAULTS)),
+        requests.actual(),
+        requests.nonZero(),
         HostPort.of(pod),
         Toleration.of(pod.json()),
-        PodAffinity.of(pod));
+        PodAffinity.of(pod.spec().affinity(), pod.namespace()));
   }
 
   public String namespace() {
@@ -99,23 +83,6 @@ public record PodInfo(
   /// Returns the pod as it will be when it is assigned to a node.
   public PodInfo assignedTo(String nodeName) {
     return with(object.withSpec(spec -> spec.withNodeName(nodeName)), nodeName);
-  }
-
-  /// Returns an assigned pod with only what the built-in plugins read of pods other than the one
-  /// that is being scheduled.
-  public PodInfo summary() {
-    return new PodInfo(
-        PodSummary.of(object),
-        key,
-        uid,
-        labels,
-        priority,
-        node,
-        requests,
-        nonZeroRequests.equals(requests) ? requests : nonZeroRequests,
-        ports,
-        List.of(),
-        affinity);
   }
 
   /// Returns the pod with another nominated node.

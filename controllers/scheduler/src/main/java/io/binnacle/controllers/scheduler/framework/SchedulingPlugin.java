@@ -52,7 +52,7 @@ public interface SchedulingPlugin {
     return false;
   }
 
-  /// Whether the plugin may read more of assigned pods than [PodInfo#summary] has.
+  /// Whether the plugin may read more of assigned pods than `PodParser.summary` keeps.
   default boolean exposesPods() {
     return false;
   }

@@ -124,9 +124,12 @@ public final class SchedulingQueue {
   }
 
   private Optional<QueuedPod> oldestUnschedulable() {
-    return unschedulable.values().stream()
-        .filter(queued -> !held.containsKey(queued.pod().uid()))
-        .findFirst();
+    for (QueuedPod queued : unschedulable.values()) {
+      if (!held.containsKey(queued.pod().uid())) {
+        return Optional.of(queued);
+      }
+    }
+    return Optional.empty();
   }
 
   private static Instant periodicRetry(QueuedPod queued) {

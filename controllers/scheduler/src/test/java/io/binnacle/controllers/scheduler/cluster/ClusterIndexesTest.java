@@ -95,7 +95,7 @@ class ClusterIndexesTest {
         cluster.removePod(changed.uid());
         pods.remove(changed.uid());
       } else {
-        cluster.put(changed.summary());
+        cluster.put(changed);
         pods.put(changed.uid(), changed);
       }
 

@@ -31,7 +31,9 @@ class PodRequestsTest {
           impossible resize     | {spec: {containers: [ONE]}, status: {conditions: [{type: PodResizePending, reason: Infeasible}], containerStatuses: [{name: a, allocatedResources: {cpu: 500m}, resources: {requests: {cpu: 500m}}}]}} | 500 | 500
           """)
   void addsUpWhatAPodNeeds(String story, String pod, long cpu, long nonZeroCpu) {
-    PodInfo info = PodInfo.of(Pod.of(TestCluster.parse(pod.replace("ONE", ONE))));
+    PodInfo info =
+        new PodParser(new KubernetesVersion(1, 36, 0))
+            .waiting(Pod.of(TestCluster.parse(pod.replace("ONE", ONE))));
     assertThat(info.requests().milliCpu()).as(story).isEqualTo(cpu);
     assertThat(info.nonZeroRequests().milliCpu()).as(story).isEqualTo(nonZeroCpu);
   }
@@ -51,10 +53,10 @@ class PodRequestsTest {
           """)
   void countsAResizeAsTheVersionDoes(String story, String yaml, long on136, long on137) {
     Pod pod = Pod.of(TestCluster.parse(yaml.replace("ONE", ONE)));
-    assertThat(PodInfo.ofAssigned(pod, new KubernetesVersion(1, 36, 0)).requests().milliCpu())
+    assertThat(new PodParser(new KubernetesVersion(1, 36, 0)).assigned(pod).requests().milliCpu())
         .as(story)
         .isEqualTo(on136);
-    assertThat(PodInfo.ofAssigned(pod, new KubernetesVersion(1, 37, 0)).requests().milliCpu())
+    assertThat(new PodParser(new KubernetesVersion(1, 37, 0)).assigned(pod).requests().milliCpu())
         .as(story)
         .isEqualTo(on137);
   }
