@@ -43,7 +43,9 @@ import java.util.random.RandomGenerator;
 /// A key only wakes a worker, which then schedules the waiting pod with the highest priority. The
 /// workers choose nodes one after the other, and write the bindings in parallel.
 final class SchedulerController implements TypedController, Lifecycle {
-  private static final int WORKERS = 32;
+  /// Each worker waits for one binding, which takes about 100 ms on a busy server. With fewer
+  /// workers, controllers would create pods faster than they are bound.
+  private static final int WORKERS = 128;
 
   /// The key for changes after which waiting pods may be schedulable.
   private static final ObjectKey CHANGES = new ObjectKey("", "changes");
