@@ -38,18 +38,22 @@ public final class FieldSet {
 
   /// @param branches in any order, even empty or with equal steps; the list is taken over
   static FieldSet of(boolean hasSelf, List<Branch> branches) {
-    branches.removeIf(branch -> branch.fields().isEmpty());
-    for (int i = 1; i < branches.size(); i++) {
-      if (BY_STEP.compare(branches.get(i - 1), branches.get(i)) >= 0) {
-        return sorted(hasSelf, sortAndJoin(branches));
+    // A small set can be cached, so it must not keep the capacity of a long list.
+    List<Branch> rest =
+        branches.removeIf(branch -> branch.fields().isEmpty())
+            ? new ArrayList<>(branches)
+            : branches;
+    for (int i = 1; i < rest.size(); i++) {
+      if (BY_STEP.compare(rest.get(i - 1), rest.get(i)) >= 0) {
+        return sorted(hasSelf, sortAndJoin(rest));
       }
     }
-    return sorted(hasSelf, branches);
+    return sorted(hasSelf, rest);
   }
 
   private static List<Branch> sortAndJoin(List<Branch> branches) {
     branches.sort(BY_STEP);
-    List<Branch> joined = new ArrayList<>(branches.size());
+    List<Branch> joined = new ArrayList<>();
     for (Branch branch : branches) {
       if (joined.isEmpty() || BY_STEP.compare(joined.getLast(), branch) != 0) {
         joined.add(branch);
@@ -221,6 +225,7 @@ public final class FieldSet {
         Branch branch = branches.get(i);
         hash = 31 * (31 * hash + branch.step().encodingHash()) + branch.fields().encodingHash();
       }
+      hash |= Integer.MIN_VALUE; // Never 0, whatever names a client chooses.
       encodingHash = hash;
     }
     return hash;

@@ -58,7 +58,7 @@ public final class FieldsV1 {
       throw new MalformedFieldsException("the value of " + key + " must be an object");
     }
     boolean hasSelf = false;
-    List<FieldSet.Branch> branches = new ArrayList<>(tree.size());
+    List<FieldSet.Branch> branches = new ArrayList<>();
     for (int i = 0; i < tree.size(); i++) {
       String name = tree.nameAt(i);
       if (name.equals(SELF)) {

@@ -7,6 +7,7 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ final class JsonTreeParser {
 
   /// Converting a number takes more than linear time.
   private static final int MAX_DIGITS = 1000;
+
+  private static final int MAX_LONG_DIGITS = 19;
 
   /// Members at these levels use the [SubtreeCache]. The first level, such as `spec`, rarely recurs
   /// as a whole; the last has the parts of a status in `managedFields`.
@@ -281,15 +284,14 @@ final class JsonTreeParser {
       throw new MalformedException("a number has too many digits");
     }
     String text = new String(json, start, position - start, StandardCharsets.ISO_8859_1);
-    return position == endOfInteger ? integer(text) : floating(text);
+    return position == endOfInteger && fitsLong(text)
+        ? NumberValue.of(Long.parseLong(text))
+        : floating(text);
   }
 
-  private NumberValue integer(String text) throws MalformedException {
-    try {
-      return NumberValue.of(Long.parseLong(text));
-    } catch (NumberFormatException tooLarge) {
-      return floating(text);
-    }
+  /// Throws no exception for a large integer: a document can have very many, deep in the stack.
+  private static boolean fitsLong(String integer) {
+    return integer.length() < MAX_LONG_DIGITS || new BigInteger(integer).bitLength() < Long.SIZE;
   }
 
   private NumberValue floating(String text) throws MalformedException {
