@@ -9,9 +9,7 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.Value;
 import java.io.InputStream;
-import java.util.Optional;
 
 /// Dispatches requests. If a body is nested too deeply for the stack of the request's thread, uses
 /// a thread with a large stack: decoding, defaulting and validation are recursive. Thread-safe.
@@ -34,19 +32,30 @@ final class DeepBodyDispatcher implements OperationDispatcher {
 
   /// Throws a [DeepDocumentException] instead of returning a body that may be nested too deeply.
   private record LimitedBody(RequestBody body) implements RequestBody {
+    private static final String STEP = "read the body";
+
     @Override
     public byte[] read() {
-      byte[] read = body.read();
-      RequestTrace.completed("read the body");
+      return checked(body.read());
+    }
+
+    @Override
+    public RequestBody received() {
+      RequestBody received = body.received();
+      if (received.parsed().isPresent()) {
+        RequestTrace.completed(STEP);
+      } else {
+        var _ = checked(received.read());
+      }
+      return received;
+    }
+
+    private static byte[] checked(byte[] read) {
+      RequestTrace.completed(STEP);
       if (NestingDepth.mayBeDeep(read)) {
         throw new DeepDocumentException(read);
       }
       return read;
-    }
-
-    @Override
-    public Optional<Value> parsed() {
-      return body.parsed();
     }
 
     @Override

@@ -37,8 +37,15 @@ public interface RequestBody {
     return new ByteArrayInputStream(read());
   }
 
-  /// Returns what parsing the body as JSON would give, if a client in this process has it at hand.
-  /// To be called after [#read()], which applies the limits.
+  /// Like [#read()], but returns a body in memory, which can be read any number of times. The value
+  /// of a client in this process is encoded only if the result is read.
+  default RequestBody received() {
+    byte[] bytes = read();
+    return () -> bytes;
+  }
+
+  /// Returns what parsing a [#received] body as JSON would give, if that is at hand. Such a value
+  /// is not deeply nested.
   default Optional<Value> parsed() {
     return Optional.empty();
   }
@@ -58,8 +65,10 @@ public interface RequestBody {
       }
 
       @Override
-      public Optional<Value> parsed() {
-        return Optional.of(value).filter(JsonReader::readsBackUnchanged);
+      public RequestBody received() {
+        return JsonReader.readsBackUnchanged(value)
+            ? new ParsedBody(value)
+            : RequestBody.super.received();
       }
     };
   }

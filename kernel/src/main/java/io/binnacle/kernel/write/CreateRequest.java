@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.operation.Metadata;
@@ -11,7 +12,7 @@ public record CreateRequest(WriteOptions options, SubmittedObject submitted) {
   /// Reads the options and decodes the object. It must have the type that the path expects.
   public static CreateRequest read(RequestTarget target, ObjectDecoder decoder) {
     OutputFormat.Encoding encoding = Negotiation.bodyEncoding(target.request());
-    byte[] body = target.request().body().read();
+    RequestBody body = target.request().body().received();
     WriteOptions options = WriteOptions.of(WriteOptions.Kind.CREATE, target.request().query());
     return new CreateRequest(
         options, decoder.decode(target, target.view(), encoding, body, options.fieldValidation()));

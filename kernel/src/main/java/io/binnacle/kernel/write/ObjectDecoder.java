@@ -16,6 +16,7 @@ import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.apimachinery.schema.UnstructuredConversionErrors;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.DeleteOptions;
@@ -84,12 +85,12 @@ public final class ObjectDecoder {
 
   /// Decodes the object in a body. It must have the type that the view shows.
   ///
-  /// @param body what was read from the body of the request
+  /// @param body the [received][RequestBody#received] body of the request
   SubmittedObject decode(
       RequestTarget target,
       ObjectView view,
       Encoding encoding,
-      byte[] body,
+      RequestBody body,
       FieldValidation validation) {
     GroupVersionKind expected = view.kind();
     if (view.isUnstructured() && encoding == Encoding.PROTOBUF) {
@@ -97,18 +98,15 @@ public final class ObjectDecoder {
           List.of(Encoding.JSON.mediaType(), Encoding.YAML.mediaType()));
     }
     ParsedDocument parsed =
-        target
-            .request()
-            .body()
-            .parsed()
+        body.parsed()
             .filter(_ -> encoding == Encoding.JSON)
             .map(value -> new ParsedDocument(value, List.of()))
-            .orElseGet(() -> parse(encoding, body, expected.kind(), view.schema()));
+            .orElseGet(() -> parse(encoding, body.read(), expected.kind(), view.schema()));
     ObjectValue document = requireObject(parsed.value(), body, expected.kind());
     Optional<String> typeMetaError =
         encoding == Encoding.PROTOBUF ? Optional.empty() : TypeMetaErrors.of(document);
     if (typeMetaError.isPresent()) {
-      throw unrecognized(expected.kind(), typeMetaError.get(), body);
+      throw unrecognized(expected.kind(), typeMetaError.get(), body.read());
     }
     if (view.isUnstructured()) {
       checkUnstructuredType(document, expected, body);
@@ -159,10 +157,11 @@ public final class ObjectDecoder {
   /// Checks the type of an object without a Go type. Upstream decodes a wrong kind too, and refuses
   /// it only when it validates the object.
   private static void checkUnstructuredType(
-      ObjectValue document, GroupVersionKind expected, byte[] body) {
+      ObjectValue document, GroupVersionKind expected, RequestBody body) {
     if (document.text("kind").orElse("").isEmpty()) {
+      byte[] text = body.read();
       throw unrecognized(
-          expected.kind(), missingKind(new String(body, StandardCharsets.UTF_8)), body);
+          expected.kind(), missingKind(new String(text, StandardCharsets.UTF_8)), text);
     }
     String apiVersion = document.text("apiVersion").orElse("");
     if (!apiVersion.equals(expected.apiVersion())) {
@@ -184,10 +183,10 @@ public final class ObjectDecoder {
 
   /// The errors of strict decoding. Those of the YAML parser come first.
   private static List<String> strictErrors(
-      Encoding encoding, byte[] body, ParsedDocument parsed, NormalizedObject normalized) {
+      Encoding encoding, RequestBody body, ParsedDocument parsed, NormalizedObject normalized) {
     List<String> strictErrors = new ArrayList<>(parsed.strictErrors());
     if (encoding == Encoding.JSON && !parsed.duplicates().isEmpty()) {
-      strictErrors = JsonReader.strictErrors(body, normalized.unknownFields());
+      strictErrors = JsonReader.strictErrors(body.read(), normalized.unknownFields());
     } else {
       strictErrors.addAll(unknownFieldErrors(normalized));
     }
@@ -365,11 +364,11 @@ public final class ObjectDecoder {
         yaml.strictErrors());
   }
 
-  private static ObjectValue requireObject(Value value, byte[] body, String kind) {
+  private static ObjectValue requireObject(Value value, RequestBody body, String kind) {
     return switch (value) {
       case ObjectValue object -> object;
       case NullValue _ -> ObjectValue.empty();
-      default -> throw unrecognized(kind, TypeMetaErrors.notAnObject(value), body);
+      default -> throw unrecognized(kind, TypeMetaErrors.notAnObject(value), body.read());
     };
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
@@ -32,7 +33,7 @@ public final class UpdateOperation implements Operation {
   @Override
   public Response execute(RequestTarget target) {
     OutputFormat format = Negotiation.outputOfWrite(target);
-    byte[] body = target.request().body().read();
+    RequestBody body = target.request().body().received();
     WriteOptions options = WriteOptions.of(WriteOptions.Kind.UPDATE, target.request().query());
     OutputFormat.Encoding encoding = Negotiation.bodyEncoding(target.request());
     ObjectView view = target.view();

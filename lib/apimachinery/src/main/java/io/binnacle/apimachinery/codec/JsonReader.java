@@ -100,19 +100,30 @@ public final class JsonReader {
 
   /// Returns true only if reading the JSON of a value gives the same value. That is uncertain for
   /// floating-point numbers, which may become integers, and for surrogates, which may be unpaired.
+  /// Also returns false for a value that [may be too deep][NestingDepth] for the caller's stack.
   public static boolean readsBackUnchanged(Value value) {
+    return readsBackUnchanged(value, NestingDepth.MAX_LEVELS);
+  }
+
+  private static boolean readsBackUnchanged(Value value, int levels) {
     return switch (value) {
       case TextValue text -> !hasSurrogate(text.text());
       case NumberValue number -> number instanceof NumberValue.IntegerNumber;
       case BoolValue _, NullValue _ -> true;
-      case ListValue list -> list.items().stream().allMatch(JsonReader::readsBackUnchanged);
-      case ObjectValue object -> {
-        for (int i = 0; i < object.size(); i++) {
-          if (hasSurrogate(object.nameAt(i)) || !readsBackUnchanged(object.valueAt(i))) {
-            yield false;
-          }
+      case ListValue list -> {
+        boolean unchanged = levels > 0;
+        for (int i = 0; i < list.size() && unchanged; i++) {
+          unchanged = readsBackUnchanged(list.items().get(i), levels - 1);
         }
-        yield true;
+        yield unchanged;
+      }
+      case ObjectValue object -> {
+        boolean unchanged = levels > 0;
+        for (int i = 0; i < object.size() && unchanged; i++) {
+          unchanged =
+              !hasSurrogate(object.nameAt(i)) && readsBackUnchanged(object.valueAt(i), levels - 1);
+        }
+        yield unchanged;
       }
     };
   }

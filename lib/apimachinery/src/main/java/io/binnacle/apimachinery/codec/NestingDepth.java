@@ -3,7 +3,7 @@ package io.binnacle.apimachinery.codec;
 /// Estimates how deeply documents are nested, before they are decoded. Pure.
 public final class NestingDepth {
   /// Objects of real clients have at most about twenty levels.
-  private static final int MAX_LEVELS = 200;
+  static final int MAX_LEVELS = 200;
 
   private NestingDepth() {}
 
