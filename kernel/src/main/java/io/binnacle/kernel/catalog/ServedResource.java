@@ -1,9 +1,7 @@
 package io.binnacle.kernel.catalog;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.schema.IllTypedException;
-import io.binnacle.apimachinery.schema.NormalizedObject;
-import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.apimachinery.schema.ObjectCompleter;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -18,7 +16,7 @@ import java.util.Optional;
 ///
 /// Immutable and thread-safe: a changed CustomResourceDefinition gets new instances in a new
 /// [ResourceCatalog].
-public interface ServedResource {
+public interface ServedResource extends ObjectCompleter {
 
   /// Returns names, scope, verbs and subresources.
   ResourceDefinition definition();
@@ -40,27 +38,6 @@ public interface ServedResource {
   /// and no strategic merge patch.
   Optional<StructSchema> goType();
 
-  /// Decodes an object that a client sent, or that a patch made: fields that the schema does not
-  /// have are dropped and reported.
-  ///
-  /// @throws IllTypedException if upstream's decoder refuses a value
-  NormalizedObject decode(ObjectValue document) throws IllTypedException;
-
-  /// Like [#decode], for the result of server-side apply or of an admission plugin: a custom
-  /// resource keeps its nulls and unknown fields until it is stored.
-  default NormalizedObject decodeWithoutPruning(ObjectValue document) throws IllTypedException {
-    return decode(document);
-  }
-
-  /// Normalizes an object in which the server has set values.
-  ObjectValue normalize(ObjectValue object);
-
-  /// Returns the empty lists and maps of a document that decoding drops.
-  OmittedEmptyFields omittedEmptyFields(ObjectValue document);
-
-  /// Returns the object with its defaults. Idempotent.
-  ObjectValue withDefaults(ObjectValue object);
-
   /// Returns an object of another type, which a subresource takes, with its defaults.
   default ObjectValue withDefaults(StructSchema type, ObjectValue object) {
     return object;
@@ -76,10 +53,6 @@ public interface ServedResource {
   ///
   /// @param old the stored object; empty on creation
   ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old);
-
-  /// Returns the object as it would come back from upstream's store, whose encoding drops some
-  /// empty values.
-  ObjectValue afterStorage(ObjectValue object);
 
   /// Rewrites values of `stored` that equal those of `updated` to the same notation, so that the
   /// two objects can be compared: `1` becomes `1000m` where `updated` has `1000m`.
@@ -97,6 +70,12 @@ public interface ServedResource {
   /// @param strategyErrors the errors that the strategy has found
   List<FieldError> validateCreate(
       ObjectValue object, ObjectValue shown, List<FieldError> strategyErrors);
+
+  /// @param valid an object whose subtrees these rules have accepted; may be empty
+  default List<FieldError> validateCreate(
+      ObjectValue object, ObjectValue shown, ObjectValue valid, List<FieldError> strategyErrors) {
+    return validateCreate(object, shown, strategyErrors);
+  }
 
   /// Validates the name of a new object, after all other rules have passed.
   List<FieldError> validateNameAfterOtherRules(ObjectValue object);

@@ -20,6 +20,7 @@ import io.binnacle.kernel.write.CreateOnUpdateAuthorizer;
 import io.binnacle.kernel.write.CreateOperation;
 import io.binnacle.kernel.write.DeleteCollectionOperation;
 import io.binnacle.kernel.write.DeleteOperation;
+import io.binnacle.kernel.write.KnownObjects;
 import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.ObjectDeleter;
 import io.binnacle.kernel.write.ObjectWriter;
@@ -68,12 +69,13 @@ public record ResourceEngine(
       Clock clock,
       RandomGenerator random) {
     WriteSteps steps = new WriteSteps(admission, options, clock, random);
-    ObjectDecoder decoder = new ObjectDecoder(catalog, options, steps::now);
+    KnownObjects knownObjects = new KnownObjects(store);
+    ObjectDecoder decoder = new ObjectDecoder(catalog, options, steps::now, knownObjects);
     TableRendering tables = new TableRendering(clock);
     ProtobufRendering protobuf = new ProtobufRendering(catalog.get().schemas());
     Rendering rendering = new Rendering(tables, protobuf);
     ListRendering lists = new ListRendering(rendering, tables, protobuf);
-    ObjectWriter writer = new ObjectWriter(store, steps);
+    ObjectWriter writer = new ObjectWriter(store, steps, knownObjects);
     ObjectDeleter deleter = new ObjectDeleter(store, steps);
     WatchOperation watch = new WatchOperation(store, new WatchEncoding(tables, protobuf), random);
     ListOperation list = new ListOperation(store, watch, lists, options);

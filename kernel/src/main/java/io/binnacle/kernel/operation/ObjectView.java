@@ -22,19 +22,23 @@ public interface ObjectView {
   StructSchema schema();
 
   /// Decodes a shown object.
-  default NormalizedObject decode(ObjectValue document) throws IllTypedException {
-    return ObjectNormalizer.normalize(document, schema());
+  ///
+  /// @param known a decoded object whose subtrees may be skipped; may be empty
+  default NormalizedObject decode(ObjectValue document, ObjectValue known)
+      throws IllTypedException {
+    return ObjectNormalizer.normalize(document, schema(), known);
   }
 
   /// Decodes a shown object that server-side apply has produced.
-  default NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
-    return decode(document);
+  default NormalizedObject decodeApplied(ObjectValue document, ObjectValue known)
+      throws IllTypedException {
+    return decode(document, known);
   }
 
   /// Normalizes a shown object after the server has set values in it.
   default ObjectValue normalize(ObjectValue object) {
     try {
-      return decode(object).object();
+      return decode(object, ObjectValue.empty()).object();
     } catch (IllTypedException broken) {
       throw ApiErrors.internal(String.valueOf(broken.getMessage()), broken);
     }
@@ -102,13 +106,15 @@ public interface ObjectView {
     }
 
     @Override
-    public NormalizedObject decode(ObjectValue document) throws IllTypedException {
-      return resource.decode(document);
+    public NormalizedObject decode(ObjectValue document, ObjectValue known)
+        throws IllTypedException {
+      return resource.decode(document, known);
     }
 
     @Override
-    public NormalizedObject decodeApplied(ObjectValue document) throws IllTypedException {
-      return resource.decodeWithoutPruning(document);
+    public NormalizedObject decodeApplied(ObjectValue document, ObjectValue known)
+        throws IllTypedException {
+      return resource.decodeWithoutPruning(document, known);
     }
 
     @Override

@@ -323,6 +323,11 @@ public final class ObjectStore implements AutoCloseable {
         .orElse(List.of());
   }
 
+  /// Returns an object if it is in memory and can be decrypted, without waiting.
+  public Optional<ObjectVersion> cachedReadable(ResourceDefinition resource, ObjectKey key) {
+    return cache.findCache(resource).flatMap(objects -> objects.getReadable(key));
+  }
+
   /// Reads an object.
   ///
   /// @param resourceVersion [ResourceVersions#NEWEST], [ResourceVersions#CACHED], or the oldest

@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.HeapSize;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.RepresentationCache.Representations;
 import io.binnacle.spi.model.ObjectKey;
@@ -65,6 +66,11 @@ public final class ObjectVersion implements ObjectHandle {
 
   /// 0 until it is needed. Not synchronized: every thread computes the same.
   private int heapSize;
+
+  // The resources under which the object is known to be complete and valid. Not synchronized: after
+  // a lost update it is only checked again.
+  private @Nullable ServedResource completeUnder;
+  private @Nullable ServedResource validUnder;
 
   /// @param value the object that `stored` encodes
   private ObjectVersion(
@@ -261,6 +267,29 @@ public final class ObjectVersion implements ObjectHandle {
     wasParsed = true;
     parsedAt = now;
     return isAgain;
+  }
+
+  /// Returns [#value] if it is in memory.
+  public Optional<ObjectValue> valueIfParsed() {
+    return Optional.ofNullable(cachedValue());
+  }
+
+  /// Whether this process has found the object [complete][ServedResource#isComplete].
+  public boolean isComplete(ServedResource resource) {
+    return resource.equals(completeUnder);
+  }
+
+  public void markComplete(ServedResource resource) {
+    completeUnder = resource;
+  }
+
+  /// Whether the resource's validation in this process has accepted each subtree of the object.
+  public boolean isValid(ServedResource resource) {
+    return resource.equals(validUnder);
+  }
+
+  public void markValid(ServedResource resource) {
+    validUnder = resource;
   }
 
   private @Nullable ObjectValue cachedValue() {

@@ -164,6 +164,11 @@ final class ResourceCache {
   /// @throws ApiException if the object cannot be decrypted
   Optional<ObjectVersion> get(ObjectKey key) {
     unreadable.requireReadable(key);
+    return getReadable(key);
+  }
+
+  /// Returns an object unless it is missing or cannot be decrypted.
+  Optional<ObjectVersion> getReadable(ObjectKey key) {
     return state.objects().get(key);
   }
 

@@ -15,6 +15,7 @@ import io.binnacle.apimachinery.schema.ObjectNormalizer;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.apimachinery.schema.UnstructuredConversionErrors;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.negotiation.Negotiation;
@@ -75,10 +76,15 @@ public final class ObjectDecoder {
   private final Supplier<ResourceCatalog> catalog;
   private final Set<EngineOption> engineOptions;
   private final Supplier<Instant> now;
+  private final KnownObjects knownObjects;
 
   public ObjectDecoder(
-      Supplier<ResourceCatalog> catalog, Set<EngineOption> engineOptions, Supplier<Instant> now) {
+      Supplier<ResourceCatalog> catalog,
+      Set<EngineOption> engineOptions,
+      Supplier<Instant> now,
+      KnownObjects knownObjects) {
     this.now = now;
+    this.knownObjects = knownObjects;
     this.catalog = catalog;
     this.engineOptions = Set.copyOf(engineOptions);
   }
@@ -115,9 +121,11 @@ public final class ObjectDecoder {
     if (!SUCCESSORS.getOrDefault(sent, sent).equals(expected)) {
       throw otherType(sent, expected);
     }
+    ObjectValue known = knownFor(target, view, document);
+    ObjectValue shared = Subtrees.share(document, known);
     NormalizedObject normalized;
     try {
-      normalized = view.decode(withType(document, expected));
+      normalized = view.decode(withType(shared, expected), known);
     } catch (IllTypedException illTyped) {
       throw unusable(sent, expected, String.valueOf(illTyped.getMessage()));
     }
@@ -145,7 +153,14 @@ public final class ObjectDecoder {
                 view.hasStoredType()
                     ? withDefaults(target, object)
                     : target.resource().withDefaults(view.schema(), object));
-    return submittedObject(target, object, view, document);
+    return submittedObject(target, object, view, shared, normalized);
+  }
+
+  /// Returns a decoded object that probably has subtrees of the document; empty if there is none.
+  private ObjectValue knownFor(RequestTarget target, ObjectView view, ObjectValue document) {
+    return view.hasStoredType()
+        ? knownObjects.similarTo(target, document).complete()
+        : ObjectValue.empty();
   }
 
   private ObjectValue withDefaults(RequestTarget target, ObjectValue object) {
@@ -198,9 +213,15 @@ public final class ObjectDecoder {
   /// Pairs the object with the document that was sent. Leaves the document out if it has another
   /// type than the stored object, such as Scale.
   private static SubmittedObject submittedObject(
-      RequestTarget target, ObjectValue object, ObjectView view, ObjectValue original) {
+      RequestTarget target,
+      ObjectValue object,
+      ObjectView view,
+      ObjectValue original,
+      NormalizedObject normalized) {
+    ObjectValue decoded = normalized.object();
     return view.hasStoredType()
-        ? SubmittedObject.of(object, original, target.resource().omittedEmptyFields(original))
+        ? SubmittedObject.of(
+            object, original, decoded, target.resource().omittedEmptyFields(original, decoded))
         : SubmittedObject.of(object);
   }
 
@@ -288,8 +309,7 @@ public final class ObjectDecoder {
     return decodeMerged(target, object, target.view()::decode);
   }
 
-  private static DecodeResult decodeMerged(
-      RequestTarget target, ObjectValue object, Decoding decoding) {
+  private DecodeResult decodeMerged(RequestTarget target, ObjectValue object, Decoding decoding) {
     ObjectView view = target.view();
     try {
       return normalize(target, object, decoding);
@@ -307,11 +327,11 @@ public final class ObjectDecoder {
 
   @FunctionalInterface
   private interface Decoding {
-    NormalizedObject decode(ObjectValue document) throws IllTypedException;
+    NormalizedObject decode(ObjectValue document, ObjectValue known) throws IllTypedException;
   }
 
   /// Decodes an object of the type that the path shows.
-  private static DecodeResult normalize(RequestTarget target, ObjectValue object, Decoding decoding)
+  private DecodeResult normalize(RequestTarget target, ObjectValue object, Decoding decoding)
       throws IllTypedException {
     ObjectView view = target.view();
     // An `apiVersion` or `kind` that is not text is kept, since decoding must fail because of it.
@@ -319,7 +339,9 @@ public final class ObjectDecoder {
         object.get("apiVersion").filter(v -> !(v instanceof TextValue)).isPresent()
             || object.get("kind").filter(v -> !(v instanceof TextValue)).isPresent();
     NormalizedObject normalized =
-        decoding.decode(isTypeIllTyped ? object : withType(object, view.kind()));
+        decoding.decode(
+            isTypeIllTyped ? object : withType(object, view.kind()),
+            knownFor(target, view, object));
     Optional<String> conversionError = conversionError(target, view, normalized.object());
     if (conversionError.isPresent()) {
       return new DecodeResult.ConversionFailure(conversionError.get());
@@ -327,7 +349,7 @@ public final class ObjectDecoder {
     ObjectValue decoded =
         withManagedFieldsReset(object, withType(normalized.object(), view.kind()));
     return new DecodeResult.Success(
-        submittedObject(target, decoded, view, object), unknownFieldErrors(normalized));
+        submittedObject(target, decoded, view, object, normalized), unknownFieldErrors(normalized));
   }
 
   private static List<String> unknownFieldErrors(NormalizedObject normalized) {

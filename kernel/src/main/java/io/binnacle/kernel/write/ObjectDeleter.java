@@ -1,20 +1,20 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.operation.Verb;
-import java.util.function.Predicate;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.DeletionPlan;
 import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Deletes objects of any kind, or marks them as being deleted. Thread-safe.
 public final class ObjectDeleter {
@@ -59,6 +59,7 @@ public final class ObjectDeleter {
     private final DeletionStrategy strategy;
     private final DeleteOptions options;
     private final boolean needsAdmission;
+    private final DirectUpdate marking;
 
     /// The options that admission plugins see, as the latest attempt found them.
     private DeleteOptions admittedOptions;
@@ -75,11 +76,15 @@ public final class ObjectDeleter {
       this.options = options;
       this.admittedOptions = options;
       this.needsAdmission = needsAdmission;
+      this.marking = new DirectUpdate(target.resource());
     }
 
     DeletionResult run() {
       // A removed object has the revision of its removal.
       ObjectVersion written = write();
+      if (plan instanceof DeletionPlan.Mark) {
+        marking.recordStored(written, /* isChangeValid= */ false);
+      }
       boolean dryRun = options.dryRun();
       return switch (plan) {
         case DeletionPlan.Remove(ObjectValue last) ->
@@ -137,7 +142,7 @@ public final class ObjectDeleter {
                     && !store.isOutdated(
                         target.definition(), current.get(), target.request().deadline())
                 ? new UpdateAction.None()
-                : new UpdateAction.Put(marked);
+                : marking.put(current.get(), marked);
         case DeletionPlan.MarkAndRemove(ObjectValue marked) -> new UpdateAction.Put(marked);
         case DeletionPlan.NoChange _ -> new UpdateAction.None();
       };

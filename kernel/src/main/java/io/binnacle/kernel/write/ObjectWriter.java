@@ -5,6 +5,8 @@ import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.LargeStackRunner;
@@ -37,15 +39,18 @@ public final class ObjectWriter {
 
   private final ObjectStore store;
   private final WriteSteps steps;
+  private final KnownObjects knownObjects;
 
-  public ObjectWriter(ObjectStore store, WriteSteps steps) {
+  public ObjectWriter(ObjectStore store, WriteSteps steps, KnownObjects knownObjects) {
     this.store = store;
     this.steps = steps;
+    this.knownObjects = knownObjects;
   }
 
   /// Creates an object.
   WriteResult create(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
-    WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty());
+    KnownObject known = knownObjects.createdLike(target.resource(), submitted.object());
+    WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty(), known);
     ObjectValue object = steps.withDefaults(write);
     object = steps.withFieldManagers(write, object);
     ObjectValue admitted = steps.afterMutatingAdmission(write, object);
@@ -61,14 +66,20 @@ public final class ObjectWriter {
           WriteRequest named = attempt.withName(Metadata.name(prepared));
           steps.validateCreate(named, prepared);
           steps.runValidatingAdmission(named, prepared);
-          return commit(named, steps.afterStorageRoundTrip(named, prepared));
+          Optional<WriteResult> result =
+              commit(named, steps.afterStorageRoundTrip(named, prepared));
+          if (result.orElse(null) instanceof WriteResult.Stored(ObjectVersion version, boolean _)) {
+            knownObjects.recordCreated(target.resource(), version, named.result(prepared));
+          }
+          return result;
         });
   }
 
   /// Creates an object as another cluster has stored it. That cluster has admitted and prepared the
   /// object; doing so again would reset its status and repeat changes.
   WriteResult restore(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
-    WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty());
+    WriteRequest write =
+        steps.writeRequest(target, options, submitted, ObjectValue.empty(), KnownObject.NONE);
     ObjectValue object =
         Metadata.withoutSelfLink(steps.withDefaults(write))
             .withoutAt("metadata", "resourceVersion");
@@ -212,6 +223,9 @@ public final class ObjectWriter {
     private Optional<ObjectValue> notPersisted = Optional.empty();
     private boolean created;
 
+    /// What the latest attempt has established about its object.
+    private KnownObject written = KnownObject.NONE;
+
     Attempts(RequestTarget target, WriteOptions options, Update update) {
       this.target = target;
       this.options = options;
@@ -232,11 +246,18 @@ public final class ObjectWriter {
         throw ApiErrors.notFound(target.definition().address(), target.key().name());
       }
       Optional<ObjectValue> stored = current.map(ObjectVersion::value);
-      ObjectValue old = stored.map(target.resource()::completeStored).orElse(ObjectValue.empty());
+      ServedResource resource = target.resource();
+      KnownObject known =
+          stored.isEmpty()
+              ? KnownObject.NONE
+              : KnownObjects.of(resource, current.get(), stored.get());
+      ObjectValue old =
+          (known.complete().isEmpty() ? stored.map(resource::completeStored) : stored)
+              .orElse(ObjectValue.empty());
       checkUid(target, update.expectedUid(), old);
       SubmittedObject submitted = update.object().apply(old);
 
-      WriteRequest write = steps.writeRequest(target, options, submitted, old);
+      WriteRequest write = steps.writeRequest(target, options, submitted, old, known);
       ObjectValue shown = steps.withDefaults(write);
       shown = steps.withFieldManagers(write, shown);
       shown = steps.afterMutatingAdmission(write, shown);
@@ -272,6 +293,7 @@ public final class ObjectWriter {
       // An update that removes the object stores nothing, and returns the object as it is.
       ObjectValue object = deletes ? admitted : steps.afterStorageRoundTrip(write, admitted);
       created = write.creates();
+      written = write.result(admitted);
       notPersisted =
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
@@ -294,6 +316,9 @@ public final class ObjectWriter {
     }
 
     WriteResult result(Optional<ObjectVersion> version) {
+      if (notPersisted.isEmpty()) {
+        KnownObjects.recordStored(target.resource(), version.orElseThrow(), written);
+      }
       return notPersisted
           .<WriteResult>map(object -> new WriteResult.NotPersisted(object, created))
           .orElseGet(() -> new WriteResult.Stored(version.orElseThrow(), created));

@@ -8,31 +8,42 @@ import io.binnacle.spi.value.ObjectValue;
 /// @param object the object normalized to its schema, before defaults are set
 /// @param original the object before it was normalized; empty when the request has another type
 ///   than the stored object, such as Scale
+/// @param decoded the original as decoding returned it; empty if there is no original
 /// @param emptyFields the empty lists and maps of the original, which the object no longer has
 /// @param hasNewManagedFields whether the object already has its new `managedFields`, as after
 ///   server-side apply
 public record SubmittedObject(
     ObjectValue object,
     ObjectValue original,
+    ObjectValue decoded,
     OmittedEmptyFields emptyFields,
     boolean hasNewManagedFields) {
 
   static SubmittedObject of(
-      ObjectValue object, ObjectValue original, OmittedEmptyFields emptyFields) {
-    return new SubmittedObject(object, original, emptyFields, /* hasNewManagedFields= */ false);
+      ObjectValue object,
+      ObjectValue original,
+      ObjectValue decoded,
+      OmittedEmptyFields emptyFields) {
+    return new SubmittedObject(
+        object, original, decoded, emptyFields, /* hasNewManagedFields= */ false);
   }
 
   /// Returns a submitted object without an original.
   public static SubmittedObject of(ObjectValue object) {
     return new SubmittedObject(
-        object, ObjectValue.empty(), OmittedEmptyFields.none(), /* hasNewManagedFields= */ false);
+        object,
+        ObjectValue.empty(),
+        ObjectValue.empty(),
+        OmittedEmptyFields.none(),
+        /* hasNewManagedFields= */ false);
   }
 
   SubmittedObject withObject(ObjectValue changed) {
-    return new SubmittedObject(changed, original, emptyFields, hasNewManagedFields);
+    return new SubmittedObject(changed, original, decoded, emptyFields, hasNewManagedFields);
   }
 
   SubmittedObject withNewManagedFields() {
-    return new SubmittedObject(object, original, emptyFields, /* hasNewManagedFields= */ true);
+    return new SubmittedObject(
+        object, original, decoded, emptyFields, /* hasNewManagedFields= */ true);
   }
 }

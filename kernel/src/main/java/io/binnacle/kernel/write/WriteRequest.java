@@ -1,5 +1,7 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.ObjectPasses;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -11,7 +13,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// One attempt to create or update an object, which [WriteSteps] processes. Immutable.
+/// One attempt to create or update an object, which [WriteSteps] processes. Confined to the
+/// request's thread.
 ///
 /// @param submitted the object that the client wants to write
 /// @param old the stored object; empty when the object is created
@@ -21,7 +24,8 @@ record WriteRequest(
     WriteOptions options,
     SubmittedObject submitted,
     ObjectValue old,
-    Instant now) {
+    Instant now,
+    ObjectPasses passes) {
 
   boolean creates() {
     return old.isEmpty();
@@ -29,16 +33,26 @@ record WriteRequest(
 
   /// Returns the same write for an object whose name has been generated.
   WriteRequest withName(String name) {
-    return new WriteRequest(target.withName(name), options, submitted, old, now);
+    return new WriteRequest(target.withName(name), options, submitted, old, now, passes);
   }
 
   /// Returns the same write at a later time: mutating admission may have taken long.
   WriteRequest withTime(Instant time) {
-    return new WriteRequest(target, options, submitted, old, time);
+    return new WriteRequest(target, options, submitted, old, time, passes);
   }
 
   ServedResource resource() {
     return target.resource();
+  }
+
+  /// Returns what the write has established about its object, after its last pass.
+  ///
+  /// @param validated the object that validation has accepted
+  KnownObject result(ObjectValue validated) {
+    // Updates accept invalid values that were stored before. Empty fields are not stored, but rules
+    // can see them.
+    boolean isValid = (creates() || !passes.valid().isEmpty()) && submitted.emptyFields().isEmpty();
+    return passes.result(isValid ? validated : ObjectValue.empty());
   }
 
   WriteContext context() {

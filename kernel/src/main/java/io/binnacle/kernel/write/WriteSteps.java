@@ -6,6 +6,8 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.name.RandomUuids;
+import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.ObjectPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -67,8 +69,13 @@ public final class WriteSteps {
 
   /// @param old the stored object; empty when there is none
   WriteRequest writeRequest(
-      RequestTarget target, WriteOptions options, SubmittedObject submitted, ObjectValue old) {
-    return new WriteRequest(target, options, submitted, old, now());
+      RequestTarget target,
+      WriteOptions options,
+      SubmittedObject submitted,
+      ObjectValue old,
+      KnownObject known) {
+    ObjectPasses passes = new ObjectPasses(target.resource(), known, old, submitted.decoded());
+    return new WriteRequest(target, options, submitted, old, now(), passes);
   }
 
   /// Sets the defaults of the submitted object and normalizes it. Leaves an object of another type
@@ -204,7 +211,7 @@ public final class WriteSteps {
     WriteContext context = write.context();
     ObjectValue object = write.resource().withoutDisabledFields(newObject, Optional.empty());
     object = strategy.prepareForCreate(object, context);
-    return write.resource().normalize(strategy.allocate(object, Optional.empty(), context));
+    return write.passes().normalize(strategy.allocate(object, Optional.empty(), context));
   }
 
   /// Prepares a changed object by its strategy and allocates what it needs.
@@ -231,7 +238,7 @@ public final class WriteSteps {
     if (updateStrategy.usesMainStrategy()) {
       object = strategy.allocate(object, Optional.of(write.old()), context);
     }
-    return target.resource().normalize(object);
+    return write.passes().normalize(object);
   }
 
   /// Validates a new object, and warns of what is valid but questionable.
@@ -242,7 +249,11 @@ public final class WriteSteps {
     ServedResource resource = write.resource();
     throwIfAny(
         target,
-        resource.validateCreate(object, forMessages, target.strategy().validate(object, context)));
+        resource.validateCreate(
+            object,
+            forMessages,
+            write.passes().valid(),
+            target.strategy().validate(object, context)));
     throwIfAny(target, resource.validateNameAfterOtherRules(object));
     target.warnings().addAll(target.strategy().warnings(object, context));
     target.warnings().addAll(resource.createWarnings(object));
@@ -264,7 +275,7 @@ public final class WriteSteps {
         target,
         resource
             .validateUpdate(
-                new ObjectUpdate("", stored, stored, stored, stored),
+                ObjectUpdate.unchanged(stored),
                 target.updateStrategy().validate(stored, stored, context))
             .stream()
             .distinct()
@@ -280,7 +291,9 @@ public final class WriteSteps {
     UpdateStrategy updateStrategy = target.updateStrategy();
     String subresource = target.request().subresource();
     ObjectValue forMessages = write.submitted().emptyFields().restoreForMessages(object);
-    ObjectUpdate update = new ObjectUpdate(subresource, object, forMessages, before, write.old());
+    ObjectUpdate update =
+        new ObjectUpdate(
+            subresource, object, forMessages, before, write.old(), write.passes().valid());
     throwIfAny(
         // Admission may have changed the name.
         target.withName(Metadata.name(object)),
@@ -306,12 +319,12 @@ public final class WriteSteps {
   /// empty in order to have none. A custom resource gets only those of its storage version.
   ObjectValue afterStorageRoundTrip(WriteRequest write, ObjectValue object) {
     ServedResource resource = write.resource();
-    ObjectValue stored = resource.afterStorage(object);
+    ObjectValue stored = write.passes().afterStorage(object);
     if (isCustomResource(write) && !resource.storageKind().equals(resource.definition().kind())) {
       return stored;
     }
-    ObjectValue complete = resource.withDefaults(stored);
-    return complete.equals(stored) ? stored : resource.normalize(complete);
+    ObjectValue complete = write.passes().withDefaults(stored);
+    return complete.equals(stored) ? stored : write.passes().normalize(complete);
   }
 
   /// Returns the stored object for comparison with a changed one: equal values, such as quantities,
@@ -344,7 +357,12 @@ public final class WriteSteps {
         target.view().normalize(target.resource().withDefaults(target.view().schema(), object));
     object =
         withFieldManagers(
-            writeRequest(target, create.options(), create.submitted(), ObjectValue.empty()),
+            writeRequest(
+                target,
+                create.options(),
+                create.submitted(),
+                ObjectValue.empty(),
+                KnownObject.NONE),
             object);
     AdmissionRequest request = creationOfUnstored(target, create.options(), object);
     return Metadata.withDistinctOwnersAfterAdmission(
@@ -381,13 +399,13 @@ public final class WriteSteps {
   private static ObjectValue applyDefaults(WriteRequest write, ObjectValue submitted) {
     ObjectValue object =
         write.target().strategy().withTimeDefaults(submitted, write.context().now());
-    ServedResource resource = write.resource();
+    ObjectPasses passes = write.passes();
     OmittedEmptyFields emptyFields = write.submitted().emptyFields();
     if (emptyFields.isEmpty()) {
-      return resource.withDefaults(object);
+      return passes.withDefaults(object);
     }
     ObjectValue withEmptyFields = emptyFields.restoreIn(object);
-    ObjectValue normalized = resource.normalize(resource.withDefaults(withEmptyFields));
+    ObjectValue normalized = passes.normalize(passes.withDefaults(withEmptyFields));
     // An empty list of managedFields resets them, which happens in a later step.
     return ObjectDecoder.withManagedFieldsReset(object, normalized);
   }

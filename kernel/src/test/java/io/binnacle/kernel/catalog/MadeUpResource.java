@@ -157,7 +157,7 @@ public record MadeUpResource(
   }
 
   @Override
-  public OmittedEmptyFields omittedEmptyFields(ObjectValue document) {
+  public OmittedEmptyFields omittedEmptyFields(ObjectValue document, ObjectValue decoded) {
     return OmittedEmptyFields.none();
   }
 

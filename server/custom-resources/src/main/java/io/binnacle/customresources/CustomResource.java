@@ -183,7 +183,7 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
-  public OmittedEmptyFields omittedEmptyFields(ObjectValue document) {
+  public OmittedEmptyFields omittedEmptyFields(ObjectValue document, ObjectValue decoded) {
     return OmittedEmptyFields.none();
   }
 

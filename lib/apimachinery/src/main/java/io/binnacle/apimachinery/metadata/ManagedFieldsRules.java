@@ -65,7 +65,7 @@ final class ManagedFieldsRules {
                 FieldError.quote(manager),
                 "invalid character U+%04X (at position %d)".formatted(point, bytePosition)));
       }
-      bytePosition += NameRules.bytes(Character.toString(point));
+      bytePosition += point < 0x80 ? 1 : NameRules.bytes(Character.toString(point));
       index += Character.charCount(point);
     }
   }

@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.metadata;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -33,13 +34,32 @@ public final class ObjectMetaRules {
       List<FieldError> finalizers,
       List<FieldError> managedFields) {
     public static CommonErrors of(KubernetesVersion version, ObjectValue object) {
-      ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
+      return of(version, object, ObjectValue.empty());
+    }
+
+    /// @param valid an object without such errors, whose parts are skipped; may be empty
+    public static CommonErrors of(
+        KubernetesVersion version, ObjectValue object, ObjectValue valid) {
+      ObjectValue metadata = withoutValidMembers(object, valid);
       List<FieldError> managedFields = new ArrayList<>();
       ManagedFieldsRules.check(version, managedFields, metadata);
       return new CommonErrors(
           ObjectMetaRules.labelAnnotationAndOwnerErrors(version, metadata),
           ObjectMetaRules.finalizerErrors(metadata),
           managedFields);
+    }
+
+    /// Returns the metadata of an object without the members that it shares with a valid one.
+    private static ObjectValue withoutValidMembers(ObjectValue object, ObjectValue valid) {
+      ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
+      Value other = valid.get(METADATA).orElse(NullValue.NULL);
+      ObjectValue.Builder unchecked = ObjectValue.builder(metadata.size());
+      for (int i = 0; i < metadata.size(); i++) {
+        if (!Subtrees.isSame(metadata.valueAt(i), Subtrees.memberCounterpart(metadata, i, other))) {
+          unchecked.append(metadata.nameAt(i), metadata.valueAt(i));
+        }
+      }
+      return unchecked.build();
     }
   }
 

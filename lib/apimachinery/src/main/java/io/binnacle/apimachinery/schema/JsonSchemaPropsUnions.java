@@ -19,7 +19,7 @@ final class JsonSchemaPropsUnions {
   private JsonSchemaPropsUnions() {}
 
   static boolean isUnion(StructSchema owner, Field field) {
-    return owner.name().endsWith(".JSONSchemaProps") && FIELDS.contains(field.name());
+    return owner.isJsonSchemaProps() && FIELDS.contains(field.name());
   }
 
   /// @param schema the schema of `JSONSchemaProps`

@@ -1,5 +1,8 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.apimachinery.value.ListRewriter;
+import io.binnacle.apimachinery.value.ObjectRewriter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -15,10 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Normalizes objects to what Go writes after it has decoded them into their type. Drops unknown
 /// fields, writes or omits zero values as [JsonPresence] says, makes quantities and times
 /// canonical, puts fields in the order of the schema and sorts map entries by key.
+///
+/// Normalizing is idempotent, and values that need no change stay the same instances.
 ///
 /// Values of the wrong type are refused with the messages of Go's `encoding/json`. Thread-safe.
 public final class ObjectNormalizer {
@@ -47,9 +53,22 @@ public final class ObjectNormalizer {
   /// @throws IllTypedException if a value has the wrong type
   public static NormalizedObject normalize(ObjectValue object, StructSchema schema)
       throws IllTypedException {
+    return normalize(object, schema, ObjectValue.empty());
+  }
+
+  /// Normalizes an object, and skips the [subtrees][Subtrees] that it shares with another.
+  ///
+  /// @param known a normalized object; may be empty
+  /// @throws IllTypedException if a value has the wrong type
+  public static NormalizedObject normalize(
+      ObjectValue object, StructSchema schema, ObjectValue known) throws IllTypedException {
+    Value counterpart = Subtrees.rootCounterpart(known);
+    if (Subtrees.isSame(object, counterpart)) {
+      return new NormalizedObject(object, List.of());
+    }
     ObjectNormalizer normalizer = new ObjectNormalizer(schema, /* searchesOnly= */ false);
     try {
-      ObjectValue normalized = normalizer.normalizeStruct(object, schema);
+      ObjectValue normalized = normalizer.normalizeStruct(object, schema, counterpart);
       return new NormalizedObject(normalized, normalizer.unknown);
     } catch (IllTypedException illTyped) {
       // This is the first error in the order of the schema. Go reports the first in the document.
@@ -64,7 +83,7 @@ public final class ObjectNormalizer {
     }
   }
 
-  private ObjectValue normalizeStruct(ObjectValue object, StructSchema schema)
+  private ObjectValue normalizeStruct(ObjectValue object, StructSchema schema, Value known)
       throws IllTypedException {
     if (searchesOnly) {
       throwFirstIllTyped(object, schema);
@@ -73,8 +92,7 @@ public final class ObjectNormalizer {
     long[] members = schema.membersInOrder(object);
     int[] unset = schema.writtenWhenUnset();
     int nextUnset = 0;
-    ObjectValue.Builder result = ObjectValue.builder(members.length + unset.length);
-    boolean unchanged = members.length == object.size();
+    ObjectRewriter result = new ObjectRewriter(object);
     for (long member : members) {
       int position = (int) (member >>> Integer.SIZE);
       while (nextUnset < unset.length && unset[nextUnset] < position) {
@@ -82,15 +100,11 @@ public final class ObjectNormalizer {
       }
       Field field = schema.fields().get(position);
       Value input = object.valueAt((int) member);
-      path.addLast(field.name());
-      Optional<Value> value = normalizeField(input, field, schema);
-      path.removeLast();
-      if (value.isPresent()) {
-        unchanged &= isSame(value.get(), input) && (int) member == result.size();
-        result.append(field.name(), value.get());
+      Value counterpart = Subtrees.memberCounterpart(object, (int) member, known);
+      Value value = normalizeField(input, field, schema, counterpart);
+      if (value != null) {
+        result.append(field.name(), value);
         nextUnset += nextUnset < unset.length && unset[nextUnset] == position ? 1 : 0;
-      } else {
-        unchanged = false;
       }
     }
     while (nextUnset < unset.length) {
@@ -103,17 +117,10 @@ public final class ObjectNormalizer {
         }
       }
     }
-    // Most objects are normalized more than once: only the first time makes a new one.
-    return unchanged && result.size() == object.size() ? object : result.build();
+    return result.build();
   }
 
-  /// Compares by identity: values that need no change stay the same instances.
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean isSame(Value normalized, Value input) {
-    return normalized == input;
-  }
-
-  private void appendUnset(Field field, ObjectValue.Builder result) throws IllTypedException {
+  private void appendUnset(Field field, ObjectRewriter result) throws IllTypedException {
     result.append(
         field.name(),
         field.presence() == JsonPresence.ALWAYS ? zero(field.schema()) : NullValue.NULL);
@@ -125,25 +132,28 @@ public final class ObjectNormalizer {
     for (int i = 0; i < object.size(); i++) {
       Optional<Field> field = schema.field(object.nameAt(i));
       if (field.isPresent()) {
-        path.addLast(object.nameAt(i));
-        normalizeField(object.valueAt(i), field.get(), schema);
-        path.removeLast();
+        normalizeField(object.valueAt(i), field.get(), schema, NullValue.NULL);
       }
     }
   }
 
-  /// Returns the value to write; empty if the field is omitted.
-  private Optional<Value> normalizeField(Value input, Field field, StructSchema owner)
+  /// Returns the value to write; null if the field is omitted.
+  private @Nullable Value normalizeField(Value input, Field field, StructSchema owner, Value known)
       throws IllTypedException {
     if (input == NullValue.NULL) {
-      return Optional.empty();
+      return null;
     }
+    if (Subtrees.isSame(input, known)) {
+      return input;
+    }
+    path.addLast(field.name());
     Value value =
         JsonSchemaPropsUnions.isUnion(owner, field)
-            ? JsonSchemaPropsUnions.normalize(input, field, owner)
-            : normalizeValue(input, field.schema(), owner);
+            ? Subtrees.share(JsonSchemaPropsUnions.normalize(input, field, owner), input)
+            : normalizeValue(input, field.schema(), owner, known);
+    path.removeLast();
     boolean drop = field.presence() == JsonPresence.OMIT_EMPTY && isEmpty(value, field.schema());
-    return drop ? Optional.empty() : Optional.of(value);
+    return drop ? null : value;
   }
 
   private static boolean isEmpty(Value value, Schema schema) {
@@ -169,58 +179,62 @@ public final class ObjectNormalizer {
             case DURATION -> new TextValue("0s");
             case BYTES, TIME, MICRO_TIME -> NullValue.NULL;
           };
-      case StructSchema struct -> normalizeStruct(ObjectValue.empty(), struct);
+      case StructSchema struct -> normalizeStruct(ObjectValue.empty(), struct, NullValue.NULL);
       case ListSchema list -> NullValue.NULL;
       case MapSchema map -> NullValue.NULL;
       case AnySchema any -> NullValue.NULL;
     };
   }
 
-  private Value normalizeValue(Value input, Schema schema, StructSchema owner)
+  private Value normalizeValue(Value input, Schema schema, StructSchema owner, Value known)
       throws IllTypedException {
+    if (Subtrees.isSame(input, known)) {
+      return input;
+    }
     return switch (schema) {
       case ScalarSchema(ScalarType type) -> normalizeScalar(input, type, owner);
       case StructSchema struct -> {
         if (!(input instanceof ObjectValue object)) {
           throw illTyped(input, struct.goQualifiedName(), owner);
         }
-        yield normalizeStruct(object, struct);
+        yield normalizeStruct(object, struct, known);
       }
-      case ListSchema list -> normalizeList(input, list, owner);
-      case MapSchema map -> normalizeMap(input, map, owner);
+      case ListSchema list -> normalizeList(input, list, owner, known);
+      case MapSchema map -> normalizeMap(input, map, owner, known);
       case AnySchema(boolean objectOnly) -> {
         if (objectOnly && !(input instanceof ObjectValue)) {
           throw illTyped(input, "map[string]interface {}", owner);
         }
-        yield objectOnly
-            ? NumberNormalizer.normalizeKeepingText(input)
-            : NumberNormalizer.normalize(input);
+        Value normalized =
+            objectOnly
+                ? NumberNormalizer.normalizeKeepingText(input)
+                : NumberNormalizer.normalize(input);
+        yield Subtrees.share(normalized, input);
       }
     };
   }
 
-  private ListValue normalizeList(Value input, ListSchema schema, StructSchema owner)
+  private ListValue normalizeList(Value input, ListSchema schema, StructSchema owner, Value known)
       throws IllTypedException {
     if (!(input instanceof ListValue list)) {
       throw illTyped(input, goType(schema), owner);
     }
-    List<Value> items = new ArrayList<>(list.size());
-    boolean unchanged = true;
+    ListRewriter items = new ListRewriter(list);
     for (int i = 0; i < list.size(); i++) {
       Value item = list.get(i);
       path.addLast(i);
       Value normalized =
           item == NullValue.NULL
               ? zero(schema.element())
-              : normalizeValue(item, schema.element(), owner);
+              : normalizeValue(
+                  item, schema.element(), owner, Subtrees.itemCounterpart(list, i, known));
       path.removeLast();
-      items.add(normalized);
-      unchanged &= isSame(normalized, item);
+      items.set(i, normalized);
     }
-    return unchanged ? list : new ListValue(items);
+    return items.build();
   }
 
-  private ObjectValue normalizeMap(Value input, MapSchema schema, StructSchema owner)
+  private ObjectValue normalizeMap(Value input, MapSchema schema, StructSchema owner, Value known)
       throws IllTypedException {
     if (!(input instanceof ObjectValue object)) {
       throw illTyped(input, goType(schema), owner);
@@ -236,9 +250,11 @@ public final class ObjectNormalizer {
       values[i] =
           member == NullValue.NULL
               ? zeroEntry(schema)
-              : normalizeValue(member, schema.value(), owner);
+              : normalizeValue(
+                  member, schema.value(), owner, Subtrees.memberCounterpart(object, i, known));
       path.removeLast();
-      unchanged &= isSame(values[i], member) && (i == 0 || object.nameAt(i - 1).compareTo(key) < 0);
+      unchanged &=
+          Subtrees.isSame(values[i], member) && (i == 0 || object.nameAt(i - 1).compareTo(key) < 0);
     }
     return unchanged ? object : sorted(object, values);
   }
@@ -283,7 +299,7 @@ public final class ObjectNormalizer {
         if (!(input instanceof NumberValue)) {
           throw illTyped(input, "float64", owner);
         }
-        yield NumberNormalizer.normalize(input);
+        yield Subtrees.share(NumberNormalizer.normalize(input), input);
       }
       case BYTES -> bytes(input, owner);
       case QUANTITY -> quantity(input);
@@ -295,7 +311,7 @@ public final class ObjectNormalizer {
       }
       case TIME -> Times.normalizeTime(text(input, owner));
       case MICRO_TIME -> Times.normalizeMicroTime(text(input, owner));
-      case DURATION -> new TextValue(text(input, owner));
+      case DURATION -> text(input, owner);
     };
   }
 
@@ -342,9 +358,9 @@ public final class ObjectNormalizer {
     return text.equals(input.text()) ? input : new TextValue(text);
   }
 
-  private String text(Value input, StructSchema owner) throws IllTypedException {
+  private TextValue text(Value input, StructSchema owner) throws IllTypedException {
     if (input instanceof TextValue text) {
-      return text.text();
+      return text;
     }
     throw illTyped(input, "string", owner);
   }

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -7,7 +8,6 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /// The empty lists, maps and bytes that a client sent in fields with `omitempty`. Normalizing drops
 /// them, and they are not stored. But Go distinguishes empty fields from absent ones in memory, so
@@ -35,7 +35,16 @@ public final class OmittedEmptyFields {
 
   /// @param sent the object as it was sent
   public static OmittedEmptyFields of(ObjectValue sent, StructSchema schema) {
-    ObjectValue tree = findInStruct(sent, schema);
+    return of(sent, schema, ObjectValue.empty());
+  }
+
+  /// Like [#of(ObjectValue, StructSchema)], but skips the [subtrees][Subtrees] that normalizing
+  /// left unchanged.
+  ///
+  /// @param normalized a normalized object; may be empty
+  public static OmittedEmptyFields of(
+      ObjectValue sent, StructSchema schema, ObjectValue normalized) {
+    ObjectValue tree = findInStruct(sent, schema, normalized);
     return tree.isEmpty() ? NONE : new OmittedEmptyFields(tree, schema);
   }
 
@@ -126,15 +135,20 @@ public final class OmittedEmptyFields {
     return kept.build();
   }
 
-  private static ObjectValue findInStruct(ObjectValue sent, StructSchema schema) {
-    ObjectValue.Builder found = ObjectValue.builder();
+  private static ObjectValue findInStruct(ObjectValue sent, StructSchema schema, Value normalized) {
+    ObjectValue.Builder found = ObjectValue.builder(0);
     for (int i = 0; i < sent.size(); i++) {
+      Value counterpart = Subtrees.memberCounterpart(sent, i, normalized);
+      if (Subtrees.isSame(sent.valueAt(i), counterpart)) {
+        continue;
+      }
       Optional<Field> field = schema.field(sent.nameAt(i));
       if (field.isPresent() && !JsonSchemaPropsUnions.isUnion(schema, field.get())) {
         boolean omitsEmpty = field.get().presence() == JsonPresence.OMIT_EMPTY;
-        Value emptyFields = emptyFieldsIn(sent.valueAt(i), field.get().schema(), omitsEmpty);
+        Value emptyFields =
+            emptyFieldsIn(sent.valueAt(i), field.get().schema(), omitsEmpty, counterpart);
         if (emptyFields != NullValue.NULL) {
-          found.put(sent.nameAt(i), emptyFields);
+          found.append(sent.nameAt(i), emptyFields);
         }
       }
     }
@@ -144,32 +158,43 @@ public final class OmittedEmptyFields {
   /// Returns the tree of the empty fields in a value; a JSON null if there are none.
   ///
   /// @param omitsEmpty whether Go omits the value itself if it is empty
-  private static Value emptyFieldsIn(Value sent, Schema schema, boolean omitsEmpty) {
+  private static Value emptyFieldsIn(
+      Value sent, Schema schema, boolean omitsEmpty, Value normalized) {
+    if (Subtrees.isSame(sent, normalized)) {
+      return NullValue.NULL;
+    }
     return switch (schema) {
       case StructSchema struct when sent instanceof ObjectValue object ->
-          orNull(findInStruct(object, struct));
+          orNull(findInStruct(object, struct, normalized));
       case ListSchema list when sent instanceof ListValue items ->
-          items.isEmpty() && omitsEmpty
-              ? items
-              : emptyFieldsOfEach(items.size(), Integer::toString, items::get, list.element());
+          items.isEmpty() && omitsEmpty ? items : findInItems(items, list.element(), normalized);
       case MapSchema map when sent instanceof ObjectValue object ->
-          object.isEmpty() && omitsEmpty
-              ? object
-              : emptyFieldsOfEach(object.size(), object::nameAt, object::valueAt, map.value());
+          object.isEmpty() && omitsEmpty ? object : findInEntries(object, map.value(), normalized);
       case ScalarSchema(ScalarType type) when type == ScalarType.BYTES && omitsEmpty ->
           sent instanceof TextValue text && text.text().isEmpty() ? text : NullValue.NULL;
       default -> NullValue.NULL;
     };
   }
 
-  /// Returns the tree of the empty fields in the items of a list or the values of a map.
-  private static Value emptyFieldsOfEach(
-      int size, IntFunction<String> names, IntFunction<Value> parts, Schema schema) {
-    ObjectValue.Builder found = ObjectValue.builder();
-    for (int i = 0; i < size; i++) {
-      Value part = emptyFieldsIn(parts.apply(i), schema, /* omitsEmpty= */ false);
+  private static Value findInItems(ListValue sent, Schema element, Value normalized) {
+    ObjectValue.Builder found = ObjectValue.builder(0);
+    for (int i = 0; i < sent.size(); i++) {
+      Value counterpart = Subtrees.itemCounterpart(sent, i, normalized);
+      Value part = emptyFieldsIn(sent.get(i), element, /* omitsEmpty= */ false, counterpart);
       if (part != NullValue.NULL) {
-        found.put(names.apply(i), part);
+        found.append(Integer.toString(i), part);
+      }
+    }
+    return orNull(found.build());
+  }
+
+  private static Value findInEntries(ObjectValue sent, Schema element, Value normalized) {
+    ObjectValue.Builder found = ObjectValue.builder(0);
+    for (int i = 0; i < sent.size(); i++) {
+      Value counterpart = Subtrees.memberCounterpart(sent, i, normalized);
+      Value part = emptyFieldsIn(sent.valueAt(i), element, /* omitsEmpty= */ false, counterpart);
+      if (part != NullValue.NULL) {
+        found.append(sent.nameAt(i), part);
       }
     }
     return orNull(found.build());

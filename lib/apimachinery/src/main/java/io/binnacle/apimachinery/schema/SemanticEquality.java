@@ -1,12 +1,13 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.apimachinery.value.ListRewriter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,10 +85,13 @@ public final class SemanticEquality {
       return older;
     }
     Value aligned = alignValue(before.get(), now.get(), type);
-    return same(aligned, before.get()) ? older : older.with(name, aligned);
+    return Subtrees.isSame(aligned, before.get()) ? older : older.with(name, aligned);
   }
 
   private Value alignValue(Value older, Value newer, Schema type) {
+    if (Subtrees.isSame(older, newer)) {
+      return older;
+    }
     return switch (type) {
       case ListSchema _, MapSchema _ when isEmptyOrNull(older) && isEmptyOrNull(newer) -> newer;
       case ScalarSchema(ScalarType scalar) ->
@@ -113,14 +117,11 @@ public final class SemanticEquality {
   }
 
   private ListValue alignList(ListValue older, ListValue newer, Schema element) {
-    List<Value> aligned = new ArrayList<>(older.items());
-    boolean changed = false;
+    ListRewriter aligned = new ListRewriter(older);
     for (int i = 0; i < older.size() && i < newer.size(); i++) {
-      Value item = alignValue(older.get(i), newer.get(i), element);
-      changed |= !same(item, older.get(i));
-      aligned.set(i, item);
+      aligned.set(i, alignValue(older.get(i), newer.get(i), element));
     }
-    return changed ? new ListValue(aligned) : older;
+    return aligned.build();
   }
 
   private static boolean differsInNotationOnly(Value one, Value other, ScalarType type) {
@@ -146,11 +147,5 @@ public final class SemanticEquality {
     Optional<Quantity> amount = Quantity.parse(one);
     return amount.isPresent()
         && Quantity.parse(other).filter(q -> q.compareTo(amount.get()) == 0).isPresent();
-  }
-
-  /// Compares by identity, which suffices: parts that did not change are the same instances.
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean same(Value one, Value other) {
-    return one == other;
   }
 }

@@ -1,5 +1,8 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.apimachinery.value.ListRewriter;
+import io.binnacle.apimachinery.value.ObjectRewriter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -37,7 +40,17 @@ public final class StorageRoundTrip {
 
   /// Returns the object as it comes back from the store.
   public ObjectValue of(ObjectValue object) {
-    return asJson ? object : convertStruct(object, schema);
+    return of(object, ObjectValue.empty());
+  }
+
+  /// Like [#of(ObjectValue)], but skips the [subtrees][Subtrees] that the object shares with
+  /// another.
+  ///
+  /// @param known an object that comes back unchanged; may be empty
+  public ObjectValue of(ObjectValue object, ObjectValue known) {
+    return asJson
+        ? object
+        : (ObjectValue) convertValue(object, schema, Subtrees.rootCounterpart(known));
   }
 
   /// Fills [#affectedFields] for a struct and those in it.
@@ -72,25 +85,21 @@ public final class StorageRoundTrip {
     };
   }
 
-  private ObjectValue convertStruct(ObjectValue object, StructSchema struct) {
+  private ObjectValue convertStruct(ObjectValue object, StructSchema struct, Value known) {
+    ObjectValue other =
+        known instanceof ObjectValue counterpart ? counterpart : ObjectValue.empty();
     ObjectValue converted = object;
     for (Field field : affectedFields(struct)) {
       Value value = object.get(field.name()).orElse(NullValue.NULL);
       Value result =
           field.keepsEmptyCollection() && isEmptyCollection(value)
               ? NullValue.NULL
-              : convertValue(value, field.schema());
-      if (!same(result, value)) {
+              : convertValue(value, field.schema(), other.get(field.name()).orElse(NullValue.NULL));
+      if (!Subtrees.isSame(result, value)) {
         converted = converted.with(field.name(), result);
       }
     }
     return converted;
-  }
-
-  /// Compares by identity, which suffices: parts that did not change are the same instances.
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean same(Value one, Value other) {
-    return one == other;
   }
 
   static boolean isEmptyCollection(Value value) {
@@ -101,37 +110,36 @@ public final class StorageRoundTrip {
     };
   }
 
-  private Value convertValue(Value value, Schema schema) {
+  private Value convertValue(Value value, Schema schema, Value known) {
+    if (Subtrees.isSame(value, known)) {
+      return value;
+    }
     return switch (schema) {
       case StructSchema struct when value instanceof ObjectValue object ->
-          convertStruct(object, struct);
+          convertStruct(object, struct, known);
       case ListSchema list when value instanceof ListValue items ->
-          convertList(items, list.element());
+          convertList(items, list.element(), known);
       case MapSchema map when value instanceof ObjectValue entries ->
-          convertMap(entries, map.value());
+          convertMap(entries, map.value(), known);
       default -> value;
     };
   }
 
-  private Value convertList(ListValue items, Schema element) {
-    List<Value> converted = new ArrayList<>(items.size());
-    boolean unchanged = true;
-    for (Value item : items) {
-      Value result = convertValue(item, element);
-      unchanged &= same(result, item);
-      converted.add(result);
+  private Value convertList(ListValue items, Schema element, Value known) {
+    ListRewriter converted = new ListRewriter(items);
+    for (int i = 0; i < items.size(); i++) {
+      converted.set(
+          i, convertValue(items.get(i), element, Subtrees.itemCounterpart(items, i, known)));
     }
-    return unchanged ? items : new ListValue(converted);
+    return converted.build();
   }
 
-  private Value convertMap(ObjectValue entries, Schema element) {
-    ObjectValue converted = entries;
+  private Value convertMap(ObjectValue entries, Schema element, Value known) {
+    ObjectRewriter converted = new ObjectRewriter(entries);
     for (int i = 0; i < entries.size(); i++) {
-      Value result = convertValue(entries.valueAt(i), element);
-      if (!same(result, entries.valueAt(i))) {
-        converted = converted.with(entries.nameAt(i), result);
-      }
+      Value counterpart = Subtrees.memberCounterpart(entries, i, known);
+      converted.append(entries.nameAt(i), convertValue(entries.valueAt(i), element, counterpart));
     }
-    return converted;
+    return converted.build();
   }
 }

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 public final class StructSchema implements Schema {
   private final String name;
   private final boolean atomic;
+  private final boolean isJsonSchemaProps;
   private final Lazy<Layout> layout;
 
   /// @param name the OpenAPI name, e.g. `io.k8s.api.core.v1.Pod`
@@ -25,6 +26,7 @@ public final class StructSchema implements Schema {
   public StructSchema(String name, boolean atomic, Supplier<List<Field>> fields) {
     this.name = name;
     this.atomic = atomic;
+    this.isJsonSchemaProps = name.endsWith(".JSONSchemaProps");
     this.layout = new Lazy<>(() -> new Layout(fields.get()));
   }
 
@@ -71,6 +73,11 @@ public final class StructSchema implements Schema {
 
   public boolean atomic() {
     return atomic;
+  }
+
+  /// Whether this is the type of the schemas in CRDs, see [JsonSchemaPropsUnions].
+  boolean isJsonSchemaProps() {
+    return isJsonSchemaProps;
   }
 
   /// Returns the fields in the order of the Go type.

@@ -1,5 +1,10 @@
 package io.binnacle.apimachinery.validation;
 
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The path of a field in error messages, such as `spec.ports[0].name`. Validation visits many
@@ -34,6 +39,27 @@ final class FieldPath {
 
   FieldPath item(int index) {
     return new FieldPath(this, index, null);
+  }
+
+  /// Returns the value at this path in an object, or a JSON null if there is none. Returns empty if
+  /// the path was given as text, and so need not lead to the value that is validated.
+  Optional<Value> find(ObjectValue root) {
+    if (parent == null) {
+      return equals(ROOT) ? Optional.of(root) : Optional.empty();
+    }
+    return parent.find(root).map(this::partOf);
+  }
+
+  private Value partOf(Value whole) {
+    if (step instanceof Integer index) {
+      return whole instanceof ListValue list && index < list.size()
+          ? list.get(index)
+          : NullValue.NULL;
+    }
+    String name = step instanceof Key key ? key.text() : step.toString();
+    return whole instanceof ObjectValue object
+        ? object.get(name).orElse(NullValue.NULL)
+        : NullValue.NULL;
   }
 
   /// The key of an entry in a map.

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -77,6 +78,9 @@ public final class ValidatedField {
   /// The root of an object that error messages print differently.
   public static ValidatedField root(
       ObjectValue object, ObjectValue shown, List<FieldError> errors) {
+    if (Subtrees.isSame(object, shown)) {
+      return root(object, errors);
+    }
     return new ValidatedField(
         new Validation(errors, Optional.empty()),
         FieldPath.ROOT,
@@ -92,7 +96,66 @@ public final class ValidatedField {
   /// This field as one of an object that is written to a control plane with these features.
   public ValidatedField in(KubernetesFeatures features) {
     return new ValidatedField(
-        new Validation(validation.errors(), Optional.of(features)), path, value, shown, shownAsIs);
+        new Validation(validation.errors(), Optional.of(features), validation.valid()),
+        path,
+        value,
+        shown,
+        shownAsIs);
+  }
+
+  /// This field with another whole object, all of whose subtrees the same rules have accepted.
+  ///
+  /// @param valid the other object. Pass an empty one before validating a changed copy of this
+  ///   field, since the rules have then never seen the other object's subtrees as they are.
+  public ValidatedField knowingValid(ObjectValue valid) {
+    return new ValidatedField(
+        new Validation(validation.errors(), validation.features(), valid),
+        path,
+        value,
+        shown,
+        shownAsIs);
+  }
+
+  /// Whether this value is the same instance as its [counterpart][Subtrees] in the object of
+  /// [#knowingValid]. A rule that depends on this value alone would then report nothing. A rule
+  /// that reads other fields too must find those [unchanged][#isAsInValidObject].
+  public boolean isKnownValid() {
+    return value.isPresent() && isAsInValidObject();
+  }
+
+  /// Like [#isKnownValid], but also true for a field that both objects lack.
+  public boolean isAsInValidObject() {
+    Value own = value.orElse(NullValue.NULL);
+    return !validation.valid().isEmpty()
+        && Subtrees.isSame(own, shownValue())
+        && path.find(validation.valid()).filter(other -> Subtrees.isSame(own, other)).isPresent();
+  }
+
+  /// Applies a rule that depends on this value alone, unless the value is [known to be
+  /// valid][#isKnownValid].
+  public void checkUnlessKnownValid(Consumer<ValidatedField> rule) {
+    if (!isKnownValid()) {
+      rule.accept(this);
+    }
+  }
+
+  /// The items of a list, without those that are [known to be valid][#isKnownValid], even if they
+  /// have moved.
+  public List<ValidatedField> itemsNotKnownValid() {
+    if (!(value.orElse(NullValue.NULL) instanceof ListValue list)
+        || !Subtrees.isSame(list, shownValue())) {
+      return items();
+    }
+    Value valid = path.find(validation.valid()).orElse(NullValue.NULL);
+    List<ValidatedField> items = new ArrayList<>();
+    for (int i = 0; i < list.size(); i++) {
+      Value item = list.get(i);
+      if (item == NullValue.NULL
+          || !Subtrees.isSame(item, Subtrees.itemCounterpart(list, i, valid))) {
+        items.add(new ValidatedField(validation, path.item(i), Optional.of(item)));
+      }
+    }
+    return items;
   }
 
   /// The root of another object in the same control plane, usually the stored one that this one is
@@ -190,7 +253,11 @@ public final class ValidatedField {
   /// This field with its errors collected in another list.
   public ValidatedField collectingErrorsIn(List<FieldError> errors) {
     return new ValidatedField(
-        new Validation(errors, validation.features()), path, value, shown, shownAsIs);
+        new Validation(new FieldErrorList(errors), validation.features(), validation.valid()),
+        path,
+        value,
+        shown,
+        shownAsIs);
   }
 
   /// This value with another path, on which its errors are reported: upstream does not always
@@ -568,9 +635,10 @@ public final class ValidatedField {
   }
 
   /// What the fields of one object share.
-  private record Validation(FieldErrorList errors, Optional<KubernetesFeatures> features) {
+  private record Validation(
+      FieldErrorList errors, Optional<KubernetesFeatures> features, ObjectValue valid) {
     Validation(List<FieldError> errors, Optional<KubernetesFeatures> features) {
-      this(new FieldErrorList(errors), features);
+      this(new FieldErrorList(errors), features, ObjectValue.empty());
     }
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.spi.value.TextValue;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +20,7 @@ class GoTimeTest {
     "2024-02-29T00:00:00Z,2024-02-29T00:00:00Z",
   })
   void times(String text, String canonical) throws Exception {
-    assertThat(Times.normalizeTime(text).text()).isEqualTo(canonical);
+    assertThat(Times.normalizeTime(new TextValue(text)).text()).isEqualTo(canonical);
   }
 
   @ParameterizedTest
@@ -28,7 +29,7 @@ class GoTimeTest {
     "2026-01-02T03:04:05.123456+01:00,2026-01-02T02:04:05.123456Z",
   })
   void microTimes(String text, String canonical) throws Exception {
-    assertThat(Times.normalizeMicroTime(text).text()).isEqualTo(canonical);
+    assertThat(Times.normalizeMicroTime(new TextValue(text)).text()).isEqualTo(canonical);
   }
 
   @ParameterizedTest
@@ -52,7 +53,7 @@ class GoTimeTest {
         "2026-01-02T03:04:05Zx | : extra text: 'x'",
       })
   void complaints(String text, String complaint) {
-    assertThatThrownBy(() -> Times.normalizeTime(text))
+    assertThatThrownBy(() -> Times.normalizeTime(new TextValue(text)))
         .isInstanceOf(IllTypedException.class)
         .hasMessage(
             "parsing time \""
@@ -72,12 +73,19 @@ class GoTimeTest {
         "2026-01-02T03:04:05.12345Z | .12345Z",
       })
   void microTimesHaveSixDigits(String text, String found) {
-    assertThatThrownBy(() -> Times.normalizeMicroTime(text))
+    assertThatThrownBy(() -> Times.normalizeMicroTime(new TextValue(text)))
         .hasMessage(
             "parsing time \""
                 + text
                 + "\" as \"2006-01-02T15:04:05.000000Z07:00\": cannot parse \""
                 + found
                 + "\" as \".000000\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9999-12-31T23:59:59-01:00", "0000-01-01T00:00:00+01:00"})
+  void rejectsTimesThatCouldNotBeParsedInUtc(String text) {
+    assertThatThrownBy(() -> Times.normalizeTime(new TextValue(text)))
+        .isInstanceOf(IllTypedException.class);
   }
 }

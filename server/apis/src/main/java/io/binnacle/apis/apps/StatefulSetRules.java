@@ -116,8 +116,11 @@ final class StatefulSetRules implements KindRules {
     if (SelectorRules.isValid(selector)) {
       ControllerTemplateRules.checkMatch(selector, template);
       // The template may mount the claims, which the controller adds to each pod as volumes.
+      // No stored template is known to be valid, since what was validated had these volumes.
       checkTemplate(
-          spec.withField("template", templateWithClaimVolumes(spec)).field("template"),
+          spec.knowingValid(ObjectValue.empty())
+              .withField("template", templateWithClaimVolumes(spec))
+              .field("template"),
           old,
           validateTemplate);
     } else {

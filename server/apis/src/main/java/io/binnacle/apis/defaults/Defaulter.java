@@ -11,6 +11,9 @@ import io.binnacle.apimachinery.schema.ScalarSchema;
 import io.binnacle.apimachinery.schema.ScalarType;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.value.ListRewriter;
+import io.binnacle.apimachinery.value.ObjectRewriter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.apis.defaults.TypeDefault.Computed;
 import io.binnacle.apis.defaults.TypeDefault.Constant;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -24,7 +27,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -40,8 +42,13 @@ public final class Defaulter {
   private final Map<String, List<Constant>> constants = new HashMap<>();
   private final Map<String, UnaryOperator<ObjectValue>> rules = new HashMap<>();
 
-  /// Whether any default may apply to an object of a struct, or within it.
-  private final Map<StructSchema, Boolean> mayHaveDefaults = new ConcurrentHashMap<>();
+  private final Map<StructSchema, StructDefaults> byStruct = new ConcurrentHashMap<>();
+
+  /// The defaults of a struct.
+  ///
+  /// @param nested the types of the fields that can contain defaults, by name
+  private record StructDefaults(
+      List<Constant> constants, UnaryOperator<ObjectValue> rule, Map<String, Schema> nested) {}
 
   /// @param defaults the defaults of all kinds; a type has at most one that is computed
   public Defaulter(List<TypeDefault> defaults) {
@@ -64,38 +71,63 @@ public final class Defaulter {
     return BuiltInSchemas.nameOf(new GroupVersionKind(parts[0], parts[1], parts[2]));
   }
 
-  /// Returns the object with its defaults. Idempotent.
+  /// Returns the object with its defaults; the same instance if it has them all.
   public ObjectValue apply(StructSchema schema, ObjectValue object) {
-    if (!mayHaveDefaults(schema)) {
-      return object;
-    }
-    ObjectValue result = withConstants(schema, object);
-    UnaryOperator<ObjectValue> rule = rules.get(schema.name());
-    if (rule != null) {
-      result = rule.apply(result);
-    }
-    for (int i = 0; i < result.size(); i++) {
-      String name = result.nameAt(i);
-      Optional<Field> field = schema.field(name);
-      if (field.isPresent()) {
-        Value value = result.valueAt(i);
-        Value defaulted =
-            isResourceList(schema, field.get().schema())
-                ? ResourceListDefaults.roundUp(value)
-                : withDefaults(field.get().schema(), value);
-        if (!defaulted.equals(value)) {
-          result = result.with(name, defaulted);
-        }
+    return apply(schema, object, ObjectValue.empty());
+  }
+
+  /// Like [#apply(StructSchema, ObjectValue)], but skips the [subtrees][Subtrees] that the object
+  /// shares with another. A default that depends on other fields belongs to the struct that
+  /// contains them all, so it is computed again if any of them differs.
+  ///
+  /// @param known an object that has all its defaults; may be empty
+  public ObjectValue apply(StructSchema schema, ObjectValue object, ObjectValue known) {
+    return (ObjectValue) withDefaults(schema, object, Subtrees.rootCounterpart(known));
+  }
+
+  private ObjectValue withStructDefaults(StructSchema schema, ObjectValue object, Value known) {
+    StructDefaults defaults = defaultsOf(schema);
+    ObjectValue own = defaults.rule().apply(withConstants(schema, defaults.constants(), object));
+    ObjectValue result = own;
+    for (int i = 0; i < own.size(); i++) {
+      Schema type = defaults.nested().get(own.nameAt(i));
+      if (type == null) {
+        continue;
+      }
+      Value value = own.valueAt(i);
+      Value counterpart = Subtrees.memberCounterpart(own, i, known);
+      if (Subtrees.isSame(value, counterpart)) {
+        continue;
+      }
+      Value defaulted =
+          isResourceList(schema, type)
+              ? ResourceListDefaults.roundUp(value)
+              : withDefaults(type, value, counterpart);
+      if (!Subtrees.isSame(defaulted, value)) {
+        result = result.with(own.nameAt(i), defaulted);
       }
     }
     return result;
   }
 
-  private boolean mayHaveDefaults(StructSchema schema) {
-    Boolean cached = mayHaveDefaults.get(schema);
-    return cached == null
-        ? mayHaveDefaults.computeIfAbsent(schema, this::canContainDefaults)
-        : cached.booleanValue();
+  private StructDefaults defaultsOf(StructSchema schema) {
+    StructDefaults cached = byStruct.get(schema);
+    return cached == null ? byStruct.computeIfAbsent(schema, this::findDefaults) : cached;
+  }
+
+  private StructDefaults findDefaults(StructSchema schema) {
+    Map<String, Schema> nested = new HashMap<>();
+    for (Field field : schema.fields()) {
+      if (isResourceList(schema, field.schema())
+          || (innermost(field.schema()) instanceof StructSchema inner
+              && canContainDefaults(inner))) {
+        nested.put(field.name(), field.schema());
+      }
+    }
+    return new StructDefaults(
+        constants.getOrDefault(schema.name(), List.of()),
+        rules.getOrDefault(schema.name(), UnaryOperator.identity()),
+        Map.copyOf(nested));
   }
 
   /// Returns whether a struct, or any struct that it can contain, has defaults. Structs can contain
@@ -140,20 +172,27 @@ public final class Defaulter {
   }
 
   /// Returns a value with the defaults of the structs that it contains.
-  private Value withDefaults(Schema schema, Value value) {
+  private Value withDefaults(Schema schema, Value value, Value known) {
+    if (Subtrees.isSame(value, known)) {
+      return value;
+    }
     return switch (schema) {
-      case StructSchema struct when value instanceof ObjectValue object -> apply(struct, object);
-      case ListSchema list
-          when value instanceof ListValue items && mayContainStructs(list.element()) -> {
-        List<Value> defaulted = new ArrayList<>(items.size());
-        items.forEach(item -> defaulted.add(withDefaults(list.element(), item)));
-        yield new ListValue(defaulted);
+      case StructSchema struct when value instanceof ObjectValue object ->
+          withStructDefaults(struct, object, known);
+      case ListSchema list when value instanceof ListValue items -> {
+        ListRewriter result = new ListRewriter(items);
+        for (int i = 0; i < items.size(); i++) {
+          Value counterpart = Subtrees.itemCounterpart(items, i, known);
+          result.set(i, withDefaults(list.element(), items.get(i), counterpart));
+        }
+        yield result.build();
       }
-      case MapSchema map
-          when value instanceof ObjectValue members && mayContainStructs(map.value()) -> {
-        ObjectValue.Builder result = ObjectValue.builder(members.size());
+      case MapSchema map when value instanceof ObjectValue members -> {
+        ObjectRewriter result = new ObjectRewriter(members);
         for (int i = 0; i < members.size(); i++) {
-          result.append(members.nameAt(i), withDefaults(map.value(), members.valueAt(i)));
+          Value counterpart = Subtrees.memberCounterpart(members, i, known);
+          result.append(
+              members.nameAt(i), withDefaults(map.value(), members.valueAt(i), counterpart));
         }
         yield result.build();
       }
@@ -161,15 +200,10 @@ public final class Defaulter {
     };
   }
 
-  private static boolean mayContainStructs(Schema schema) {
-    return schema instanceof StructSchema
-        || schema instanceof ListSchema
-        || schema instanceof MapSchema;
-  }
-
-  private ObjectValue withConstants(StructSchema schema, ObjectValue object) {
+  private static ObjectValue withConstants(
+      StructSchema schema, List<Constant> constants, ObjectValue object) {
     ObjectValue result = object;
-    for (Constant constant : constants.getOrDefault(schema.name(), List.of())) {
+    for (Constant constant : constants) {
       boolean pointer = schema.field(constant.field()).map(Defaulter::isPointer).orElse(true);
       boolean missing =
           pointer ? !isSet(object, constant.field()) : isZero(object, constant.field());

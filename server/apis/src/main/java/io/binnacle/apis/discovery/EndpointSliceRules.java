@@ -64,7 +64,11 @@ final class EndpointSliceRules implements KindRules {
       endpoints.reportTooMany(MAX_ENDPOINTS);
     } else {
       boolean allowLoopback = AddressRules.belongToApiServers(object);
-      endpoints.items().forEach(endpoint -> checkEndpoint(endpoint, type.text(), allowLoopback));
+      List<ValidatedField> unchecked =
+          type.isKnownValid()
+              ? AddressRules.endpointsToCheck(object, endpoints)
+              : endpoints.items();
+      unchecked.forEach(endpoint -> checkEndpoint(endpoint, type.text(), allowLoopback));
     }
   }
 

@@ -12,6 +12,7 @@ import io.binnacle.apimachinery.schema.SemanticEquality;
 import io.binnacle.apimachinery.schema.StorageRoundTrip;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.conversion.FieldMapping;
 import io.binnacle.apis.defaults.Defaulter;
@@ -124,17 +125,33 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public NormalizedObject decode(ObjectValue document) throws IllTypedException {
-    return ObjectNormalizer.normalize(document, schema);
+    return decode(document, ObjectValue.empty());
+  }
+
+  @Override
+  public NormalizedObject decode(ObjectValue document, ObjectValue known) throws IllTypedException {
+    return ObjectNormalizer.normalize(document, schema, known);
+  }
+
+  @Override
+  public NormalizedObject decodeWithoutPruning(ObjectValue document, ObjectValue known)
+      throws IllTypedException {
+    return decode(document, known);
   }
 
   @Override
   public ObjectValue normalize(ObjectValue object) {
-    return normalize(object, schema);
+    return normalize(object, ObjectValue.empty());
   }
 
-  private static ObjectValue normalize(ObjectValue object, StructSchema schema) {
+  @Override
+  public ObjectValue normalize(ObjectValue object, ObjectValue known) {
+    return normalize(object, schema, known);
+  }
+
+  private static ObjectValue normalize(ObjectValue object, StructSchema schema, ObjectValue known) {
     try {
-      return ObjectNormalizer.normalize(object, schema).object();
+      return ObjectNormalizer.normalize(object, schema, known).object();
     } catch (IllTypedException broken) {
       throw ApiErrors.internal(String.valueOf(broken.getMessage()), broken);
     }
@@ -150,13 +167,18 @@ public final class BuiltInResource implements ServedResource {
   }
 
   @Override
-  public OmittedEmptyFields omittedEmptyFields(ObjectValue document) {
-    return OmittedEmptyFields.of(document, schema);
+  public OmittedEmptyFields omittedEmptyFields(ObjectValue document, ObjectValue decoded) {
+    return OmittedEmptyFields.of(document, schema, decoded);
   }
 
   @Override
   public ObjectValue withDefaults(ObjectValue object) {
     return withDefaults(schema, object);
+  }
+
+  @Override
+  public ObjectValue withDefaults(ObjectValue object, ObjectValue known) {
+    return defaulter.apply(schema, object, known);
   }
 
   @Override
@@ -185,7 +207,23 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public ObjectValue afterStorage(ObjectValue object) {
-    return storageRoundTrip.get().of(object);
+    return afterStorage(object, ObjectValue.empty());
+  }
+
+  @Override
+  public ObjectValue afterStorage(ObjectValue object, ObjectValue known) {
+    return storageRoundTrip.get().of(object, known);
+  }
+
+  @Override
+  public boolean isComplete(ObjectValue object, ObjectValue known) {
+    try {
+      return Subtrees.isSame(decode(object, known).object(), object)
+          && Subtrees.isSame(withDefaults(object, known), object)
+          && Subtrees.isSame(afterStorage(object, known), object);
+    } catch (IllTypedException illTyped) {
+      return false;
+    }
   }
 
   @Override
@@ -201,10 +239,18 @@ public final class BuiltInResource implements ServedResource {
   @Override
   public List<FieldError> validateCreate(
       ObjectValue object, ObjectValue shown, List<FieldError> strategyErrors) {
-    List<FieldError> errors = new ArrayList<>(kind.metadata().validateCreate(object));
+    return validateCreate(object, shown, ObjectValue.empty(), strategyErrors);
+  }
+
+  @Override
+  public List<FieldError> validateCreate(
+      ObjectValue object, ObjectValue shown, ObjectValue valid, List<FieldError> strategyErrors) {
+    List<FieldError> errors = new ArrayList<>(kind.metadata().validateCreate(object, valid));
     errors.addAll(kind.metadata().checkFinalizers(object));
     errors.addAll(strategyErrors);
-    errors.addAll(kind.validateCreate(inValidatedVersion(object), inValidatedVersion(shown)));
+    errors.addAll(
+        kind.validateCreate(
+            inValidatedVersion(object), inValidatedVersion(shown), validForRules(valid)));
     return kind.withDeclaredErrors(errors, mapped(object), Optional.empty());
   }
 
@@ -221,12 +267,19 @@ public final class BuiltInResource implements ServedResource {
             update.subresource(),
             inValidatedVersion(update.object()),
             inValidatedVersion(update.shown()),
-            inValidatedVersion(update.comparable())));
+            inValidatedVersion(update.comparable()),
+            validForRules(update.valid())));
     List<FieldError> errors =
         kind.metadata()
-            .validateUpdate(update.subresource(), update.object(), update.old(), kindErrors);
+            .validateUpdate(
+                update.subresource(), update.object(), update.old(), update.valid(), kindErrors);
     return kind.withDeclaredErrors(
         errors, mapped(update.object()), Optional.of(mapped(update.comparable())));
+  }
+
+  /// The rules of a converted kind see other trees than the valid object has.
+  private ObjectValue validForRules(ObjectValue valid) {
+    return conversion.isPresent() ? ObjectValue.empty() : valid;
   }
 
   /// Returns an object with its fields where the kind's definition expects them.
@@ -322,12 +375,12 @@ public final class BuiltInResource implements ServedResource {
     @Override
     public ObjectValue toStorage(ObjectValue object) {
       return conversion.withAdditionalFields(
-          normalize(conversion.toStorage(object), storage), object);
+          normalize(conversion.toStorage(object), storage, ObjectValue.empty()), object);
     }
 
     @Override
     public ObjectValue toServed(ObjectValue stored) {
-      return normalize(conversion.fromStorage(stored), served);
+      return normalize(conversion.fromStorage(stored), served, ObjectValue.empty());
     }
   }
 }

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.schema.ListSchema;
 import io.binnacle.apimachinery.schema.MapSchema;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -63,7 +64,9 @@ public record GatedFields(String gate, List<List<String>> paths) implements Gate
 
   @Override
   public ObjectValue drop(ObjectValue object, Optional<ObjectValue> old) {
-    if (!isUsedBy(object) || old.filter(this::isUsedBy).isPresent()) {
+    if (old.filter(stored -> isUnchanged(object, stored)).isPresent()
+        || !isUsedBy(object)
+        || old.filter(this::isUsedBy).isPresent()) {
       return object;
     }
     Value result = object;
@@ -71,6 +74,20 @@ public record GatedFields(String gate, List<List<String>> paths) implements Gate
       result = without(result, path);
     }
     return (ObjectValue) result;
+  }
+
+  /// Whether the top-level fields that contain those of the feature are shared with the stored
+  /// object.
+  private boolean isUnchanged(ObjectValue object, ObjectValue stored) {
+    for (List<String> path : paths) {
+      String name = name(path.getFirst());
+      if (name.equals("*")
+          || !Subtrees.isSame(
+              object.get(name).orElse(NullValue.NULL), stored.get(name).orElse(NullValue.NULL))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean isUsedBy(ObjectValue object) {

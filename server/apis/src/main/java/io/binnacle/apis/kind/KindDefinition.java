@@ -97,9 +97,11 @@ public record KindDefinition(
   /// Validates a new object by the kind's rules.
   ///
   /// @param shown the object as error messages print it
-  public List<FieldError> validateCreate(ObjectValue object, ObjectValue shown) {
+  /// @param valid an object whose subtrees the rules have accepted; may be empty
+  public List<FieldError> validateCreate(ObjectValue object, ObjectValue shown, ObjectValue valid) {
     List<FieldError> errors = new ArrayList<>();
-    rules.validateCreate(ValidatedField.root(object, shown, errors).in(features));
+    rules.validateCreate(
+        ValidatedField.root(object, shown, errors).in(features).knowingValid(valid));
     return errors;
   }
 
@@ -107,10 +109,16 @@ public record KindDefinition(
   ///
   /// @param subresource the subresource that is written; empty for the object itself
   /// @param shown the object as error messages print it
+  /// @param valid an object whose subtrees the rules have accepted; may be empty
   public List<FieldError> validateUpdate(
-      String subresource, ObjectValue object, ObjectValue shown, ObjectValue old) {
+      String subresource,
+      ObjectValue object,
+      ObjectValue shown,
+      ObjectValue old,
+      ObjectValue valid) {
     List<FieldError> errors = new ArrayList<>();
-    ValidatedField root = ValidatedField.root(object, shown, errors).in(features);
+    ValidatedField root =
+        ValidatedField.root(object, shown, errors).in(features).knowingValid(valid);
     if (subresource.isEmpty() || subresource.equals("scale")) {
       rules.validateUpdate(root, old);
     } else {

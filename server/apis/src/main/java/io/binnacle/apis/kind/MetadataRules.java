@@ -36,10 +36,13 @@ public record MetadataRules(
 
   /// Validates the metadata of a new object before its other fields, after its name has been
   /// generated. Returns no errors for kinds whose metadata only [#checkLast] validates.
-  public List<FieldError> validateCreate(ObjectValue object) {
+  ///
+  /// @param valid an object whose metadata is valid; may be empty
+  public List<FieldError> validateCreate(ObjectValue object, ObjectValue valid) {
     return nameRule == ObjectNameRule.CHECKED_LAST
         ? List.of()
-        : ObjectMetaRules.errorsOnCreate(version, nameRule, namespaced, object);
+        : ObjectMetaRules.errorsOnCreate(
+            nameRule, namespaced, object, ObjectMetaRules.CommonErrors.of(version, object, valid));
   }
 
   public List<FieldError> checkFinalizers(ObjectValue object) {
@@ -64,12 +67,17 @@ public record MetadataRules(
   /// 2. the rules for changed objects (`BeforeUpdate`);
   /// 3. the checks of the kind's strategy, each of which includes the finalizers.
   ///
+  /// @param valid an object whose metadata is valid; may be empty
   /// @param kindErrors the errors of the kind's own rules. They are inserted where upstream reports
   ///   them: between the two checks of a strategy that checks `AS_NEW` and then `AS_CHANGED`,
   ///   otherwise at the end.
   public List<FieldError> validateUpdate(
-      String subresource, ObjectValue object, ObjectValue old, List<FieldError> kindErrors) {
-    ObjectMetaRules.CommonErrors common = ObjectMetaRules.CommonErrors.of(version, object);
+      String subresource,
+      ObjectValue object,
+      ObjectValue old,
+      ObjectValue valid,
+      List<FieldError> kindErrors) {
+    ObjectMetaRules.CommonErrors common = ObjectMetaRules.CommonErrors.of(version, object, valid);
     List<FieldError> errors =
         new ArrayList<>(
             ObjectMetaRules.errorsOnCreate(

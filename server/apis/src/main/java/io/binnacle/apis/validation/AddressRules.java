@@ -78,6 +78,17 @@ public final class AddressRules {
     return named && metadata.field("namespace").is("default");
   }
 
+  /// Returns the endpoints in a list that need validation.
+  ///
+  /// @param object the Endpoints or EndpointSlice
+  public static List<ValidatedField> endpointsToCheck(ValidatedField object, ValidatedField list) {
+    // In this namespace, an address may have been accepted because of a label that is gone now.
+    ValidatedField namespace = object.field("metadata", "namespace");
+    return namespace.isKnownValid() && !namespace.is("default")
+        ? list.itemsNotKnownValid()
+        : list.items();
+  }
+
   /// Validates an address of an endpoint (`ValidateEndpointIP`): a workload must be reachable
   /// there.
   public static void checkEndpointIp(ValidatedField field) {

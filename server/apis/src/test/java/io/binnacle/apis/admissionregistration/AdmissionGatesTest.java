@@ -37,9 +37,11 @@ class AdmissionGatesTest {
         kinds(
             KubernetesRelease.of(version)
                 .with(MANIFEST_BASED_ADMISSION_CONTROL_CONFIG, isEnabled))) {
-      assertThat(kind.validateCreate(object, object).contains(StaticNames.error(name)))
+      assertThat(
+              kind.validateCreate(object, object, ObjectValue.empty())
+                  .contains(StaticNames.error(name)))
           .isEqualTo(isEnabled);
-      assertThat(kind.validateUpdate("", object, object, object))
+      assertThat(kind.validateUpdate("", object, object, object, ObjectValue.empty()))
           .doesNotContain(StaticNames.error(name));
       assertThat(kind.updateWarnings("", object, object)).hasSize(warnings);
     }

@@ -95,7 +95,7 @@ class QuickStructuralCheckTest {
                 "spec",
                 "versions");
     return Kinds.of("customresourcedefinitions.apiextensions.k8s.io")
-        .validateCreate(definition, definition)
+        .validateCreate(definition, definition, ObjectValue.empty())
         .stream()
         .map(FieldError::toString)
         .toList();

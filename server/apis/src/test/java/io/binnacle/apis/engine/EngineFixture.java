@@ -70,7 +70,13 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
   }
 
   private EngineFixture(KubernetesApi kubernetes, AdmissionControl admission) throws Exception {
-    catalog = new LiveCatalog(kubernetes.catalog());
+    this(kubernetes, kubernetes.catalog(), admission, Clock.systemUTC());
+  }
+
+  EngineFixture(
+      KubernetesApi kubernetes, ResourceCatalog served, AdmissionControl admission, Clock clock)
+      throws Exception {
+    catalog = new LiveCatalog(served);
     backend = new ReferenceStore(System::nanoTime, Duration.ofMinutes(5));
     backend.start();
     store =
@@ -80,7 +86,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
             new StorageMetrics(new MetricRegistry()),
             ServerTime.system());
     store.start();
-    Clock clock = Clock.systemUTC();
+
     Random random = new Random(7);
     TokenSigner signer =
         new TokenSigner(

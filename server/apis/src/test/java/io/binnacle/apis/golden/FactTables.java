@@ -5,11 +5,15 @@ import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,5 +75,39 @@ public final class FactTables {
         .names()
         .forEach(name -> set.put(name, gates.get().get(name).orElseThrow().equals(BoolValue.TRUE)));
     return release.features(set);
+  }
+
+  /// The object with the values at JSON pointers replaced, added (`-` for the end of a list) or, by
+  /// null, removed.
+  public static ObjectValue changed(ObjectValue object, ObjectValue change) {
+    Value changed = object;
+    for (String pointer : change.names()) {
+      List<String> steps = List.of(pointer.substring(1).split("/", -1));
+      Optional<Value> value = change.get(pointer).filter(v -> !(v instanceof NullValue));
+      changed = set(changed, steps, value);
+    }
+    return (ObjectValue) changed;
+  }
+
+  private static Value set(Value target, List<String> steps, Optional<Value> value) {
+    String step = steps.getFirst().replace("~1", "/").replace("~0", "~");
+    List<String> rest = steps.subList(1, steps.size());
+    if (target instanceof ListValue list) {
+      List<Value> items = new ArrayList<>(list.items());
+      int index = step.equals("-") ? items.size() : Integer.parseInt(step);
+      Value item = index < items.size() ? items.get(index) : ObjectValue.empty();
+      Optional<Value> next = rest.isEmpty() ? value : Optional.of(set(item, rest, value));
+      if (index < items.size()) {
+        items.remove(index);
+      }
+      next.ifPresent(v -> items.add(index, v));
+      return new ListValue(items);
+    }
+    ObjectValue object = target instanceof ObjectValue o ? o : ObjectValue.empty();
+    Optional<Value> next =
+        rest.isEmpty()
+            ? value
+            : Optional.of(set(object.get(step).orElse(ObjectValue.empty()), rest, value));
+    return next.isPresent() ? object.with(step, next.get()) : object.without(step);
   }
 }

@@ -73,7 +73,9 @@ class ResourceClaimStrategyTest {
             "{'spec':{'devices':{'requests':[{'name':'%s','firstAvailable':[%s]}]}}}"
                 .formatted("n".repeat(1_000_000), subrequests));
 
-    assertThat(Kinds.of("resourceclaims.resource.k8s.io").validateCreate(claim, claim))
+    assertThat(
+            Kinds.of("resourceclaims.resource.k8s.io")
+                .validateCreate(claim, claim, ObjectValue.empty()))
         .extracting(FieldError::path)
         .contains("spec.devices.requests[0].firstAvailable");
   }

@@ -44,10 +44,13 @@ final class CheckedKinds {
     ObjectValue shown = OmittedEmptyFields.of(sent, definition.schema()).restoreForMessages(object);
     List<FieldError> errors = new ArrayList<>();
     if (step.equals("create")) {
-      errors.addAll(Kinds.of(features, resource).validateCreate(object, shown));
+      errors.addAll(
+          Kinds.of(features, resource).validateCreate(object, shown, ObjectValue.empty()));
     } else {
       String subresource = step.equals("update") ? "" : step;
-      errors.addAll(Kinds.of(features, resource).validateUpdate(subresource, object, shown, old));
+      errors.addAll(
+          Kinds.of(features, resource)
+              .validateUpdate(subresource, object, shown, old, ObjectValue.empty()));
     }
     Optional<ObjectValue> stored = step.equals("create") ? Optional.empty() : Optional.of(old);
     return Kinds.of(features, resource).withDeclaredErrors(errors, object, stored).stream()

@@ -23,7 +23,8 @@ class GoStringTypesTest {
         JsonReader.readStored(
             ("{\"spec\":" + spec.replace('\'', '"').replace("ODD", ODD) + "}")
                 .getBytes(StandardCharsets.UTF_8));
-    List<FieldError> errors = Kinds.of(resource).validateCreate(object, object);
+    List<FieldError> errors =
+        Kinds.of(resource).validateCreate(object, object, ObjectValue.empty());
     return errors.stream()
         .map(error -> error.path() + ": " + error.body())
         .collect(Collectors.joining("\n"));

@@ -78,7 +78,8 @@ class MetadataGoldenTest {
             ? refused.body().withAt(Value.of("n"), "metadata", "namespace")
             : resource.equals("namespaces") ? labelled(refused.body()) : refused.body();
     List<FieldError> errors =
-        new ArrayList<>(Kinds.of(definition).metadata().validateCreate(object));
+        new ArrayList<>(
+            Kinds.of(definition).metadata().validateCreate(object, ObjectValue.empty()));
     errors.addAll(Kinds.of(definition).metadata().checkFinalizers(object));
     if (errors.isEmpty()) {
       errors.addAll(Kinds.of(definition).metadata().checkLast(object));

@@ -36,7 +36,7 @@ class MetadataRulesTest {
     String namespace = definition.namespaced() ? ",'namespace':'n'" : "";
     ObjectValue object =
         object("{'name':'" + name + "','generateName':'" + prefix + "'" + namespace + "}");
-    assertThat(Kinds.of(definition).metadata().validateCreate(object))
+    assertThat(Kinds.of(definition).metadata().validateCreate(object, ObjectValue.empty()))
         .extracting(FieldError::path)
         .containsExactlyInAnyOrderElementsOf(paths(first));
     assertThat(Kinds.of(definition).metadata().checkLast(object))

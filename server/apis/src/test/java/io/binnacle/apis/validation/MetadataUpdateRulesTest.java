@@ -53,13 +53,16 @@ class MetadataUpdateRulesTest {
     assertThat(
             Kinds.of(definition)
                 .metadata()
-                .validateUpdate(subresource, changed, old, List.of())
+                .validateUpdate(subresource, changed, old, ObjectValue.empty(), List.of())
                 .stream()
                 .map(FieldError::path)
                 .map(MetadataUpdateRulesTest::letter)
                 .collect(Collectors.joining()))
         .isEqualTo(errors.replace(" ", ""));
-    assertThat(Kinds.of(definition).metadata().validateUpdate(subresource, old, old, List.of()))
+    assertThat(
+            Kinds.of(definition)
+                .metadata()
+                .validateUpdate(subresource, old, old, ObjectValue.empty(), List.of()))
         .isEmpty();
   }
 

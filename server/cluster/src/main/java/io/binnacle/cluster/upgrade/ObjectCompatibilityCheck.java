@@ -110,7 +110,7 @@ final class ObjectCompatibilityCheck {
   }
 
   private static List<FieldError> updateErrors(ServedResource resource, ObjectValue object) {
-    return resource.validateUpdate(new ObjectUpdate("", object, object, object, object), List.of());
+    return resource.validateUpdate(ObjectUpdate.unchanged(object), List.of());
   }
 
   /// Omits the errors that the current version has too, except those of expressions: a version

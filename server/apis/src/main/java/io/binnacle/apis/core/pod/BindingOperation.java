@@ -4,9 +4,11 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
@@ -20,6 +22,7 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.write.CreateRequest;
+import io.binnacle.kernel.write.DirectUpdate;
 import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
@@ -72,13 +75,30 @@ final class BindingOperation implements Operation {
     }
     validate(binding);
     steps.validateUnstored(target.withName(name), options, binding);
-    ResourceDefinition pods = catalog.get().find(PODS).orElseThrow(ApiErrors::resourceNotServed);
-    store.update(
-        pods,
-        new ObjectKey(target.key().namespace(), name),
-        current -> assign(pods, current, name, binding, options.dryRun()),
-        target.request().deadline());
+    ServedResource pods = catalog.get().findServed(PODS).orElseThrow(ApiErrors::resourceNotServed);
+    DirectUpdate update = new DirectUpdate(pods);
+    Optional<ObjectVersion> written =
+        store.update(
+            pods.definition(),
+            new ObjectKey(target.key().namespace(), name),
+            current -> {
+              ObjectVersion pod = current.orElseThrow(() -> ApiErrors.notFound(PODS, name));
+              ObjectValue bound = assign(pods.definition(), pod.value(), name, binding);
+              return options.dryRun() ? new UpdateAction.None() : update.put(pod, bound);
+            },
+            target.request().deadline());
+    written.ifPresent(version -> update.recordStored(version, keepsPodValid(binding)));
     return rendering.creationStatus(format);
+  }
+
+  /// Whether the values that a binding copies to its pod are certainly valid there. Like upstream,
+  /// the server accepts bindings with invalid ones.
+  private static boolean keepsPodValid(ObjectValue binding) {
+    return NameRules.dnsSubdomain(binding.text("target", "name").orElse("")).isEmpty()
+        && binding.at("metadata", "annotations").isEmpty()
+        && ObjectMetaRules.labelErrors(
+                binding.object("metadata", "labels").orElse(ObjectValue.empty()))
+            .isEmpty();
   }
 
   private void validate(ObjectValue binding) {
@@ -104,14 +124,8 @@ final class BindingOperation implements Operation {
     }
   }
 
-  private UpdateAction assign(
-      ResourceDefinition pods,
-      Optional<ObjectVersion> current,
-      String name,
-      ObjectValue binding,
-      boolean dryRun) {
-    ObjectValue pod =
-        current.map(ObjectVersion::value).orElseThrow(() -> ApiErrors.notFound(PODS, name));
+  private ObjectValue assign(
+      ResourceDefinition pods, ObjectValue pod, String name, ObjectValue binding) {
     checkIdentity(pods, pod, binding);
     String node = pod.text("spec", "nodeName").orElse("");
     if (Metadata.isBeingDeleted(pod)) {
@@ -134,7 +148,7 @@ final class BindingOperation implements Operation {
     if (FeatureGate.POD_TOPOLOGY_LABELS_ADMISSION.isEnabledIn(features)) {
       bound = mergeMetadata(bound, binding, "labels");
     }
-    return dryRun ? new UpdateAction.None() : new UpdateAction.Put(withScheduledCondition(bound));
+    return withScheduledCondition(bound);
   }
 
   private static void checkIdentity(ResourceDefinition pods, ObjectValue pod, ObjectValue binding) {

@@ -70,6 +70,9 @@ final class ContainerStatusRules {
 
   private static void checkAllocated(
       ValidatedField statuses, ValidatedField containers, ValidatedField extendedClaim) {
+    if (statuses.items().stream().noneMatch(status -> status.field(ALLOCATED).isPresent())) {
+      return;
+    }
     String noClaim =
         statuses.features().version().isAtLeast(1, 37) ? NO_CLAIM : NO_CLAIM_UNTIL_1_36;
     Map<String, Predicate<String>> declaredBy = new HashMap<>();

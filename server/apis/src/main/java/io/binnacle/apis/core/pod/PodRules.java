@@ -34,6 +34,9 @@ final class PodRules implements KindRules {
     ValidatedField metadata = pod.field("metadata");
     AnnotationRules.checkValues(
         metadata.field("annotations"), spec, options.allowInvalidDeletionCost());
+    if (PodSpecRules.isKnownValid(pod)) {
+      return;
+    }
     PodSpecRules.check(
         spec, metadata.field("name").text(), AnnotationRules.isMirrorPod(metadata), options);
     if (spec.field("serviceAccountName").isEmpty()) {
@@ -53,38 +56,46 @@ final class PodRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField pod, ObjectValue old) {
     ValidatedField before = pod.other(old);
+    if (PodSpecRules.isKnownValid(pod)) {
+      AnnotationRules.checkValues(
+          pod.field("metadata", "annotations"), pod.field("spec"), hasInvalidDeletionCost(before));
+      checkAnnotationUpdate(pod, before);
+      return;
+    }
     PodValidationOptions options = PodValidationOptions.forPodUpdate(before);
     checkMetadataAndSpec(pod, options);
-    checkAnnotationUpdate(pod, before, options);
+    checkAnnotationUpdate(pod, before);
     PodUpdateRules.check(pod.field("spec"), before.field("spec"), options);
   }
 
-  private static void checkAnnotationUpdate(
-      ValidatedField pod, ValidatedField before, PodValidationOptions options) {
+  private static void checkAnnotationUpdate(ValidatedField pod, ValidatedField before) {
     AnnotationRules.checkUpdate(
         pod.field("metadata", "annotations"),
         before.field("metadata", "annotations"),
         pod.field("spec"),
-        options.allowInvalidDeletionCost());
+        hasInvalidDeletionCost(before));
+  }
+
+  private static boolean hasInvalidDeletionCost(ValidatedField pod) {
+    return !AnnotationRules.hasValidDeletionCost(pod.field("metadata"));
   }
 
   @Override
   public void validateSubresourceUpdate(String subresource, ValidatedField pod, ObjectValue old) {
     ValidatedField before = pod.other(old);
-    PodValidationOptions options = PodValidationOptions.forPodUpdate(before);
     switch (subresource) {
       case "ephemeralcontainers" -> {
         if (AnnotationRules.isMirrorPod(before.field("metadata"))) {
           pod.reportForbidden("static pods do not support ephemeral containers");
           return;
         }
-        checkMetadataAndSpec(pod, options);
-        checkAnnotationUpdate(pod, before, options);
+        checkMetadataAndSpec(pod, PodValidationOptions.forPodUpdate(before));
+        checkAnnotationUpdate(pod, before);
         PodUpdateRules.checkEphemeralContainers(pod.field("spec"), before.field("spec"));
       }
-      case "resize" -> PodResizeRules.check(pod, before, options);
+      case "resize" -> PodResizeRules.check(pod, before, PodValidationOptions.forPodUpdate(before));
       case "status" -> {
-        checkAnnotationUpdate(pod, before, options);
+        checkAnnotationUpdate(pod, before);
         PodStatusRules.check(pod, before);
       }
       default -> {}

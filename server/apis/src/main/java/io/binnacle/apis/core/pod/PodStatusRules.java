@@ -42,7 +42,7 @@ final class PodStatusRules {
       qosClass.reportInvalidString("field is immutable");
     }
     for (String list : List.of("containers", "initContainers")) {
-      String statuses = list.replaceFirst("s$", "Statuses"); // E.g. `containerStatuses`.
+      String statuses = list.equals("containers") ? "containerStatuses" : "initContainerStatuses";
       checkTransitions(
           status.field(statuses), old.field("status", statuses), list, old.field("spec"));
     }
@@ -103,7 +103,7 @@ final class PodStatusRules {
   ///   containers, which never restart
   private static void checkTransitions(
       ValidatedField now, ValidatedField old, String list, ValidatedField spec) {
-    if (!list.isEmpty() && mayRestartAllContainers(spec)) {
+    if (old.isEmpty() || (!list.isEmpty() && mayRestartAllContainers(spec))) {
       return;
     }
     List<ValidatedField> before = old.items();
@@ -165,6 +165,9 @@ final class PodStatusRules {
   }
 
   private static void checkAddresses(ValidatedField addresses, ValidatedField old) {
+    if (addresses.isEmpty()) {
+      return;
+    }
     List<String> stored = new ArrayList<>();
     old.items().forEach(address -> stored.add(address.field("ip").text()));
     boolean hasIpv4 = false;

@@ -37,7 +37,11 @@ public final class AnnotationRules {
 
   /// Whether a pod is the mirror pod of a static pod.
   public static boolean isMirrorPod(ValidatedField metadata) {
-    return metadata.field("annotations").entry(MIRROR).isPresent();
+    return mirrorAnnotation(metadata).isPresent();
+  }
+
+  static ValidatedField mirrorAnnotation(ValidatedField metadata) {
+    return metadata.field("annotations").entry(MIRROR);
   }
 
   /// Validates the values of annotations that configure a pod. With `allowInvalidCost`, accepts an
@@ -67,7 +71,7 @@ public final class AnnotationRules {
   }
 
   /// Whether the annotation `pod-deletion-cost`, if there is one, is an integer.
-  static boolean hasValidDeletionCost(ValidatedField metadata) {
+  public static boolean hasValidDeletionCost(ValidatedField metadata) {
     return hasValidCost(metadata.field("annotations"));
   }
 

@@ -134,8 +134,8 @@ public final class ContainerRules {
     container.field("image").requireNonEmpty();
     ValidatedField message = container.field("terminationMessagePolicy");
     message.checkRequiredEnum(List.of("File", "FallbackToLogsOnError"));
-    checkPorts(container.field("ports"));
-    EnvironmentRules.checkVariables(container.field("env"));
+    container.field("ports").checkUnlessKnownValid(ContainerRules::checkPorts);
+    container.field("env").checkUnlessKnownValid(EnvironmentRules::checkVariables);
     EnvironmentRules.checkEnvFrom(container.field("envFrom"));
     MountRules.checkMounts(container, pod.volumes());
     MountRules.checkDevices(container, pod.volumes());

@@ -16,7 +16,21 @@ public final class PodSpecRules {
 
   /// Validates the specification in a pod template.
   static void checkInTemplate(ValidatedField spec, PodValidationOptions options) {
-    check(spec, "", /* mirror= */ false, options);
+    if (!spec.isKnownValid()) {
+      check(spec, "", /* mirror= */ false, options);
+    }
+  }
+
+  /// Whether [#check] has accepted the specification of a pod, and the metadata that it depends on.
+  public static boolean isKnownValid(ValidatedField pod) {
+    ValidatedField spec = pod.field("spec");
+    ValidatedField metadata = pod.field("metadata");
+    return spec.isKnownValid()
+        && AnnotationRules.mirrorAnnotation(metadata).isAsInValidObject()
+        // The name is part of the names of PVCs for ephemeral volumes.
+        && (metadata.field("name").isKnownValid()
+            || spec.field("volumes").items().stream()
+                .noneMatch(volume -> volume.field("ephemeral").isPresent()));
   }
 
   /// @param podName the pod's name; empty in a template
@@ -51,10 +65,12 @@ public final class PodSpecRules {
         spec.field("dnsPolicy"), "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None");
     SelectorRules.checkLabels(spec.field("nodeSelector"));
     SecurityContextRules.checkPod(spec, options);
-    AffinityRules.check(spec.field("affinity"), options);
+    spec.field("affinity")
+        .checkUnlessKnownValid(affinity -> AffinityRules.check(affinity, options));
     DnsRules.checkConfig(spec.field("dnsConfig"), spec.field("dnsPolicy").is("None"));
     checkGates(spec);
-    TopologySpreadRules.check(spec.field("topologySpreadConstraints"), options);
+    spec.field("topologySpreadConstraints")
+        .checkUnlessKnownValid(constraints -> TopologySpreadRules.check(constraints, options));
     WindowsRules.checkHostProcesses(spec);
     if (!hostUsers) {
       checkUserNamespace(spec, options);
@@ -152,7 +168,9 @@ public final class PodSpecRules {
   }
 
   private static void checkScheduling(ValidatedField spec, PodValidationOptions options) {
-    TolerationRules.check(spec.field("tolerations"), options.allowLtAndGtTolerations());
+    spec.field("tolerations")
+        .checkUnlessKnownValid(
+            tolerations -> TolerationRules.check(tolerations, options.allowLtAndGtTolerations()));
     DnsRules.checkHostAliases(spec.field("hostAliases"));
     checkSubdomain(spec.field("priorityClassName"));
     spec.field("runtimeClassName").checkIfPresent(NameRules::dnsSubdomain);

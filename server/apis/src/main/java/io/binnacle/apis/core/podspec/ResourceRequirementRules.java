@@ -25,7 +25,10 @@ public final class ResourceRequirementRules {
   /// @param claims the names of the pod's resource claims
   static void checkContainer(
       ValidatedField requirements, Set<String> claims, PodValidationOptions options) {
-    check(requirements, ResourceRules::checkContainerResourceName, claims, options);
+    // Only claims refer to other fields of the pod.
+    if (requirements.field("claims").isPresent() || !requirements.isKnownValid()) {
+      check(requirements, ResourceRules::checkContainerResourceName, claims, options);
+    }
   }
 
   /// Validates the overhead of a pod as if it were limits of a container.

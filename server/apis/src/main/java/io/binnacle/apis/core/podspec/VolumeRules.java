@@ -99,17 +99,17 @@ final class VolumeRules {
       ValidatedField volume, String podName, PodValidationOptions options) {
     boolean found = false;
     for (String kind : SOURCES) {
-      ValidatedField source = volume.field(kind);
-      if (!source.isPresent()) {
+      if (!volume.object().has(kind)) {
         continue;
       }
+      ValidatedField source = volume.field(kind);
       if (found) {
         volume
             .field(MISSPELLED.getOrDefault(kind, kind))
             .reportForbidden("may not specify more than 1 volume type");
       } else {
         found = true;
-        checkSourceOfKind(kind, source, options);
+        source.checkUnlessKnownValid(changed -> checkSourceOfKind(kind, changed, options));
         if (kind.equals("ephemeral")) {
           checkClaimName(volume, podName);
         }

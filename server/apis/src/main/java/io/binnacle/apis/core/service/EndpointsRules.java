@@ -13,7 +13,7 @@ final class EndpointsRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     boolean allowLoopback = AddressRules.belongToApiServers(object);
-    object.field("subsets").items().forEach(subset -> checkSubset(subset, allowLoopback));
+    object.field("subsets").items().forEach(subset -> checkSubset(object, subset, allowLoopback));
   }
 
   /// Validates the subsets only if they changed, so that invalid addresses that are already stored
@@ -25,14 +25,17 @@ final class EndpointsRules implements KindRules {
     }
   }
 
-  private static void checkSubset(ValidatedField subset, boolean allowLoopback) {
-    List<ValidatedField> ready = subset.field("addresses").items();
-    List<ValidatedField> notReady = subset.field("notReadyAddresses").items();
+  private static void checkSubset(
+      ValidatedField object, ValidatedField subset, boolean allowLoopback) {
+    ValidatedField ready = subset.field("addresses");
+    ValidatedField notReady = subset.field("notReadyAddresses");
     if (ready.isEmpty() && notReady.isEmpty()) {
       subset.reportRequired("must specify `addresses` or `notReadyAddresses`");
     }
-    ready.forEach(address -> checkAddress(address, allowLoopback));
-    notReady.forEach(address -> checkAddress(address, allowLoopback));
+    for (ValidatedField list : List.of(ready, notReady)) {
+      AddressRules.endpointsToCheck(object, list)
+          .forEach(address -> checkAddress(address, allowLoopback));
+    }
     List<ValidatedField> ports = subset.field("ports").items();
     ports.forEach(port -> checkPort(port, ports.size() > 1));
   }

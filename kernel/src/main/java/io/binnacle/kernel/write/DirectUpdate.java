@@ -1,0 +1,46 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.spi.value.ObjectValue;
+
+/// An update that the server makes without [ObjectWriter], such as a binding. Passes on what is
+/// known of the stored version, so that the next update need not process the whole object. Confined
+/// to the request's thread.
+public final class DirectUpdate {
+  private final ServedResource resource;
+  private KnownObject known = KnownObject.NONE;
+
+  public DirectUpdate(ServedResource resource) {
+    this.resource = resource;
+  }
+
+  /// Returns the action that stores a changed object, with its fields in their normal order.
+  public UpdateAction put(ObjectVersion current, ObjectValue changed) {
+    if (resource.goType().isEmpty()) {
+      return new UpdateAction.Put(changed);
+    }
+    known = KnownObjects.ifParsed(resource, current);
+    try {
+      NormalizedObject decoded = resource.decode(changed, known.complete());
+      // Keeps the fields that a server with another schema has written.
+      return new UpdateAction.Put(decoded.unknownFields().isEmpty() ? decoded.object() : changed);
+    } catch (IllTypedException illTyped) {
+      return new UpdateAction.Put(changed);
+    }
+  }
+
+  /// Records the version that the store has returned.
+  ///
+  /// @param isChangeValid whether validation would accept the values that changed
+  public void recordStored(ObjectVersion version, boolean isChangeValid) {
+    KnownObjects.recordStored(resource, version, known);
+    if (known.isValid() && isChangeValid && version.isComplete(resource)) {
+      version.markValid(resource);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.value.Subtrees;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.spi.value.ObjectValue;
+import java.lang.ref.WeakReference;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds the [KnownObject] for a write, and records what writes have established about the versions
+/// that they stored. Thread-safe.
+public final class KnownObjects {
+  /// More than the number of workloads for which controllers create pods at the same time.
+  private static final int MAX_NAME_PREFIXES = 256;
+
+  private final ObjectStore store;
+
+  /// The object that was last created with each `generateName`, such as a pod of a ReplicaSet.
+  private final Map<String, WeakReference<ObjectVersion>> lastCreated =
+      Collections.synchronizedMap(new LruMap<>(MAX_NAME_PREFIXES));
+
+  public KnownObjects(ObjectStore store) {
+    this.store = store;
+  }
+
+  /// Returns an object that probably resembles a submitted one: the cached version of the object in
+  /// the path, or else the last one that was created with the same `generateName`. Never parses.
+  KnownObject similarTo(RequestTarget target, ObjectValue submitted) {
+    if (target.request().name().isEmpty()) {
+      return createdLike(target.resource(), submitted);
+    }
+    return store
+        .cachedReadable(target.definition(), target.key())
+        .map(version -> ifParsed(target.resource(), version))
+        .orElse(KnownObject.NONE);
+  }
+
+  /// Returns the object that was last created with the same `generateName`.
+  KnownObject createdLike(ServedResource resource, ObjectValue submitted) {
+    String prefix = Metadata.text(submitted, "generateName");
+    WeakReference<ObjectVersion> last = prefix.isEmpty() ? null : lastCreated.get(prefix);
+    ObjectVersion version = last == null ? null : last.get();
+    return version == null ? KnownObject.NONE : ifParsed(resource, version);
+  }
+
+  /// Returns what is known of a stored version whose value is in memory.
+  static KnownObject ifParsed(ServedResource resource, ObjectVersion version) {
+    Optional<ObjectValue> value =
+        version.isComplete(resource) ? version.valueIfParsed() : Optional.empty();
+    return value.map(parsed -> of(resource, version, parsed)).orElse(KnownObject.NONE);
+  }
+
+  /// Returns what is known of a stored version, after checking it unless this process has done so.
+  ///
+  /// @param value the value of `version`
+  static KnownObject of(ServedResource resource, ObjectVersion version, ObjectValue value) {
+    ObjectValue object = withoutResourceVersion(value);
+    if (!version.isComplete(resource)) {
+      if (!resource.isComplete(object, ObjectValue.empty())) {
+        return KnownObject.NONE;
+      }
+      version.markComplete(resource);
+    }
+    return new KnownObject(object, version.isValid(resource));
+  }
+
+  /// Records a version that a creation has stored, as [#recordStored] does.
+  void recordCreated(ServedResource resource, ObjectVersion version, KnownObject written) {
+    recordStored(resource, version, written);
+    String prefix = Metadata.text(written.complete(), "generateName");
+    if (!prefix.isEmpty()) {
+      lastCreated.put(prefix, new WeakReference<>(version));
+    }
+  }
+
+  /// Records the version that a write has returned. It may differ from the object that was passed
+  /// to the store, for example after a conversion.
+  static void recordStored(ServedResource resource, ObjectVersion version, KnownObject written) {
+    Optional<ObjectValue> value = version.valueIfParsed();
+    if (value.isEmpty() || written.complete().isEmpty()) {
+      return;
+    }
+    ObjectValue known = withoutResourceVersion(written.complete());
+    ObjectValue stored = Subtrees.share(withoutResourceVersion(value.get()), known);
+    if (resource.isComplete(stored, known)) {
+      version.markComplete(resource);
+      if (written.isValid() && Subtrees.isSame(stored, known)) {
+        version.markValid(resource);
+      }
+    }
+  }
+
+  /// A stored value has its resourceVersion last in its metadata, which is not the normal order.
+  private static ObjectValue withoutResourceVersion(ObjectValue object) {
+    return object.withoutAt("metadata", "resourceVersion");
+  }
+}

@@ -1,0 +1,17 @@
+package io.binnacle.apimachinery.schema;
+
+import io.binnacle.spi.value.ObjectValue;
+
+/// An object that this process has checked under the [ObjectCompleter] of a write, so that the
+/// write can skip the subtrees that it shares with it.
+///
+/// @param complete an object that is [complete][ObjectCompleter#isComplete]; empty if none is known
+/// @param isValid whether validation has accepted each of its subtrees
+public record KnownObject(ObjectValue complete, boolean isValid) {
+  public static final KnownObject NONE = new KnownObject(ObjectValue.empty(), /* isValid= */ false);
+
+  /// Returns the object if it is known to be valid; otherwise an empty one.
+  public ObjectValue valid() {
+    return isValid ? complete : ObjectValue.empty();
+  }
+}

@@ -1,0 +1,70 @@
+package io.binnacle.apimachinery.schema;
+
+import io.binnacle.apimachinery.value.Subtrees;
+import io.binnacle.spi.value.ObjectValue;
+
+/// The passes that one attempt to write makes over its object. Each pass remembers an object that
+/// it leaves unchanged, and skips the subtrees that its input shares with it. Confined to the
+/// request's thread.
+public final class ObjectPasses {
+  private final ObjectCompleter completer;
+  private final KnownObject known;
+
+  /// The object whose subtrees the results share: the stored one if there is one.
+  private final ObjectValue model;
+
+  private ObjectValue normalized;
+  private ObjectValue defaulted;
+  private ObjectValue roundTripped;
+
+  /// @param old the stored object; empty on creation
+  /// @param decoded an object that is known to be normalized; may be empty
+  public ObjectPasses(
+      ObjectCompleter completer, KnownObject known, ObjectValue old, ObjectValue decoded) {
+    this.completer = completer;
+    this.known = known;
+    this.model = old.isEmpty() ? known.complete() : old;
+    this.normalized = decoded.isEmpty() ? known.complete() : Subtrees.share(decoded, model);
+    this.defaulted = known.complete();
+    this.roundTripped = known.complete();
+  }
+
+  /// Returns an object whose subtrees need no validation; empty if there is none.
+  public ObjectValue valid() {
+    return known.valid();
+  }
+
+  public ObjectValue normalize(ObjectValue object) {
+    normalized = Subtrees.share(completer.normalize(object, normalized), model);
+    return normalized;
+  }
+
+  public ObjectValue withDefaults(ObjectValue object) {
+    ObjectValue shared = Subtrees.share(object, model);
+    ObjectValue result = completer.withDefaults(shared, defaulted);
+    if (!Subtrees.isSame(result, shared)) {
+      // The result is not remembered: the default of a field may give rise to one in its parent.
+      return Subtrees.share(result, model);
+    }
+    defaulted = result;
+    return result;
+  }
+
+  public ObjectValue afterStorage(ObjectValue object) {
+    ObjectValue result = completer.afterStorage(object, roundTripped);
+    if (!Subtrees.isSame(result, object)) {
+      return Subtrees.share(result, model);
+    }
+    roundTripped = result;
+    return result;
+  }
+
+  /// Returns the most recent object that all passes leave unchanged.
+  ///
+  /// @param valid an object that is known to be valid; may be empty
+  public KnownObject result(ObjectValue valid) {
+    return Subtrees.isSame(normalized, defaulted) && Subtrees.isSame(normalized, roundTripped)
+        ? new KnownObject(normalized, Subtrees.isSame(normalized, valid))
+        : known;
+  }
+}
