@@ -1,17 +1,13 @@
 package io.binnacle.kernel.strategy;
 
+import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.apimachinery.value.ObjectValues;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /// The settings of a kind's strategy: upstream's `create`, `update` and `delete` strategies as
 /// data. Immutable.
@@ -182,8 +178,8 @@ public record KindTraits(
       String[] steps = path.toArray(String[]::new);
       boolean same =
           has(StrategyOption.EMPTY_DIFFERS_FROM_ABSENT)
-              ? reflectDeepEqual(object.at(steps), old.at(steps))
-              : semanticDeepEqual(object.at(steps), old.at(steps));
+              ? DeepEquality.reflectDeepEqual(object.at(steps), old.at(steps))
+              : DeepEquality.semanticDeepEqual(object.at(steps), old.at(steps));
       if (!same) {
         long next = old.integer("metadata", "generation").orElse(0L) + 1;
         return object.withAt(NumberValue.of(next), "metadata", "generation");
@@ -234,61 +230,5 @@ public record KindTraits(
       metadata = ObjectValues.copyMember(metadata, before, name);
     }
     return object.with("metadata", metadata);
-  }
-
-  /// Compares as Go's `Semantic.DeepEqual` does: an absent value equals null and an empty one. In
-  /// nested values, null equals an empty value too, since Go writes either.
-  public static boolean semanticDeepEqual(Optional<Value> one, Optional<Value> other) {
-    return areEqual(
-        one.orElse(NullValue.NULL), other.orElse(NullValue.NULL), KindTraits::isEmptyOrNull);
-  }
-
-  /// Compares as Go's `reflect.DeepEqual` does: an absent value equals null, but not an empty list
-  /// or map.
-  private static boolean reflectDeepEqual(Optional<Value> one, Optional<Value> other) {
-    return areEqual(
-        one.orElse(NullValue.NULL), other.orElse(NullValue.NULL), NullValue.NULL::equals);
-  }
-
-  /// @param empty whether a value counts as absent; all such values are equal
-  private static boolean areEqual(Value one, Value other, Predicate<Value> empty) {
-    if (one.equals(other) || (empty.test(one) && empty.test(other))) {
-      return true;
-    }
-    if (one instanceof ObjectValue object && other instanceof ObjectValue another) {
-      return haveEqualMembers(object, another, empty);
-    }
-    return one instanceof ListValue list
-        && other instanceof ListValue another
-        && haveEqualItems(list, another, empty);
-  }
-
-  // Values may be nested a thousand levels deep, so each level must use little of the stack.
-
-  private static boolean haveEqualMembers(
-      ObjectValue one, ObjectValue other, Predicate<Value> empty) {
-    boolean same = one.size() == other.size();
-    for (int i = 0; i < one.size() && same; i++) {
-      Optional<Value> another = other.get(one.nameAt(i));
-      same = another.isPresent() && areEqual(one.valueAt(i), another.get(), empty);
-    }
-    return same;
-  }
-
-  private static boolean haveEqualItems(ListValue one, ListValue other, Predicate<Value> empty) {
-    boolean same = one.size() == other.size();
-    for (int i = 0; i < one.size() && same; i++) {
-      same = areEqual(one.get(i), other.get(i), empty);
-    }
-    return same;
-  }
-
-  private static boolean isEmptyOrNull(Value value) {
-    return switch (value) {
-      case ObjectValue object -> object.isEmpty();
-      case ListValue list -> list.isEmpty();
-      case NullValue _ -> true;
-      default -> false;
-    };
   }
 }

@@ -608,9 +608,9 @@ public final class ValidatedField {
   }
 
   /// Whether a value equals the stored one. An absent value equals an empty list or map, but not
-  /// inside of other values, unlike in `KindTraits.semanticDeepEqual`. That makes no difference for
-  /// immutable fields: they are strings and selectors, which can be written in only one way, or raw
-  /// JSON, which Go compares byte by byte.
+  /// inside of other values, unlike in `DeepEquality.semanticDeepEqual`. That makes no difference
+  /// for immutable fields: they are strings and selectors, which can be written in only one way, or
+  /// raw JSON, which Go compares byte by byte.
   private static boolean equalsStored(Optional<Value> current, Optional<Value> stored) {
     return current
         .filter(v -> !isEmptyCollection(v))

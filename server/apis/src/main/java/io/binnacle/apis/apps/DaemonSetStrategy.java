@@ -1,6 +1,7 @@
 package io.binnacle.apis.apps;
 
 import io.binnacle.apimachinery.error.GoInteger;
+import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
@@ -37,7 +38,7 @@ record DaemonSetStrategy(KindTraits traits) implements Strategy {
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
     long count = templateGeneration(old).orElse(1L);
     boolean same =
-        KindTraits.semanticDeepEqual(object.at("spec", "template"), old.at("spec", "template"));
+        DeepEquality.semanticDeepEqual(object.at("spec", "template"), old.at("spec", "template"));
     ObjectValue updated =
         object.withAt(Value.of(Long.toString(same ? count : count + 1)), TEMPLATE_GENERATION);
     return traits.raiseGeneration(traits.keepStatus(updated, old), old);

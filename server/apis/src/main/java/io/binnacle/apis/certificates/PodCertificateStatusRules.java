@@ -3,8 +3,8 @@ package io.binnacle.apis.certificates;
 import static io.binnacle.apis.certificates.PodCertificateRequestRules.reportWithoutValue;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.apis.validation.ConditionRules;
-import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ final class PodCertificateStatusRules {
   }
 
   static boolean isUnchanged(ObjectValue request, ObjectValue old) {
-    return KindTraits.semanticDeepEqual(request.get("status"), old.get("status"));
+    return DeepEquality.semanticDeepEqual(request.get("status"), old.get("status"));
   }
 
   static void check(ValidatedField request, ObjectValue old, Instant now) {

@@ -1,5 +1,6 @@
 package io.binnacle.apis.discovery;
 
+import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
@@ -26,7 +27,7 @@ record EndpointSliceStrategy(KindTraits traits) implements Strategy {
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
     ObjectValue slice = traits.raiseGeneration(traits.keepStatus(object, old), old);
-    if (KindTraits.semanticDeepEqual(object.get("endpoints"), old.get("endpoints"))) {
+    if (DeepEquality.semanticDeepEqual(object.get("endpoints"), old.get("endpoints"))) {
       return slice;
     }
     Set<String> storedNodes = new HashSet<>();

@@ -2,7 +2,7 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.model.ObjectKey;
@@ -83,7 +83,8 @@ final class ResourceClaimStatusAuthorization {
     List<Need> needs = new ArrayList<>();
     String verb = context.verb();
     if (!Stream.of("allocation", "reservedFor")
-        .allMatch(f -> KindTraits.semanticDeepEqual(claim.at("status", f), old.at("status", f)))) {
+        .allMatch(
+            f -> DeepEquality.semanticDeepEqual(claim.at("status", f), old.at("status", f)))) {
       needs.add(
           new Need(
               "status.allocation",

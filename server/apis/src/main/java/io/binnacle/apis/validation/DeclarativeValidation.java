@@ -3,7 +3,7 @@ package io.binnacle.apis.validation;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,7 +52,7 @@ public final class DeclarativeValidation {
   public static boolean isNewOrChanged(
       ValidatedField object, Optional<ObjectValue> old, String... path) {
     return old.isEmpty()
-        || !KindTraits.semanticDeepEqual(object.field(path).value(), old.get().at(path));
+        || !DeepEquality.semanticDeepEqual(object.field(path).value(), old.get().at(path));
   }
 
   /// Checks that an update does not change a field, which may be absent.
