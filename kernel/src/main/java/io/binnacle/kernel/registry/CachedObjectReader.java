@@ -39,6 +39,9 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private static final long MAX_DELIVERY_SECONDS = 5;
   private static final long MAX_CLOSE_SECONDS = 3;
 
+  /// Limits how long the first change of a batch waits for the last one.
+  private static final int EVENTS_PER_BATCH = 128;
+
   private final Supplier<ResourceCatalog> catalog;
   private final ServerTime time;
   private final ReentrantLock lock = new ReentrantLock();
@@ -387,9 +390,16 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     /// Passes all events that wait on to the observer.
     private void deliver(ObjectStore loaded, Watcher watcher, boolean first) {
       Watcher.Batch batch = watcher.take(Integer.MAX_VALUE);
-      for (int i = 0; i < batch.events().size() && !isEnded(); i++) {
-        CooperativeYield.giveWayAt(i);
-        notifyObserver(batch.events().get(i));
+      List<WatchEvent> events = batch.events();
+      for (int from = 0; from < events.size() && !isEnded(); from += EVENTS_PER_BATCH) {
+        List<WatchEvent> part =
+            events.subList(from, Math.min(from + EVENTS_PER_BATCH, events.size()));
+        if (observer instanceof ObjectHandleObserver informer) {
+          informer.inBatch(() -> part.forEach(this::notifyObserver));
+        } else {
+          part.forEach(this::notifyObserver);
+        }
+        CooperativeYield.giveWayAt(from + part.size() - 1);
       }
       if (isEnded()) {
         return;
@@ -442,6 +452,9 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     }
 
     private void notifyObserver(WatchEvent event) {
+      if (isEnded()) {
+        return;
+      }
       ObjectVersion object = event.object();
       if (event.type() == WatchEvent.Type.DELETED) {
         observer.removed(object.key());

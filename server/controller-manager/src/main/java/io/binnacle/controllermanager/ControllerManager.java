@@ -27,6 +27,7 @@ public final class ControllerManager {
   private final Map<String, List<EnabledController>> controllersByLease = new LinkedHashMap<>();
   private final Map<String, ControllerLease> leases = new LinkedHashMap<>();
   private final Map<String, ControllerRunner> runnersByName = new ConcurrentHashMap<>();
+  private final ControllerStarts controllerStarts;
   private final SharedInformerFactory informers;
   private final EventRecorder events;
 
@@ -40,7 +41,9 @@ public final class ControllerManager {
     this.dependencies = dependencies;
     this.leadership = leadership;
     this.candidate = candidate;
-    this.informers = new SharedInformerFactory(dependencies.informerSource());
+    this.controllerStarts = new ControllerStarts(controllers.size());
+    this.informers =
+        new SharedInformerFactory(dependencies.informerSource(), controllerStarts::awaitSubscribed);
     this.events = new EventRecorder(dependencies.time(), identity);
     for (EnabledController controller : controllers) {
       controllersByLease
@@ -126,14 +129,17 @@ public final class ControllerManager {
             leadership,
             term -> {
               informers.retain();
+              controllers.forEach(controller -> controllerStarts.begin(controller.name()));
               for (EnabledController controller : controllers) {
                 ControllerRunner instance =
-                    new ControllerRunner(controller, dependencies, informers, events, term);
+                    new ControllerRunner(
+                        controller, dependencies, informers, controllerStarts, events, term);
                 runnersByName.put(controller.name(), instance);
                 starts.put(instance, startThread(controller.name(), instance::start));
               }
             },
             () -> {
+              controllers.forEach(controller -> controllerStarts.end(controller.name()));
               stopControllers(starts);
               starts.clear();
               controllers.forEach(controller -> runnersByName.remove(controller.name()));

@@ -37,6 +37,7 @@ final class ControllerRunner {
   private final EnabledController enabled;
   private final ControllerDependencies dependencies;
   private final SharedInformerFactory informers;
+  private final ControllerStarts starts;
   private final EventRecorder events;
   private final Term term;
 
@@ -55,11 +56,13 @@ final class ControllerRunner {
       EnabledController enabled,
       ControllerDependencies dependencies,
       SharedInformerFactory informers,
+      ControllerStarts starts,
       EventRecorder events,
       Term term) {
     this.enabled = enabled;
     this.dependencies = dependencies;
     this.informers = informers;
+    this.starts = starts;
     this.events = events;
     this.term = term;
   }
@@ -80,6 +83,8 @@ final class ControllerRunner {
             .addKeyValue("controller", enabled.name())
             .addKeyValue("cause", e.toString())
             .log("cannot start a controller; retrying");
+      } finally {
+        starts.subscribed(enabled.name());
       }
       dependencies.time().pause(RESTART_DELAY);
     }
@@ -139,6 +144,7 @@ final class ControllerRunner {
             .subscriptions()
             .add(useInformer(usedInformers, trigger.resource()).subscribe(trigger.keys(), queue));
       }
+      starts.subscribed(enabled.name());
       awaitSync(usedInformers);
       enabled
           .onStarted()

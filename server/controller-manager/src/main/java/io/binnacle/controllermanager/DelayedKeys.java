@@ -106,12 +106,14 @@ final class DelayedKeys {
     }
   }
 
-  void remove(ObjectKey key) {
+  /// @return whether the key was delayed
+  boolean remove(ObjectKey key) {
     Delayed removed = byKey.remove(key);
     if (removed != null) {
       timelineOf(removed).entries.remove(removed);
       briefKeys -= removed.brief() ? 1 : 0;
     }
+    return removed != null;
   }
 
   private Timeline timelineOf(Delayed entry) {

@@ -14,13 +14,17 @@ import java.util.function.BiFunction;
 final class SharedInformerFactory {
   private final BiFunction<GroupVersionResource, Observer, Following> source;
   private final Map<GroupVersionResource, Entry> entries = new HashMap<>();
+  private final Runnable awaitListeners;
   private int users;
 
   private record Entry(SharedInformer informer, Following following) {}
 
   /// @param source reports the objects of a resource and their changes, as [ObjectReader#follow];
   ///   the resource need not be served yet
-  SharedInformerFactory(BiFunction<GroupVersionResource, Observer, Following> source) {
+  /// @param awaitListeners waits for the controllers that are about to add indexes and triggers
+  SharedInformerFactory(
+      BiFunction<GroupVersionResource, Observer, Following> source, Runnable awaitListeners) {
+    this.awaitListeners = awaitListeners;
     this.source = source;
   }
 
@@ -41,7 +45,7 @@ final class SharedInformerFactory {
   synchronized SharedInformer get(GroupVersionResource resource) {
     Entry entry = entries.get(resource);
     if (entry == null) {
-      SharedInformer informer = new SharedInformer(resource);
+      SharedInformer informer = new SharedInformer(resource, awaitListeners);
       entry = new Entry(informer, source.apply(resource, informer));
       entries.put(resource, entry);
     }

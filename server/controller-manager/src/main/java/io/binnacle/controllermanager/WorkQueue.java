@@ -9,19 +9,18 @@ import io.binnacle.spi.model.ObjectKey;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /// The queue of keys that a controller must reconcile, like client-go's rate-limited work queue. It
 /// has each key at most once, and no two workers get the same key at a time. No thread waits for
-/// keys: the queue signals when one is ready. Thread-safe.
+/// keys: the queue signals when one is ready. [ReadyKeys] defines their order. Thread-safe.
 final class WorkQueue implements ReconcileQueue, TimedWork {
   private static final Duration FIRST_RETRY = Duration.ofMillis(5);
 
@@ -33,13 +32,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   private final ServerTime time;
   private final Recorder metrics;
 
-  /// The keys that wait for a worker, with the time at which they were added.
-  private final LinkedHashMap<ObjectKey, Long> waiting = new LinkedHashMap<>();
-
-  /// Those of the waiting keys that go first.
-  private final LinkedHashSet<ObjectKey> urgent = new LinkedHashSet<>();
-
-  private final Predicate<ObjectKey> isUrgent;
+  private final ReadyKeys ready;
 
   /// The keys that workers have, with the time at which they took them.
   private final Map<ObjectKey, Long> running = new HashMap<>();
@@ -62,7 +55,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   /// @param time by which keys become due
   /// @param isUrgent selects the keys that go before all others; must not throw
   WorkQueue(Recorder metrics, ServerTime time, Predicate<ObjectKey> isUrgent) {
-    this.isUrgent = isUrgent;
+    this.ready = new ReadyKeys(isUrgent);
     this.metrics = metrics;
     this.time = time;
     this.delayed = new DelayedKeys(time, this);
@@ -82,8 +75,18 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     }
   }
 
+  /// Sets how many keys are reconciled at the same time, which limits those from the backlog.
+  void setWorkers(int workers) {
+    lock.lock();
+    try {
+      ready.setWorkers(workers);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void signalIfReady() {
-    if (!waiting.isEmpty()) {
+    if (ready.hasNext()) {
       signal.run();
     }
   }
@@ -98,27 +101,48 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     }
   }
 
-  private void addLocked(ObjectKey key) {
-    delayed.remove(key);
-    if (closed || waiting.containsKey(key)) {
-      return;
-    }
-    if (running.containsKey(key)) {
-      if (addedWhileRunning.add(key)) {
-        metrics.countAddition();
-      }
-      return;
-    }
-    metrics.countAddition();
-    addWaiting(key);
+  /// Adds the keys for a batch of changes, with one signal.
+  void addAll(List<ObjectKey> keys) {
+    addBatch(keys, this::addChanged);
   }
 
-  private void addWaiting(ObjectKey key) {
-    waiting.put(key, time.nanoTime());
-    if (isUrgent.test(key)) {
-      urgent.add(key);
+  /// Adds the keys for objects that existed when the controller started. They wait behind the keys
+  /// of changes, until they change themselves.
+  void addToBacklog(List<ObjectKey> keys) {
+    addBatch(keys, this::addExisting);
+  }
+
+  private void addBatch(List<ObjectKey> keys, ObjLongConsumer<ObjectKey> adder) {
+    lock.lock();
+    try {
+      long now = time.nanoTime();
+      for (ObjectKey key : keys) {
+        adder.accept(key, now);
+      }
+      signalIfReady();
+    } finally {
+      lock.unlock();
     }
-    signal.run();
+  }
+
+  private void addLocked(ObjectKey key) {
+    addChanged(key, time.nanoTime());
+    signalIfReady();
+  }
+
+  private void addChanged(ObjectKey key, long now) {
+    delayed.remove(key);
+    if (!closed && (running.containsKey(key) ? addedWhileRunning.add(key) : ready.add(key, now))) {
+      metrics.countAddition();
+    }
+  }
+
+  private void addExisting(ObjectKey key, long now) {
+    if (running.containsKey(key)) {
+      addChanged(key, now);
+    } else if (!closed && ready.addToBacklog(key, now)) {
+      metrics.countAddition();
+    }
   }
 
   @Override
@@ -136,7 +160,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     try {
       if (!delay.isPositive()) {
         addLocked(key);
-      } else if (!closed && !waiting.containsKey(key)) {
+      } else if (!closed && !ready.isWaitingAhead(key)) {
         long now = time.nanoTime();
         delayed.add(key, now, delay, periodic);
         delayed.update(now, this::addLocked);
@@ -154,16 +178,30 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
       long now = time.nanoTime();
       // Under load, the thread of a timer may get its turn long after the workers.
       delayed.update(now, this::addLocked);
-      if (waiting.isEmpty()) {
+      Optional<Map.Entry<ObjectKey, Long>> next = ready.take();
+      if (next.isEmpty()) {
         return Optional.empty();
       }
-      ObjectKey first = urgent.isEmpty() ? waiting.firstEntry().getKey() : urgent.removeFirst();
-      long added = Objects.requireNonNull(waiting.remove(first));
-      running.put(first, now);
+      ObjectKey key = next.get().getKey();
+      running.put(key, now);
       takenKeys++;
-      metrics.recordWait(Duration.ofNanos(now - added));
+      metrics.recordWait(Duration.ofNanos(now - next.get().getValue()));
+      // A key of the backlog keeps its delay while it waits, which may be for longer.
+      if (delayed.remove(key)) {
+        delayed.update(now, this::addLocked);
+      }
       signalIfReady();
-      return Optional.of(first);
+      return Optional.of(key);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Whether a key that a worker has came from the backlog.
+  boolean isFromBacklog(ObjectKey key) {
+    lock.lock();
+    try {
+      return ready.isTakenFromBacklog(key);
     } finally {
       lock.unlock();
     }
@@ -203,7 +241,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   OptionalLong takenKeysIfIdle() {
     lock.lock();
     try {
-      return waiting.isEmpty() && running.isEmpty() && !delayed.hasBriefDelay()
+      return ready.size() == 0 && running.isEmpty() && !delayed.hasBriefDelay()
           ? OptionalLong.of(takenKeys)
           : OptionalLong.empty();
     } finally {
@@ -245,13 +283,16 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   }
 
   private void release(ObjectKey key) {
+    long now = time.nanoTime();
     Long started = running.remove(key);
     if (started != null) {
-      metrics.recordWork(Duration.ofNanos(time.nanoTime() - started));
+      metrics.recordWork(Duration.ofNanos(now - started));
     }
+    ready.release(key);
     if (addedWhileRunning.remove(key) && !closed) {
-      addWaiting(key);
+      var _ = ready.add(key, now);
     }
+    signalIfReady();
   }
 
   /// Returns the state of the queue for the metrics.
@@ -266,7 +307,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
         sum += seconds;
         longest = Math.max(longest, seconds);
       }
-      return new QueueState(waiting.size(), sum, longest, failures.size());
+      return new QueueState(ready.size(), sum, longest, failures.size());
     } finally {
       lock.unlock();
     }
@@ -277,8 +318,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     lock.lock();
     try {
       closed = true;
-      waiting.clear();
-      urgent.clear();
+      ready.clear();
       delayed.clear();
     } finally {
       lock.unlock();

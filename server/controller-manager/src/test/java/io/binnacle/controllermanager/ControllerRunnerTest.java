@@ -76,7 +76,8 @@ class ControllerRunnerTest {
     return new ControllerRunner(
         enabled,
         dependencies,
-        new SharedInformerFactory(dependencies.informerSource()),
+        new SharedInformerFactory(dependencies.informerSource(), () -> {}),
+        new ControllerStarts(1),
         new EventRecorder(dependencies.time(), "here"),
         term);
   }

@@ -29,7 +29,7 @@ class RecordingClientTest {
       new RecordingClient(
           server,
           new WriteExpectations(_ -> Optional.empty()),
-          new SharedInformerFactory(server::follow),
+          new SharedInformerFactory(server::follow, () -> {}),
           new EventRecorder(ServerTime.system(), "here"),
           "test");
 

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.registry.ObjectHandle;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -19,20 +20,44 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SharedInformerTest {
   private static final Function<ObjectValue, List<String>> COLOUR = SharedInformerTest::colour;
 
-  private final SharedInformer informer =
-      new SharedInformer(GroupVersionResource.core("configmaps"));
+  private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
+
+  private final SharedInformer informer = new SharedInformer(CONFIG_MAPS, () -> {});
+  private final WorkQueueMetrics metrics = new WorkQueueMetrics(new MetricRegistry());
+  private final WorkQueue queue = newQueue();
+  private final AtomicInteger parses = new AtomicInteger();
   private final List<String> changes = new ArrayList<>();
+
+  @BeforeEach
+  void sync() {
+    informer.synced();
+  }
+
+  private WorkQueue newQueue() {
+    return new WorkQueue(metrics.recorder("test"), ServerTime.system());
+  }
+
+  private static List<ObjectKey> keyByColour(
+      Optional<ObjectValue> before, Optional<ObjectValue> after) {
+    return after.or(() -> before).stream()
+        .flatMap(object -> colour(object).stream())
+        .map(SharedInformerTest::key)
+        .toList();
+  }
 
   private static List<String> colour(ObjectValue object) {
     return object.text("data", "colour").stream().toList();
@@ -57,14 +82,14 @@ class SharedInformerTest {
               before.map(SharedInformerTest::colour) + " " + after.map(SharedInformerTest::colour));
           return List.of();
         },
-        new NoQueue());
+        queue);
   }
 
   /// Runs tasks that add indexes or subscriptions, while a pass over two objects keeps them
   /// waiting.
   private List<Future<?>> admitTogether(List<Runnable> tasks) throws Exception {
-    report("a", 1, "red");
-    report("b", 2, "blue");
+    informer.changed(new CountedObject(key("a"), parses));
+    informer.changed(new CountedObject(key("b"), parses));
     Semaphore firstPass = new Semaphore(0);
     List<Thread> threads = new ArrayList<>();
     threads.add(
@@ -105,11 +130,12 @@ class SharedInformerTest {
 
     admitTogether(List.of(index, index, index));
 
-    assertThat(read).containsExactly("red", "red", "red", "blue", "blue", "blue");
+    assertThat(read).hasSize(6);
+    assertThat(parses).as("this pass and the one before it").hasValue(4);
   }
 
   @Test
-  void aSubscriberWhosePassFailsGetsNoObjectTwice() throws Exception {
+  void aSubscriberWhosePassFailsIsNotPartOfTheNextOne() throws Exception {
     Runnable failingIndex =
         () ->
             informer.index(
@@ -120,7 +146,8 @@ class SharedInformerTest {
     List<Future<?>> outcomes = admitTogether(List.of(this::subscribe, failingIndex));
 
     assertThat(outcomes).extracting(Future::state).containsOnly(Future.State.FAILED);
-    assertThat(changes).containsExactly("Optional.empty Optional[[red]]");
+    informer.index(COLOUR);
+    assertThat(changes).as("after another pass").isEmpty();
   }
 
   @Test
@@ -161,7 +188,7 @@ class SharedInformerTest {
             (_, _) -> {
               throw new StackOverflowError();
             },
-            new NoQueue());
+            queue);
     var _ = subscribe();
     report("a", 1, "red");
     assertThat(changes).hasSize(1);
@@ -242,12 +269,104 @@ class SharedInformerTest {
     assertThat(informer.awaitDeletion(key("a"), "uid", 0)).isTrue();
   }
 
-  private static final class NoQueue implements ReconcileQueue {
+  private record CountedObject(ObjectKey key, AtomicInteger parses) implements ObjectHandle {
     @Override
-    public void add(ObjectKey key) {}
+    public long revision() {
+      return 1;
+    }
 
     @Override
-    public void addAfter(ObjectKey key, Duration delay) {}
+    public ObjectValue value() {
+      parses.incrementAndGet();
+      if (key.name().equals("damaged")) {
+        throw new IllegalArgumentException("not JSON");
+      }
+      return ObjectValue.empty().withAt(Value.of(key.name()), "data", "colour");
+    }
+  }
+
+  @Test
+  void aLargeInformerWaitsForAllControllersAndParsesEachObjectOnce() {
+    CompletableFuture<Void> waiting = new CompletableFuture<>();
+    CompletableFuture<Void> subscribed = new CompletableFuture<>();
+    SharedInformer large =
+        new SharedInformer(
+            CONFIG_MAPS,
+            () -> {
+              waiting.complete(null);
+              subscribed.join();
+            });
+    Informer.Index early = large.index(COLOUR);
+    for (int i = 0; i < SharedInformer.MANY_OBJECTS; i++) {
+      large.changed(new CountedObject(key("n" + i), parses));
+    }
+    CompletableFuture<Void> sync =
+        CompletableFuture.runAsync(large::synced, Thread::startVirtualThread);
+    waiting.join();
+    Informer.Index late = large.index(_ -> List.of("all"));
+    List<WorkQueue> queues = List.of(newQueue(), newQueue());
+    queues.forEach(each -> large.subscribe(SharedInformerTest::keyByColour, each));
+    assertThat(large.hasSynced()).isFalse();
+
+    subscribed.complete(null);
+    sync.join();
+
+    assertThat(large.hasSynced()).isTrue();
+    assertThat(parses).hasValue(SharedInformer.MANY_OBJECTS);
+    assertThat(early.get("n7")).hasSize(1);
+    assertThat(late.get("all")).hasSize(SharedInformer.MANY_OBJECTS);
+    assertThat(queues).allMatch(each -> each.state().depth() == SharedInformer.MANY_OBJECTS);
+  }
+
+  @Test
+  void anIndexThatATriggerAddsDuringTheSyncIsCompleteAfterwards() {
+    SharedInformer large = new SharedInformer(CONFIG_MAPS, () -> {});
+    for (int i = 0; i < SharedInformer.MANY_OBJECTS; i++) {
+      large.changed(new CountedObject(key("n" + i), parses));
+    }
+    for (WorkQueue each : List.of(newQueue(), newQueue())) {
+      var _ =
+          large.subscribe(
+              (_, _) -> {
+                var _ = large.index(COLOUR);
+                return List.of();
+              },
+              each);
+    }
+    large.synced();
+    assertThat(large.index(COLOUR).get("n0")).hasSize(1);
+  }
+
+  @Test
+  void anObjectThatCannotBeParsedDoesNotHideOthers() {
+    informer.changed(new CountedObject(key("damaged"), parses));
+    report("z", 2, "red");
+    assertThat(informer.index(COLOUR).get("red")).hasSize(1);
+  }
+
+  @Test
+  void aChangeIsReconciledBeforeTheExistingObjects() {
+    report("a", 1, "red");
+    var _ = informer.subscribe(SharedInformerTest::keyByColour, queue);
+    report("b", 2, "blue");
+    assertThat(queue.poll()).contains(key("blue"));
+    assertThat(queue.poll()).contains(key("red"));
+  }
+
+  @Test
+  void aBatchWakesAControllerOnceAndCountsAsReceivedWhenItsKeysAreQueued() {
+    List<Boolean> signals = new ArrayList<>();
+    queue.onReady(() -> signals.add(hasReceived(1)));
+    var _ = informer.subscribe(SharedInformerTest::keyByColour, queue);
+    informer.inBatch(
+        () -> {
+          report("a", 1, "red");
+          report("b", 2, "blue");
+          report("c", 3, "red");
+        });
+    assertThat(signals).containsExactly(false);
+    assertThat(queue.state().depth()).isEqualTo(2);
+    assertThat(hasReceived(3)).isTrue();
   }
 
   private record SizedObject(ObjectKey key, long revision, ObjectValue value, long heapSize)

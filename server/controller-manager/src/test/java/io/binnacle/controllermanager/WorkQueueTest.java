@@ -9,12 +9,16 @@ import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +50,73 @@ class WorkQueueTest {
     assertThat(take(preferringB)).isEqualTo(B);
     assertThat(take(preferringB)).isEqualTo(A);
     preferringB.close();
+  }
+
+  private static List<ObjectKey> keys(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> new ObjectKey("default", prefix + i)).toList();
+  }
+
+  private static List<String> reconcileAll(WorkQueue from) {
+    List<String> order = new ArrayList<>();
+    for (Optional<ObjectKey> key = from.poll(); key.isPresent(); key = from.poll()) {
+      order.add(key.get().name());
+      from.finish(key.get());
+    }
+    return order;
+  }
+
+  @Test
+  void changesOvertakeTheBacklogWithoutStarvingIt() {
+    queue.addToBacklog(keys("old", 3));
+    queue.addAll(keys("new", 7));
+    assertThat(reconcileAll(queue))
+        .containsExactly(
+            "new0", "new1", "new2", "old0", "new3", "new4", "new5", "old1", "new6", "old2");
+  }
+
+  @Test
+  void aKeyLeavesTheBacklogWhenItChangesAndDoesNotReturn() {
+    queue.addToBacklog(List.of(A, B));
+    queue.add(B);
+    queue.addToBacklog(List.of(B));
+    assertThat(reconcileAll(queue)).containsExactly("b", "a");
+  }
+
+  @Test
+  void aKeyLeavesTheBacklogWhenItsDelayEnds() throws Exception {
+    ControlledTime time = new ControlledTime(Duration.ZERO);
+    WorkQueue timed = new WorkQueue(queueMetrics.recorder("timed"), time);
+    timed.addToBacklog(List.of(A, B));
+    timed.addAfter(A, Duration.ofHours(2));
+    timed.addAfter(B, Duration.ofHours(1));
+    time.advance(Duration.ofHours(1));
+    assertThat(reconcileAll(timed)).containsExactly("b", "a");
+    assertThat(timed.nextDue()).as("the delay of a key that was reconciled").isEmpty();
+  }
+
+  @Test
+  void anUrgentKeyNeverWaitsInTheBacklog() {
+    WorkQueue preferringB =
+        new WorkQueue(queueMetrics.recorder("urgent"), ServerTime.system(), B::equals);
+    preferringB.add(A);
+    preferringB.addToBacklog(List.of(B));
+    assertThat(reconcileAll(preferringB)).containsExactly("b", "a");
+  }
+
+  @Test
+  void aLongBacklogLeavesAWorkerForChanges() {
+    queue.setWorkers(2);
+    queue.addToBacklog(keys("old", 10));
+    ObjectKey first = queue.poll().orElseThrow();
+    assertThat(queue.poll()).isEmpty();
+    queue.add(A);
+    assertThat(queue.poll()).contains(A);
+
+    AtomicBoolean isSignalled = new AtomicBoolean();
+    queue.onReady(() -> isSignalled.set(true));
+    assertThat(isSignalled).isFalse();
+    queue.finish(first);
+    assertThat(isSignalled).isTrue();
   }
 
   @Test

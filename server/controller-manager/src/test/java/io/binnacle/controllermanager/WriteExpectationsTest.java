@@ -17,7 +17,7 @@ class WriteExpectationsTest {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final ObjectKey KEY = new ObjectKey("ns", "a");
 
-  private final SharedInformer informer = new SharedInformer(PODS);
+  private final SharedInformer informer = new SharedInformer(PODS, () -> {});
   private final WriteExpectations expectations = new WriteExpectations(_ -> Optional.of(informer));
 
   private static ObjectValue terminating(String resourceVersion) {

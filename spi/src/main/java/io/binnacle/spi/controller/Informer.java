@@ -38,7 +38,7 @@ public interface Informer {
   List<ObjectValue> list(String namespace);
 
   /// Returns an index, which is kept up to date from now on. The same instance of `values` always
-  /// gives the same index: keep it in a constant.
+  /// gives the same index: keep it in a constant. The index may be incomplete until [#hasSynced].
   ///
   /// @param values the values under which an object is found; must be pure and fast
   Index index(Function<ObjectValue, ? extends Collection<String>> values);

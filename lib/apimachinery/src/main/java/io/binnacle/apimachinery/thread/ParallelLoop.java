@@ -20,16 +20,18 @@ public final class ParallelLoop {
     this.body = body;
   }
 
-  /// Calls `body` with each index below `count`, and returns when all calls have ended. A single
-  /// call runs on the caller's thread. After an exception or an interrupt, no further call begins,
-  /// and this method throws when those that have begun have ended.
+  /// Calls `body` with each index below `count`, and returns when all calls have ended. Calls that
+  /// cannot overlap run on the caller's thread. After an exception or an interrupt, no further call
+  /// begins, and this method throws when those that have begun have ended.
   ///
   /// @param name the name of the threads
   /// @param limit how many calls may overlap
   public static void run(String name, int count, int limit, IntConsumer body)
       throws InterruptedException {
-    if (count == 1) {
-      body.accept(0);
+    if (count <= 1 || limit == 1) {
+      for (int index = 0; index < count; index++) {
+        body.accept(index);
+      }
     } else {
       new ParallelLoop(count, body).runOnThreads(name, Math.min(count, limit));
     }

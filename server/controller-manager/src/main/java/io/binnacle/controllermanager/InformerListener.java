@@ -1,0 +1,22 @@
+package io.binnacle.controllermanager;
+
+import io.binnacle.kernel.registry.ObjectHandle;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// An index or a subscription of a [SharedInformer]. It first receives the existing objects in an
+/// [ObjectPass], and then their changes.
+abstract sealed class InformerListener permits InformerIndex, TriggerSubscription {
+  private final CompletableFuture<Void> admitted = new CompletableFuture<>();
+
+  record ParsedObject(ObjectHandle handle, ObjectValue value) {}
+
+  /// Receives some of the existing objects.
+  abstract void receiveExisting(List<ParsedObject> objects);
+
+  /// The outcome of the pass that includes this listener.
+  final CompletableFuture<Void> admitted() {
+    return admitted;
+  }
+}
