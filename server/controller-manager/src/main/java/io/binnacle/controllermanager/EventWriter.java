@@ -18,17 +18,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Writes queued Events one after the other, with the rules of client-go's `EventCorrelator`: a
 /// repetition raises the count of the first Event, and an object with too many Events gets no more
-/// for a while. [EventSeriesWriter] has the rules for the `events.k8s.io` API.
+/// for a while. Repetitions that wait together take one write. [EventSeriesWriter] has the rules
+/// for the `events.k8s.io` API.
 final class EventWriter {
   private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
@@ -38,6 +42,9 @@ final class EventWriter {
 
   /// Further room that only warnings get, so that a flood of normal Events does not hide them.
   private static final int RESERVED_FOR_WARNINGS = 200;
+
+  /// How many waiting Events are searched for repetitions together.
+  private static final int MAX_BATCH = 128;
 
   private static final int MAX_REMEMBERED = 4096;
 
@@ -60,7 +67,7 @@ final class EventWriter {
   private final OnDemandThreads thread;
 
   /// The Events that wait to be written. Guarded by the lock.
-  private final Queue<QueuedWrite> pending = new ArrayDeque<>();
+  private final Queue<PendingEvent> pending = new ArrayDeque<>();
 
   private final Map<Repetition, WrittenEvent> written = new LruMap<>(MAX_REMEMBERED);
   private final Map<SimilarEvents, SimilarCount> similar = new LruMap<>(MAX_REMEMBERED);
@@ -69,15 +76,57 @@ final class EventWriter {
   private final EventNames names = new EventNames();
   private final EventSeriesWriter series;
 
-  private record QueuedWrite(String component, String reason, Write write) {}
+  private volatile boolean isClosed;
 
-  @FunctionalInterface
-  private interface Write {
-    void run() throws SpiException;
+  private sealed interface PendingEvent {
+    String component();
+
+    EventType type();
+
+    String reason();
   }
 
-  private record PendingEvent(
-      ControllerClient client, String component, Occurrence occurrence, Instant time) {}
+  private record CoreEvent(
+      ControllerClient client, String component, Occurrence occurrence, Instant time)
+      implements PendingEvent {
+    @Override
+    public EventType type() {
+      return occurrence.type();
+    }
+
+    @Override
+    public String reason() {
+      return occurrence.reason();
+    }
+  }
+
+  private record SeriesEvent(ControllerClient client, ActionEvent event, Instant time)
+      implements PendingEvent {
+    @Override
+    public String component() {
+      return event.reportingController();
+    }
+
+    @Override
+    public EventType type() {
+      return event.type();
+    }
+
+    @Override
+    public String reason() {
+      return event.reason();
+    }
+  }
+
+  /// The occurrences of one Event in a batch.
+  ///
+  /// @param message the newest message
+  private record Repeats(
+      Repetition repetition, CoreEvent first, Instant lastTime, String message, int count) {
+    Repeats plus(Repeats later) {
+      return new Repeats(repetition, first, later.lastTime, later.message, count + later.count);
+    }
+  }
 
   /// The object that Events are about, and the component that reports them.
   private record EventSubject(String component, String kind, ObjectKey key, String uid) {}
@@ -102,72 +151,89 @@ final class EventWriter {
   EventWriter(ServerTime time, String server) {
     this.series = new EventSeriesWriter(server, names);
     this.clock = time.clock();
-    this.thread = new OnDemandThreads("event-writer", 1, time::asWork, this::writeNext);
+    this.thread = new OnDemandThreads("event-writer", 1, time::asWork, this::writeBatch);
   }
 
   /// Queues an Event; drops it if the queue is full.
   ///
   /// @param component the name of the component that the Event shows
   void add(ControllerClient client, String component, Occurrence occurrence) {
-    PendingEvent event = new PendingEvent(client, component, occurrence, clock.instant());
-    enqueue(new QueuedWrite(component, occurrence.reason(), () -> write(event)), occurrence.type());
+    enqueue(new CoreEvent(client, component, occurrence, clock.instant()));
   }
 
   /// Queues an Event of the `events.k8s.io` API; drops it if the queue is full.
   void add(ControllerClient client, ActionEvent event) {
-    Instant time = clock.instant();
-    enqueue(
-        new QueuedWrite(
-            event.reportingController(), event.reason(), () -> series.write(client, event, time)),
-        event.type());
+    enqueue(new SeriesEvent(client, event, clock.instant()));
   }
 
-  private void enqueue(QueuedWrite write, EventType type) {
+  private void enqueue(PendingEvent event) {
+    int capacity = MAX_PENDING + (event.type() == EventType.WARNING ? RESERVED_FOR_WARNINGS : 0);
     lock.lock();
     try {
-      if (pending.size() >= MAX_PENDING + (type == EventType.WARNING ? RESERVED_FOR_WARNINGS : 0)) {
+      if (pending.size() >= capacity) {
         LOG.atDebug()
-            .addKeyValue("component", write.component())
+            .addKeyValue("component", event.component())
             .log("too many Events are queued; dropped one");
         return;
       }
-      pending.add(write);
-      thread.signal();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void writeNext() {
-    QueuedWrite next = poll();
-    if (next == null) {
-      return;
-    }
-    try {
-      next.write().run();
-    } catch (SpiException | RuntimeException e) {
-      LOG.atDebug()
-          .addKeyValue("component", next.component())
-          .addKeyValue("reason", next.reason())
-          .addKeyValue("cause", e.toString())
-          .log("cannot write an Event");
-    }
-  }
-
-  private @Nullable QueuedWrite poll() {
-    lock.lock();
-    try {
-      if (pending.size() > 1) {
+      pending.add(event);
+      if (pending.size() == 1) {
         thread.signal();
       }
-      return pending.poll();
     } finally {
       lock.unlock();
+    }
+  }
+
+  private List<PendingEvent> takeBatch() {
+    lock.lock();
+    try {
+      List<PendingEvent> batch = new ArrayList<>();
+      while (batch.size() < MAX_BATCH && !pending.isEmpty()) {
+        batch.add(pending.remove());
+      }
+      if (!pending.isEmpty()) {
+        thread.signal();
+      }
+      return batch;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Writes each Event of a batch at the position of its first occurrence.
+  private void writeBatch() {
+    List<PendingEvent> batch = takeBatch();
+    Map<Repetition, Repeats> repeats = new HashMap<>();
+    for (PendingEvent event : batch) {
+      if (event instanceof CoreEvent core) {
+        correlate(core, repeats);
+      }
+    }
+    IdentityHashMap<PendingEvent, Repeats> byFirst = new IdentityHashMap<>();
+    repeats.values().forEach(each -> byFirst.put(each.first(), each));
+    for (int i = 0; i < batch.size() && !isClosed; i++) {
+      PendingEvent next = batch.get(i);
+      Repeats occurrences = byFirst.get(next);
+      try {
+        if (next instanceof SeriesEvent(ControllerClient client, ActionEvent event, Instant time)) {
+          series.write(client, event, time);
+        } else if (occurrences != null) {
+          write(occurrences);
+        }
+      } catch (SpiException | RuntimeException e) {
+        LOG.atDebug()
+            .addKeyValue("component", next.component())
+            .addKeyValue("reason", next.reason())
+            .addKeyValue("cause", e.toString())
+            .log("cannot write an Event");
+      }
     }
   }
 
   /// Begins no further write, and interrupts the one in progress.
   void close() {
+    isClosed = true;
     thread.close();
     thread.interrupt();
   }
@@ -176,7 +242,8 @@ final class EventWriter {
     var _ = thread.awaitEnd(timeout);
   }
 
-  private void write(PendingEvent event) throws SpiException {
+  /// Adds an occurrence to those of its batch, unless its object has had too many Events.
+  private void correlate(CoreEvent event, Map<Repetition, Repeats> batch) {
     ObjectValue regarding = event.occurrence().regarding();
     EventSubject subject =
         new EventSubject(
@@ -191,18 +258,26 @@ final class EventWriter {
         new SimilarEvents(subject, event.occurrence().type(), event.occurrence().reason());
     String message = event.occurrence().message();
     Repetition repetition = new Repetition(group, event.occurrence().fieldPath(), message);
-    if (!written.containsKey(repetition) && mustCombine(group, event.time())) {
+    boolean isKnown = written.containsKey(repetition) || batch.containsKey(repetition);
+    if (!isKnown && mustCombine(group, event.time())) {
       message = COMBINED + message;
       repetition = new Repetition(group, "", COMBINED);
     }
+    batch.merge(
+        repetition, new Repeats(repetition, event, event.time(), message, 1), Repeats::plus);
+  }
+
+  private void write(Repeats repeats) throws SpiException {
+    Repetition repetition = repeats.repetition();
+    EventSubject subject = repetition.similar().subject();
     WrittenEvent before = written.get(repetition);
-    if (before != null && raiseCount(event, before, subject, message)) {
-      written.put(repetition, new WrittenEvent(before.name(), before.count() + 1));
+    if (before != null && raiseCount(repeats, before, subject)) {
+      written.put(repetition, new WrittenEvent(before.name(), before.count() + repeats.count()));
       return;
     }
     ObjectValue created =
-        event.client().create(EVENTS, eventNamespace(subject), eventOf(event, subject, message));
-    written.put(repetition, new WrittenEvent(metadata(created, "name"), 1));
+        repeats.first().client().create(EVENTS, eventNamespace(subject), eventOf(repeats, subject));
+    written.put(repetition, new WrittenEvent(metadata(created, "name"), repeats.count()));
   }
 
   private static String metadata(ObjectValue object, String field) {
@@ -240,17 +315,17 @@ final class EventWriter {
   /// Raises the count of an Event, and gives it the newest message.
   ///
   /// @return false when it no longer exists
-  private static boolean raiseCount(
-      PendingEvent event, WrittenEvent before, EventSubject subject, String message)
+  private static boolean raiseCount(Repeats repeats, WrittenEvent before, EventSubject subject)
       throws SpiException {
     ObjectValue change =
         ObjectValue.builder()
-            .put("message", message)
-            .put("count", before.count() + 1)
-            .put("lastTimestamp", seconds(event.time()))
+            .put("message", repeats.message())
+            .put("count", before.count() + repeats.count())
+            .put("lastTimestamp", seconds(repeats.lastTime()))
             .build();
     try {
-      event
+      repeats
+          .first()
           .client()
           .patch(
               EVENTS,
@@ -270,7 +345,8 @@ final class EventWriter {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  private ObjectValue eventOf(PendingEvent event, EventSubject subject, String message) {
+  private ObjectValue eventOf(Repeats repeats, EventSubject subject) {
+    CoreEvent event = repeats.first();
     Occurrence occurrence = event.occurrence();
     ObjectValue regarding = occurrence.regarding();
     ObjectValue.Builder reference = ObjectValue.builder().put("kind", subject.kind());
@@ -296,11 +372,11 @@ final class EventWriter {
                 .build())
         .put("involvedObject", reference.build())
         .put("reason", occurrence.reason())
-        .put("message", message)
+        .put("message", repeats.message())
         .put("source", ObjectValue.of("component", Value.of(event.component())))
         .put("firstTimestamp", seconds(event.time()))
-        .put("lastTimestamp", seconds(event.time()))
-        .put("count", 1)
+        .put("lastTimestamp", seconds(repeats.lastTime()))
+        .put("count", repeats.count())
         .put("type", occurrence.type().text())
         .put("reportingComponent", event.component())
         .put("reportingInstance", "")

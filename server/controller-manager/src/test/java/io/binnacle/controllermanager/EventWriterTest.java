@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.name.NameRules;
@@ -8,6 +9,7 @@ import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,27 +51,52 @@ class EventWriterTest {
       }
       add("web", EventType.WARNING, "broken");
     }
-    for (int i = 0; i < 25; i++) {
-      assertThat(next().text("message")).contains("flood");
+    for (long count = 0; count < 25; ) {
+      ObjectValue write = next();
+      assertThat(write.text("message")).contains("flood");
+      count = write.integer("count").orElseThrow();
     }
     assertThat(next().text("message")).contains("broken");
   }
 
+  private String describeNext() throws InterruptedException {
+    ObjectValue write = next();
+    return (write.has("involvedObject") ? "new " : "again ")
+        + write.integer("count").orElseThrow()
+        + " "
+        + write.text("message").orElseThrow();
+  }
+
+  @Test
+  void repetitionsThatWaitTogetherTakeOneWrite() throws Exception {
+    synchronized (client) {
+      add("web", "pod 1");
+      eventually(Duration.ofSeconds(10), () -> client.creations.get() == 1);
+      for (int i = 2; i <= 12; i++) {
+        add("web", "pod " + i);
+      }
+      add("web", "pod 1");
+      add("web", "pod 1");
+    }
+    List<String> written = new ArrayList<>();
+    for (int i = 1; i <= 11; i++) {
+      written.add(describeNext());
+    }
+    assertThat(written)
+        .endsWith("new 1 pod 9", "new 3 (combined from similar events): pod 12", "again 3 pod 1");
+    add("web", "pod 13");
+    assertThat(describeNext()).isEqualTo("again 4 (combined from similar events): pod 13");
+  }
+
   @Test
   void manySimilarEventsShareOne() throws Exception {
+    List<String> written = new ArrayList<>();
     for (int i = 1; i <= 12; i++) {
       add("web", "pod " + i);
+      written.add(describeNext());
     }
     add("web", "pod 1");
-    List<String> written = new ArrayList<>();
-    for (int i = 1; i <= 13; i++) {
-      ObjectValue write = next();
-      written.add(
-          (write.has("involvedObject") ? "new " : "again ")
-              + write.integer("count").orElseThrow()
-              + " "
-              + write.text("message").orElseThrow());
-    }
+    written.add(describeNext());
     assertThat(written)
         .hasSize(13)
         .startsWith("new 1 pod 1", "new 1 pod 2")

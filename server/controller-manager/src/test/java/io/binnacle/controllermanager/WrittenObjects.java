@@ -9,16 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Keeps what is written: new objects, and the bodies of patches.
 final class WrittenObjects implements ControllerClient {
   final BlockingQueue<ObjectValue> writes = new LinkedBlockingQueue<>();
 
-  /// Synchronized, so that a test can hold up the writer.
+  /// How many calls of [#create] have begun.
+  final AtomicInteger creations = new AtomicInteger();
+
+  /// Synchronizes, so that a test can hold up the writer.
   @Override
-  public synchronized ObjectValue create(
-      GroupVersionResource resource, String namespace, ObjectValue object) {
-    writes.add(object);
+  public ObjectValue create(GroupVersionResource resource, String namespace, ObjectValue object) {
+    creations.incrementAndGet();
+    synchronized (this) {
+      writes.add(object);
+    }
     return object;
   }
 
