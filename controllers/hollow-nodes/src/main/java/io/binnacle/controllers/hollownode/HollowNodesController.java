@@ -177,8 +177,9 @@ final class HollowNodesController
     if (becomesHollow || retires) {
       keys.add(NodeLeases.key(name));
     }
-    // At startup, the trigger of pods queues those that a hollow node has work to do for.
-    if (retires || (becomesHollow && initialSync.isOver())) {
+    // At startup, the index of pods may still be empty. Their trigger then queues those that have
+    // not settled, and a retired node's reconciliation queues the others.
+    if ((becomesHollow || retires) && initialSync.isOver()) {
       cluster.podsOn(name).forEach(pod -> keys.add(pod.key()));
     }
     if (!allocatable(before).equals(allocatable(after))) {
@@ -250,7 +251,16 @@ final class HollowNodesController
       NodeRetirement.retire(node, replacement.get(), client);
       return new Result.Done();
     }
+    if (isRetired) {
+      queueRunningPods(node);
+    }
     return report(node, now, client);
+  }
+
+  private void queueRunningPods(Node node) {
+    cluster.podsOn(node.name()).stream()
+        .filter(pod -> pod.status().phase().equals(PodPhase.RUNNING))
+        .forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
   }
 
   private Result report(Node node, Instant now, TypedClient client) throws SpiException {

@@ -88,6 +88,7 @@ class NodeRetirementTest {
       eventually(
           "the pod is ready", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "old"))));
       assertThat(Taint.of(cluster.get(Node.TYPE.resource(), "hollow-0"))).isEmpty();
+      ObjectValue running = Pod.of(cluster.get(Pod.TYPE.resource(), "old")).status().json();
 
       createNode(cluster, "real", "kubelet", "containerd://2.1.0");
 
@@ -111,6 +112,17 @@ class NodeRetirementTest {
       awaitEvent(cluster, "new", "HollowNodeRetired");
       assertThat(Pod.of(cluster.get(Pod.TYPE.resource(), "new")).status().phase())
           .isEqualTo("Pending");
+
+      // As after a restart, only the node is reconciled: the pod looks settled.
+      var _ =
+          cluster
+              .client()
+              .update(
+                  Pod.TYPE.resource(),
+                  "status",
+                  cluster.get(Pod.TYPE.resource(), "new").with("status", running));
+      var _ = cluster.patch(Node.TYPE.resource(), "hollow-0", "", "metadata: {labels: {a: b}}");
+      eventually("it is gone too", () -> cluster.find(Pod.TYPE.resource(), "new").isEmpty());
 
       cluster.delete(Node.TYPE.resource(), "hollow-0", "");
       remains(
