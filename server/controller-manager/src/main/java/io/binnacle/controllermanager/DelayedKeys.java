@@ -37,10 +37,11 @@ final class DelayedKeys {
   /// @param periodic whether the key was only added as periodic
   private record Delayed(ObjectKey key, long due, boolean brief, boolean periodic)
       implements Comparable<Delayed> {
-    /// Combines two entries of a key: the earlier time applies, and a deadline stays one.
+    /// Combines two entries of a key: the earlier time applies, a brief delay stays work that is
+    /// under way, and a deadline stays one.
     Delayed merge(Delayed other) {
       Delayed first = compareTo(other) <= 0 ? this : other;
-      return new Delayed(key, first.due, first.brief, periodic && other.periodic);
+      return new Delayed(key, first.due, brief || other.brief, periodic && other.periodic);
     }
 
     @Override

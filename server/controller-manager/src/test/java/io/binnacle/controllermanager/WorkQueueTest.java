@@ -52,6 +52,19 @@ class WorkQueueTest {
     preferringB.close();
   }
 
+  @Test
+  void aBriefDelayIsUnderWayAlsoIfALongOneEndsEarlier() {
+    ControlledTime time = new ControlledTime(Duration.ZERO);
+    WorkQueue timed = new WorkQueue(queueMetrics.recorder("brief"), time);
+    timed.addAfter(A, Duration.ofMinutes(1));
+    time.advance(Duration.ofMillis(59_100));
+
+    timed.addAfter(A, Duration.ofMillis(999));
+
+    assertThat(timed.takenKeysIfIdle()).isEmpty();
+    timed.close();
+  }
+
   private static List<ObjectKey> keys(String prefix, int count) {
     return IntStream.range(0, count).mapToObj(i -> new ObjectKey("default", prefix + i)).toList();
   }
