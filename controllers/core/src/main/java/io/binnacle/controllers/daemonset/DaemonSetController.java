@@ -112,9 +112,7 @@ public final class DaemonSetController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    try (Turn turn = pacer.begin(key)) {
-      return reconcile(key, turn, client);
-    }
+    return pacer.reconcile(key, turn -> reconcile(key, turn, client));
   }
 
   private Result reconcile(ObjectKey key, Turn turn, TypedClient client)

@@ -111,9 +111,7 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    try (Turn turn = pacer.begin(key)) {
-      return reconcile(key, turn, client);
-    }
+    return pacer.reconcile(key, turn -> reconcile(key, turn, client));
   }
 
   private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
@@ -140,8 +138,10 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
         mustWait ? Optional.empty() : scale(owner, missing, pods.orElse(List.of()), client);
 
     Instant now = clock.instant();
-    // Scaling can take seconds, so the pods are counted again where that is free.
-    Replicas replicas = pods.map(Replicas::of).orElseGet(() -> counter.of(owner));
+    // Scaling can take seconds, so the pods are counted again where that is free. The reason of a
+    // failure follows from the former count: a creation that timed out may still have succeeded.
+    Replicas replicas =
+        pods.map(Replicas::of).orElseGet(() -> failure.isPresent() ? counted : counter.of(owner));
     ReplicaStatus status =
         new ReplicaStatus(
             set,

@@ -2,8 +2,10 @@ package io.binnacle.controllers.common.workload;
 
 import io.binnacle.controllers.common.BatchPeriod;
 import io.binnacle.controllers.common.InitialSync;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps the status of workloads fresh while their controller has a backlog. Thread-safe.
 ///
@@ -29,6 +32,10 @@ public final class WorkloadPacer {
   private final InitialSync initialSync = new InitialSync();
   private final BatchPeriod batches;
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
+
+  /// The keys that have failed ever since their turn. Their retries need no further one: waiting
+  /// for it counts as a success in the work queue, and would reset their backoff each time.
+  private final Set<ObjectKey> failing = ConcurrentHashMap.newKeySet();
 
   /// The keys that wait for a turn; empty while one is free. Guarded by this, as are the following.
   private final SequencedSet<ObjectKey> waiting = new LinkedHashSet<>();
@@ -58,9 +65,31 @@ public final class WorkloadPacer {
     return initialSync.skip(batched(trigger));
   }
 
-  /// Begins a reconciliation. Every reconciliation must call this first and close the result, also
-  /// if its object is gone: the key may have been given a turn.
-  public synchronized Turn begin(ObjectKey key) {
+  /// The reconciliation of one workload.
+  @FunctionalInterface
+  public interface Reconciliation {
+    Result run(Turn turn) throws SpiException, InterruptedException;
+  }
+
+  /// Runs a reconciliation. The controller must call this for every key, also if its object is
+  /// gone: the key may have been given a turn.
+  public Result reconcile(ObjectKey key, Reconciliation reconciliation)
+      throws SpiException, InterruptedException {
+    try (Turn turn = begin(key)) {
+      try {
+        Result result = reconciliation.run(turn);
+        failing.remove(key);
+        return result;
+      } catch (SpiException | RuntimeException e) {
+        if (turn.isHeld) {
+          failing.add(key);
+        }
+        throw e;
+      }
+    }
+  }
+
+  synchronized Turn begin(ObjectKey key) {
     initialSync.end();
     return new Turn(key, granted.remove(key));
   }
@@ -103,6 +132,9 @@ public final class WorkloadPacer {
     ///
     /// @return false if the workload must wait. It is reconciled again when its turn has come
     public boolean tryTake() {
+      if (failing.contains(key)) {
+        return true;
+      }
       isHeld = isHeld || acquire(key);
       return isHeld;
     }

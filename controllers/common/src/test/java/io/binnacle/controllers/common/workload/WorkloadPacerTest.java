@@ -1,10 +1,14 @@
 package io.binnacle.controllers.common.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.common.RecordingQueue;
 import io.binnacle.controllers.common.workload.WorkloadPacer.Turn;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Pod;
@@ -79,6 +83,27 @@ class WorkloadPacerTest {
     }
     assertThat(scales("second")).isFalse();
     assertThat(scales("first")).isTrue();
+  }
+
+  @Test
+  void aWorkloadThatFailsKeepsItsBackoff() throws Exception {
+    SpiException denied = new SpiException(ErrorKind.CALLER, "Forbidden", "exceeded quota");
+    WorkloadPacer.Reconciliation failsToScale =
+        turn -> {
+          if (turn.tryTake()) {
+            throw denied;
+          }
+          return new Result.Done();
+        };
+    assertThatThrownBy(() -> pacer.reconcile(key("web"), failsToScale)).isSameAs(denied);
+
+    var _ = takeAllTurns();
+    for (int retry = 0; retry < 2; retry++) {
+      assertThatThrownBy(() -> pacer.reconcile(key("web"), failsToScale)).isSameAs(denied);
+    }
+
+    var _ = pacer.reconcile(key("web"), _ -> new Result.Done());
+    assertThat(scales("web")).as("after a success, it waits like the others").isFalse();
   }
 
   @Test
