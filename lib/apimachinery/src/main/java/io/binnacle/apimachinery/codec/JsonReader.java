@@ -70,8 +70,9 @@ public final class JsonReader {
   ///
   /// @param unknown the paths of fields that the document's type does not have
   public static List<String> strictErrors(byte[] json, Collection<String> unknown) {
-    try (JsonParser parser =
-        Tokenizer.FACTORY.createParser(new String(json, StandardCharsets.UTF_8))) {
+    // Jackson rejects names with unpaired surrogates, which Go accepts.
+    String text = UnpairedSurrogates.replaceInJson(new String(json, StandardCharsets.UTF_8));
+    try (JsonParser parser = Tokenizer.FACTORY.createParser(text)) {
       return StrictDecodingErrors.find(parser, unknown);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

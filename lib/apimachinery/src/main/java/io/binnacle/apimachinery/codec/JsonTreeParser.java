@@ -220,7 +220,7 @@ final class JsonTreeParser {
     return hasSurrogates ? UnpairedSurrogates.replace(text.toString()) : text.toString();
   }
 
-  /// Reads up to the next quote or backslash. As in Go, malformed UTF-8 becomes U+FFFD.
+  /// Reads up to the next quote or backslash. Malformed UTF-8 becomes U+FFFD.
   private String readUnescaped() throws MalformedException {
     int start = position;
     for (int i = start; i < json.length && (json[i] & 0xff) >= ' '; i++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -71,6 +72,31 @@ class JsonTreeParserTest {
         .hasSize(1)
         .isSameAs(pods.get(2).items("spec", "containers"));
     assertThat(pods.get(3).text("spec", "nodeName")).contains("n3");
+  }
+
+  @Test
+  void strictDecodingReadsTheSameNames() throws Exception {
+    byte[] json = "{\"known\":{\"\\ud800\":1,\"\\ud801\":2},\"\\udc00\":3}".getBytes(UTF_8);
+
+    assertThat(JsonReader.parse(json).duplicates()).containsExactly("known.\uFFFD");
+    assertThat(JsonReader.strictErrors(json, List.of("\uFFFD")))
+        .containsExactly("duplicate field \"known.\uFFFD\"", "unknown field \"\uFFFD\"");
+  }
+
+  @Test
+  void strictDecodingFindsEveryDuplicateThatTheParserFinds() throws Exception {
+    List<String> parts =
+        List.of("\\ud83d", "\\uDE00", "\\uDBFF", "\\ud7ff", "\\\\", "ud83d", "\\\"", "😀", "\\n");
+    Random random = new Random(1);
+    for (int round = 0; round < 1000; round++) {
+      String name = String.join("", random.ints(4, 0, parts.size()).mapToObj(parts::get).toList());
+      byte[] json = "{\"%s\":1,\"%s\":2}".formatted(name, name).getBytes(UTF_8);
+
+      String duplicate = JsonReader.parse(json).duplicates().getFirst();
+
+      assertThat(JsonReader.strictErrors(json, List.of()))
+          .containsExactly("duplicate field " + FieldError.quote(duplicate));
+    }
   }
 
   private static String outcome(byte[] json, boolean isStored) {
