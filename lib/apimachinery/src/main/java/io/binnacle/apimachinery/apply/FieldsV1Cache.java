@@ -43,7 +43,10 @@ final class FieldsV1Cache {
 
   /// @param heapSize the estimated size of the tree
   static void putDecoded(ObjectValue tree, long heapSize, FieldSet fields) {
-    if (heapSize <= MAX_HEAP_SIZE && fieldsOf(tree) == null) {
+    // The fields can be much larger than the tree: they hold the JSON in its names as values.
+    if (heapSize <= MAX_HEAP_SIZE
+        && fieldsOf(tree) == null
+        && fields.encodedHeapSize() <= MAX_HEAP_SIZE) {
       BY_TREE[slot(System.identityHashCode(tree))] = new Entry(fields, tree);
     }
   }

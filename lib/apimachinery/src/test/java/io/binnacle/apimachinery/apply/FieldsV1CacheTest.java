@@ -60,6 +60,15 @@ class FieldsV1CacheTest {
   }
 
   @Test
+  void aSmallTreeWithLargeFieldsIsNotCached() throws Exception {
+    ObjectValue small = ObjectValue.of("v:[0]", ObjectValue.empty());
+    ObjectValue large = ObjectValue.of("v:[" + "0,".repeat(5000) + "0]", ObjectValue.empty());
+
+    assertThat(FieldsV1.decode(small)).isSameAs(FieldsV1.decode(small));
+    assertThat(FieldsV1.decode(large)).isNotSameAs(FieldsV1.decode(large));
+  }
+
+  @Test
   void anUntouchedEntryIsNotEncodedAgain() throws Exception {
     List<Value> entries = ManagedFields.entries(create("{'text':'1'}"));
 
