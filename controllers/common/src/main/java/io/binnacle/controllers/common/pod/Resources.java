@@ -8,7 +8,6 @@ import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongBinaryOperator;
-import java.util.function.ToLongFunction;
 
 /// Amounts of resources that a node has or pods request.
 ///
@@ -104,16 +103,6 @@ public record Resources(
   /// Whether a resource is neither CPU, memory nor ephemeral storage, for example an extended one.
   public static boolean isScalar(String name) {
     return !name.equals(CPU) && !name.equals(MEMORY) && !name.equals(EPHEMERAL_STORAGE);
-  }
-
-  /// Returns a function that reads the amount of a resource, CPU in thousandths.
-  public static ToLongFunction<Resources> reader(String name) {
-    return switch (name) {
-      case CPU -> Resources::milliCpu;
-      case MEMORY -> Resources::memory;
-      case EPHEMERAL_STORAGE -> Resources::ephemeralStorage;
-      default -> resources -> resources.others.getOrDefault(name, 0L);
-    };
   }
 
   /// Returns the amount of a resource by its name, CPU in thousandths.

@@ -7,7 +7,6 @@ import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.UtilizationShape;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import java.util.function.ToLongFunction;
 
 /// A `scoringStrategy`, which scores nodes by how much of their resources is in use.
 ///
@@ -18,16 +17,10 @@ public record ResourceScore(List<Weighted> resources, UtilizationShape shape, bo
   ///
   /// @param usesNonZeroRequests whether containers without requests count with a default amount
   /// @param isScalar whether the resource is ignored for pods that do not request it
-  record Weighted(
-      String name,
-      ToLongFunction<Resources> amount,
-      boolean usesNonZeroRequests,
-      boolean isScalar,
-      int weight) {
+  record Weighted(String name, boolean usesNonZeroRequests, boolean isScalar, int weight) {
     static Weighted of(String resource, int weight) {
       return new Weighted(
           resource,
-          Resources.reader(resource),
           resource.equals(Resources.CPU) || resource.equals(Resources.MEMORY),
           Resources.isScalar(resource),
           weight);
@@ -73,17 +66,16 @@ public record ResourceScore(List<Weighted> resources, UtilizationShape shape, bo
     long sum = 0;
     long weights = 0;
     for (Weighted weighted : resources) {
-      ToLongFunction<Resources> amount = weighted.amount();
+      String name = weighted.name();
       boolean usesNonZeroRequests = weighted.usesNonZeroRequests();
-      long allocatable = amount.applyAsLong(node.node().allocatable());
-      long requested = amount.applyAsLong(usesNonZeroRequests ? nonZeroRequests : requests);
+      long allocatable = node.node().allocatable().get(name);
+      long requested = (usesNonZeroRequests ? nonZeroRequests : requests).get(name);
       if (requested == 0 && weighted.isScalar()) {
         continue;
       }
-      long used =
-          amount.applyAsLong(usesNonZeroRequests ? node.nonZeroRequested() : node.requested());
+      long used = (usesNonZeroRequests ? node.nonZeroRequested() : node.requested()).get(name);
       if (allocatable == 0 && weighted.isScalar()) {
-        DeviceCounter.Count count = devices.count(weighted.name(), node.node());
+        DeviceCounter.Count count = devices.count(name, node.node());
         allocatable = count.total();
         used = count.allocated();
       }

@@ -37,13 +37,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Phaser;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class NodeSearchTest {
   private static final List<String> ZONES = List.of("", "z1", "z2", "z3");
+  private static final ObjectValue OTHER_ARGS =
+      TestCluster.parse(
+          """
+          scoringStrategy: {type: MostAllocated}
+          resources: [{name: cpu}, {name: example.test/gpu}]
+          addedAffinity:
+            requiredDuringSchedulingIgnoredDuringExecution:
+              nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: NotIn, values: [r3]}]}]
+          """);
 
   private final Random random = new Random(TestRun.current().seed(NodeSearchTest.class));
   private final RandomObjects objects = new RandomObjects(random);
@@ -72,38 +86,43 @@ class NodeSearchTest {
         }
       };
 
+  /// Compares all nodes, since threads start only for a sample of at least 200.
   private static Profile profile(List<SchedulingPlugin> plugins) {
+    return profile(plugins, 100);
+  }
+
+  private static Profile profile(List<SchedulingPlugin> plugins, int percentageOfNodesToScore) {
     return new Profile(
         "default-scheduler",
         plugins,
         plugins.stream().map(plugin -> new WeightedPlugin(plugin, 1)).toList(),
         List.of(),
         new Extenders(List.of()),
-        0);
+        percentageOfNodesToScore);
   }
 
-  private Profile builtInPlugins() {
+  /// @param args the arguments of all plugins
+  private List<SchedulingPlugin> builtInPlugins(ObjectValue args) {
     var version = KubernetesRelease.DEFAULT.defaults().version();
     Service service = Service.of(TestCluster.parse("spec: {selector: {app: a}}"));
-    return profile(
-        List.of(
-            new NodeUnschedulable(),
-            new TaintToleration(),
-            NodeAffinity.of(ObjectValue.empty()),
-            new NodePorts(),
-            new NodeResourcesFit(
-                ResourceScore.LEAST_ALLOCATED,
-                Set.of(),
-                _ -> hasDeviceClass,
-                () -> DeviceCounter.NONE),
-            new PodTopologySpread(
-                new WorkloadSelectors(_ -> List.of(service), Map.of()),
-                PodTopologySpread.SYSTEM_DEFAULTS,
-                /* isSystemDefault= */ true),
-            new InterPodAffinity(
-                FakeInformer.of(Namespace.TYPE, List.of()), 1, /* ignoresExistingPods= */ false),
-            NodeResourcesBalancedAllocation.of(ObjectValue.empty(), version),
-            new ImageLocality(version)));
+    return List.of(
+        new NodeUnschedulable(),
+        new TaintToleration(),
+        NodeAffinity.of(args),
+        new NodePorts(),
+        new NodeResourcesFit(
+            ResourceScore.of(args.object("scoringStrategy").orElse(ObjectValue.empty())),
+            Set.of(),
+            _ -> hasDeviceClass,
+            () -> DeviceCounter.NONE),
+        new PodTopologySpread(
+            new WorkloadSelectors(_ -> List.of(service), Map.of()),
+            PodTopologySpread.SYSTEM_DEFAULTS,
+            /* isSystemDefault= */ true),
+        new InterPodAffinity(
+            FakeInformer.of(Namespace.TYPE, List.of()), 1, /* ignoresExistingPods= */ false),
+        NodeResourcesBalancedAllocation.of(args, version),
+        new ImageLocality(version));
   }
 
   @Test
@@ -111,7 +130,9 @@ class NodeSearchTest {
     for (int i = 0; i < 300; i++) {
       cluster.put(objects.node("n" + i, objects.any(ZONES)));
     }
-    Profile profile = builtInPlugins();
+    List<Profile> profiles =
+        List.of(
+            profile(builtInPlugins(ObjectValue.empty())), profile(builtInPlugins(OTHER_ARGS), 0));
     NodeSearch search = new NodeSearch(cluster, tieBreaker, new Parallelism(4));
     List<ObjectValue> templates =
         new ArrayList<>(Stream.generate(objects::template).limit(8).toList());
@@ -121,6 +142,7 @@ class NodeSearchTest {
       }
       changeCluster(RandomObjects.pod(objects.any(templates), "other" + step));
       PodInfo pod = RandomObjects.pod(objects.any(templates), "p" + step);
+      Profile profile = objects.any(profiles);
 
       Expected expected = searchFromScratch(pod, profile);
       ties = 1;
@@ -245,9 +267,8 @@ class NodeSearchTest {
     }
   }
 
-  @Test
-  void theNextWorkloadExaminesOnlyTheNodeThatHasChanged() {
-    for (int i = 0; i < 100; i++) {
+  private void addEqualNodes(int count) {
+    for (int i = 0; i < count; i++) {
       cluster.put(
           ParsedNode.of(
               Node.of(
@@ -258,9 +279,16 @@ class NodeSearchTest {
                       """
                           .formatted(i)))));
     }
+  }
+
+  @Test
+  void theNextWorkloadExaminesOnlyTheNodeThatHasChanged() {
+    addEqualNodes(100);
     Recorder recorder = new Recorder();
     Profile profile =
-        profile(Stream.concat(builtInPlugins().filters().stream(), Stream.of(recorder)).toList());
+        profile(
+            Stream.concat(builtInPlugins(ObjectValue.empty()).stream(), Stream.of(recorder))
+                .toList());
     NodeSearch search = new NodeSearch(cluster, random, Parallelism.NONE);
     String node = ((Decision.Fits) search.search(apart("a"), profile)).node();
     assertThat(recorder.checked).hasSize(100);
@@ -272,6 +300,88 @@ class NodeSearchTest {
 
     assertThat(recorder.checked).containsExactly(node);
     assertThat(recorder.scored).containsExactly(node);
+  }
+
+  /// Filters and scores nodes without a cache.
+  private record Uncached(NodeFilter filter, ToLongFunction<NodeInfo> scores)
+      implements SchedulingPlugin, NodeScorer {
+    @Override
+    public String name() {
+      return "Uncached";
+    }
+
+    @Override
+    public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
+      return PreFilterResult.filter(filter);
+    }
+
+    @Override
+    public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
+      return Optional.of(this);
+    }
+
+    @Override
+    public long score(NodeInfo node) {
+      return scores.applyAsLong(node);
+    }
+
+    @Override
+    public boolean scoresInParallel() {
+      return true;
+    }
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void severalThreadsFilterAndScoreNodes() {
+    addEqualNodes(200);
+    // One thread alone would wait forever at the first node.
+    Phaser meeting = new Phaser(2);
+    Consumer<NodeInfo> meet =
+        node -> {
+          if (Set.of("n0", "n199").contains(node.name())) {
+            meeting.arriveAndAwaitAdvance();
+          }
+        };
+    Uncached plugin =
+        new Uncached(
+            node -> {
+              meet.accept(node);
+              return Optional.empty();
+            },
+            node -> {
+              meet.accept(node);
+              return node.name().equals("n150") ? 1 : 0;
+            });
+    NodeSearch search = new NodeSearch(cluster, random, new Parallelism(2));
+
+    assertThat(search.search(apart("a"), profile(List.of(plugin))))
+        .isEqualTo(new Decision.Fits("n150"));
+    assertThat(meeting.getPhase()).isEqualTo(2);
+  }
+
+  @Test
+  void aFilterThatIsNotThreadSafeStaysOnTheCallingThread() {
+    addEqualNodes(400);
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    NodeFilter filter =
+        new NodeFilter() {
+          @Override
+          public Optional<Rejection> check(NodeInfo node) {
+            threads.add(Thread.currentThread());
+            return Optional.empty();
+          }
+
+          @Override
+          public boolean isThreadSafe() {
+            return false;
+          }
+        };
+    NodeSearch search = new NodeSearch(cluster, random, new Parallelism(4));
+
+    assertThat(search.search(apart("a"), profile(List.of(new Uncached(filter, _ -> 0)))))
+        .isInstanceOf(Decision.Fits.class);
+    assertThat(threads).containsExactly(Thread.currentThread());
   }
 
   private static PodInfo apart(String app) {
