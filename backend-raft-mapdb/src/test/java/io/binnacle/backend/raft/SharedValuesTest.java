@@ -2,6 +2,8 @@ package io.binnacle.backend.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.backend.raft.machine.Operation;
+import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -11,6 +13,7 @@ import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,5 +32,18 @@ class SharedValuesTest {
       assertThat(store.read(key, ReadOptions.latest()).entry().orElseThrow().value())
           .isSameAs(value);
     }
+  }
+
+  @Test
+  void anOperationNeverHasToLoadItsValueAgain() {
+    Bytes key = Bytes.utf8("/a");
+    Bytes value = Bytes.utf8("123");
+    Change put = new Change.Put(key, Bytes.reloadable(value.unsafeArray(), value::toArray), 7);
+
+    Operation.Write write =
+        new Operation.Write(new OperationId(UUID.randomUUID(), 1), List.of(), List.of(put));
+
+    assertThat(write.changes()).containsExactly(put);
+    assertThat(((Change.Put) write.changes().getFirst()).value().lengthInMemory()).isEqualTo(3);
   }
 }

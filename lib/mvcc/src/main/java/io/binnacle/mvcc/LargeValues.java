@@ -83,10 +83,6 @@ public final class LargeValues {
   ///
   /// @param liveBytes the size of the live data of the store
   public Bytes offloadNew(Bytes value, long liveBytes) {
-    if (value.lengthInMemory() < value.length()) {
-      // The writer has read it from a store, whose file may be closed before this one.
-      return offloadNew(Bytes.wrap(value.unsafeArray()), liveBytes);
-    }
     boolean muchGarbage =
         storage.isPresent()
             && value.lengthInMemory() >= MIN_LENGTH

@@ -32,17 +32,6 @@ class LargeValuesTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @Test
-  void aNewValueDoesNotDependOnTheFileThatItWasReadFrom() throws IOException {
-    Bytes small = value(1, 100);
-    Bytes foreign = Bytes.reloadable(small.unsafeArray(), small::toArray);
-
-    Bytes kept = LargeValues.in(directory, reason -> {}).offloadNew(foreign, 0);
-
-    assertThat(kept).isEqualTo(small);
-    assertThat(kept.lengthInMemory()).isEqualTo(100);
-  }
-
   /// Values are replaced at random, while others read them, and most are given up in the end.
   @Test
   void placesOfReplacedValuesAreUsedAgainAndGivenBack() throws Exception {

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.machine;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.value.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,7 +21,16 @@ public sealed interface Operation {
       implements Operation {
     public Write {
       conditions = List.copyOf(conditions);
-      changes = List.copyOf(changes);
+      changes = changes.stream().map(Write::inMemory).toList();
+    }
+
+    /// Loads a [reloadable][Bytes#reloadable] value on the writer's thread. The leader applies this
+    /// very operation, and would have to stop if a disk or a key service failed to load it then.
+    private static Change inMemory(Change change) {
+      return change instanceof Change.Put(Bytes key, Bytes value, long leaseId)
+              && value.lengthInMemory() < value.length()
+          ? new Change.Put(key, Bytes.wrap(value.unsafeArray()), leaseId)
+          : change;
     }
   }
 
