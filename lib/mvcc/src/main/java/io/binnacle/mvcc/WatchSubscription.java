@@ -102,7 +102,8 @@ final class WatchSubscription implements Subscription {
   public void requestProgress() {
     lock.lock();
     try {
-      progressRevision = Math.max(newest, after);
+      // Readers see the revisions of a publication before they are offered here.
+      progressRevision = Math.max(timeline.newest().number(), after);
       changed.signal();
     } finally {
       lock.unlock();
