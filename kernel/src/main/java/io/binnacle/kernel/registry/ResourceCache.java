@@ -31,7 +31,7 @@ final class ResourceCache {
   /// nodes, which the garbage collector has to copy.
   private static final int CHANGES_PER_STATE = 32;
 
-  private static final int MIN_PARALLEL_ITEMS = 10_000;
+  static final int MIN_PARALLEL_ITEMS = 10_000;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final StorageConversion conversion;

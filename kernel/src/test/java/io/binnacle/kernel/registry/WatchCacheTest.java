@@ -69,6 +69,19 @@ class WatchCacheTest {
             assertThat(fixture.list(new ListVersion.Exact(revision), "")).isEqualTo(texts));
   }
 
+  @Test
+  void aParallelLoadHasAllObjectsInOrder() throws Exception {
+    for (int i = 0; i < ResourceCache.MIN_PARALLEL_ITEMS; i++) {
+      fixture.create("ns" + i % 11 + "/" + i, "");
+    }
+
+    try (ObjectStore loaded = fixture.another()) {
+      assertThat(loaded.snapshot(GIZMOS, new ListVersion.Latest(), soon()).in(""))
+          .map(ObjectVersion::toString)
+          .isEqualTo(cached().stream().map(ObjectVersion::toString).toList());
+    }
+  }
+
   private List<ObjectVersion> cached() {
     List<ObjectVersion> objects = new ArrayList<>();
     fixture.store.snapshot(GIZMOS, new ListVersion.Latest(), soon()).in("").forEach(objects::add);
