@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -68,6 +69,10 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   private volatile long newestRevision;
   private volatile boolean synced;
+
+  /// Why a pass failed before the sync. Its listeners are lost and no caller waits to learn that,
+  /// so the informer must never sync: their controllers would act on incomplete indexes.
+  private @Nullable RuntimeException syncFailure;
 
   /// The objects that have been reported since the source restarted; null unless it is reporting
   /// all objects again.
@@ -179,17 +184,26 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     if (synced) {
       return;
     }
+    if (syncFailure != null) {
+      throw new IllegalStateException("cannot pass the objects to the controllers", syncFailure);
+    }
     boolean isLarge = objects.size() >= MANY_OBJECTS;
     if (isLarge) {
       awaitListeners.run();
     }
     int threads = isLarge ? Runtime.getRuntime().availableProcessors() : 1;
-    inBatch(
-        () -> {
-          while (!trySync()) {
-            admitTogether(takeNewcomers(), threads);
-          }
-        });
+    inBatch(() -> admitAllAndSync(threads));
+  }
+
+  private void admitAllAndSync(int threads) {
+    try {
+      while (!trySync()) {
+        admitTogether(takeNewcomers(), threads);
+      }
+    } catch (RuntimeException failure) {
+      syncFailure = failure;
+      throw failure;
+    }
   }
 
   private void removeUnreported() {
@@ -381,7 +395,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
   @Override
   public Index index(Function<ObjectValue, ? extends Collection<String>> values) {
     InformerIndex index = indexesByFunction.computeIfAbsent(values, _ -> newIndex(values));
-    if (!index.admitted().isDone()) {
+    if (index.admitted().state() != Future.State.SUCCESS) {
       admitIfSynced(index);
     }
     return index;

@@ -338,6 +338,28 @@ class SharedInformerTest {
   }
 
   @Test
+  void anInformerThatHasLostItsIndexesInTheFirstPassNeverSyncs() {
+    SharedInformer starting = new SharedInformer(CONFIG_MAPS, () -> {});
+    var _ = starting.index(COLOUR);
+    starting.changed(new CountedObject(key("a"), parses));
+    WorkQueue defective =
+        new WorkQueue(
+            metrics.recorder("defective"),
+            ServerTime.system(),
+            _ -> {
+              throw new UnsupportedOperationException();
+            });
+    var _ = starting.subscribe(SharedInformerTest::keyByColour, defective);
+    assertThatThrownBy(starting::synced).isInstanceOf(UnsupportedOperationException.class);
+
+    starting.restarted();
+    starting.changed(new CountedObject(key("a"), parses));
+
+    assertThatThrownBy(starting::synced).hasCauseInstanceOf(UnsupportedOperationException.class);
+    assertThat(starting.hasSynced()).isFalse();
+  }
+
+  @Test
   void anObjectThatCannotBeParsedDoesNotHideOthers() {
     informer.changed(new CountedObject(key("damaged"), parses));
     report("z", 2, "red");
