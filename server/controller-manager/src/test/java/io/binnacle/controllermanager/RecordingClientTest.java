@@ -4,6 +4,8 @@ import static io.binnacle.controllermanager.RecordingClient.WRITES_IN_FLIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -11,6 +13,7 @@ import io.binnacle.spi.controller.WriteResult;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,6 +81,14 @@ class RecordingClientTest {
   void aSingleWriteNeedsNoOtherThread() throws Exception {
     assertThat(client.writeAll(items(1), _ -> Thread.currentThread()))
         .containsExactly(new WriteResult.Written<>(Thread.currentThread()));
+  }
+
+  @Test
+  void allWritesShareTheMemoryOfTheReconciliation() throws Exception {
+    try (RequestMemory memory = new MemoryBudget(1 << 20, Duration.ZERO).open("controller", 0)) {
+      assertThat(memory.during(() -> client.writeAll(items(3), _ -> RequestMemory.current())))
+          .containsOnly(new WriteResult.Written<>(memory));
+    }
   }
 
   @Test
