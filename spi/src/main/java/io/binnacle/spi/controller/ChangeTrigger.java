@@ -28,6 +28,8 @@ public record ChangeTrigger(GroupVersionResource resource, Keys keys) {
   @FunctionalInterface
   public interface Keys {
     /// Called for each change in order, by one thread at a time; must be fast and must not block.
+    /// Other triggers may run at the same time. Before the first reconciliation, the informers and
+    /// their indexes may still be incomplete.
     ///
     /// @param before the object before the change; empty for one that is new, or that existed when
     ///   the controller started
