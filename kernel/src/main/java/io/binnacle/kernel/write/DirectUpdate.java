@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.KnownObject;
 import io.binnacle.apimachinery.schema.NormalizedObject;
@@ -21,7 +22,9 @@ public final class DirectUpdate {
 
   /// Returns the action that stores a changed object, with its fields in their normal order.
   public UpdateAction put(ObjectVersion current, ObjectValue changed) {
-    if (resource.goType().isEmpty()) {
+    known = KnownObject.NONE;
+    // Normalizing a deeply nested object would overflow the stack of the request's thread.
+    if (resource.goType().isEmpty() || NestingDepth.mayBeDeep(current.stored().unsafeArray())) {
       return new UpdateAction.Put(changed);
     }
     known = KnownObjects.ifParsed(resource, current);

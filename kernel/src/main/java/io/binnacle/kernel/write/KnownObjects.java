@@ -22,8 +22,9 @@ public final class KnownObjects {
 
   private final ObjectStore store;
 
-  /// The object that was last created with each `generateName`, such as a pod of a ReplicaSet.
-  private final Map<String, WeakReference<ObjectVersion>> lastCreated =
+  /// The object that was last created with each `generateName`, such as a pod of a ReplicaSet. By
+  /// hash code: some kinds accept a prefix of any length, and a collision only costs time.
+  private final Map<Integer, WeakReference<ObjectVersion>> lastCreated =
       Collections.synchronizedMap(new LruMap<>(MAX_NAME_PREFIXES));
 
   public KnownObjects(ObjectStore store) {
@@ -45,7 +46,8 @@ public final class KnownObjects {
   /// Returns the object that was last created with the same `generateName`.
   KnownObject createdLike(ServedResource resource, ObjectValue submitted) {
     String prefix = Metadata.text(submitted, "generateName");
-    WeakReference<ObjectVersion> last = prefix.isEmpty() ? null : lastCreated.get(prefix);
+    WeakReference<ObjectVersion> last =
+        prefix.isEmpty() ? null : lastCreated.get(prefix.hashCode());
     ObjectVersion version = last == null ? null : last.get();
     return version == null ? KnownObject.NONE : ifParsed(resource, version);
   }
@@ -76,7 +78,7 @@ public final class KnownObjects {
     recordStored(resource, version, written);
     String prefix = Metadata.text(written.complete(), "generateName");
     if (!prefix.isEmpty()) {
-      lastCreated.put(prefix, new WeakReference<>(version));
+      lastCreated.put(prefix.hashCode(), new WeakReference<>(version));
     }
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.apis.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -10,8 +11,11 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.write.PatchOperation;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -141,6 +145,34 @@ class KnownObjectsTest {
 
     String added = "{'subsets':[{'addresses':[{'ip':'127.0.0.1'},{'ip':'10.0.0.1'}]}]}";
     assertThat(patch(path + "/e", added).code()).isEqualTo(422);
+  }
+
+  @Test
+  void aDeeplyNestedObjectThatAnotherMemberWroteCanBeDeleted() throws Exception {
+    ObjectValue schema = ObjectValue.empty();
+    for (int i = 0; i < JsonReader.MAX_DEPTH - 10; i++) {
+      schema = ObjectValue.of("items", schema);
+    }
+    ObjectValue version = ObjectValue.empty().withAt(schema, "schema", "openAPIV3Schema");
+    ObjectValue crd =
+        ObjectValue.empty()
+            .withAt(Value.of("deep"), "metadata", "name")
+            .withAt(new ListValue(List.of(version)), "spec", "versions");
+    GroupVersionResource crds =
+        new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
+    try (EngineFixture engine = new EngineFixture()) {
+      engine.store.create(
+          EngineFixture.CATALOG.find(crds).orElseThrow(),
+          new ObjectKey("", "deep"),
+          crd,
+          List.of(),
+          Deadline.usual());
+
+      Answer deleted =
+          engine.send("DELETE /apis/apiextensions.k8s.io/v1/customresourcedefinitions/deep");
+
+      assertThat(deleted.text("metadata", "deletionTimestamp")).isNotEmpty();
+    }
   }
 
   private static Answer createPod(String metadata, String spec) {
