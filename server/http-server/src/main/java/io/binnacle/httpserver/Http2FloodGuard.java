@@ -6,13 +6,14 @@ import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.http2.HTTP2Session;
 import org.eclipse.jetty.http2.HTTP2Stream;
 import org.eclipse.jetty.http2.frames.ResetFrame;
+import org.eclipse.jetty.http2.frames.WindowUpdateFrame;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.RateControl;
 
 /// Closes an HTTP/2 connection that causes work without using the results, as in a rapid reset
 /// attack (CVE-2023-44487) or a flood of pings. Thread-safe.
 ///
-/// The limits are relative to the connection's requests. A limit per second, such as Jetty's own,
+/// The limits are relative to the connection's traffic. A limit per second, such as Jetty's own,
 /// does not protect an overloaded server, because that server reads too slowly to reach it.
 final class Http2FloodGuard implements RateControl {
   /// Enough for a client to cancel all its streams at once, with a ping for each.
@@ -26,17 +27,25 @@ final class Http2FloodGuard implements RateControl {
   /// Enough for the largest headers, or for a window of data that follows a rejected request.
   private static final double FRAMES_PER_REQUEST = 100;
 
+  /// For clients that estimate the bandwidth with a ping after each event of a watch. Far more than
+  /// the acknowledgement of a ping, so that a flood cannot pay for itself.
+  private static final double BYTES_SENT_PER_FRAME = 128;
+
   private final LongSupplier nanoTime;
   private final Streams streams;
-  private final Allowance frames = new Allowance(FRAMES_PER_REQUEST);
-  private final Allowance earlyResets = new Allowance(EARLY_RESETS_PER_REQUEST);
+  private final Allowance frames = new Allowance();
+  private final Allowance earlyResets = new Allowance();
   private long lastNanos;
   private long lastOpened;
+  private long lastSent;
 
   /// The streams of a connection.
   interface Streams {
     /// Returns how many streams the client has opened so far.
     long opened();
+
+    /// Returns how many bytes the server has sent so far.
+    long bytesSent();
 
     /// Returns whether the stream is open and its response has not started.
     boolean awaitsResponse(int id);
@@ -63,6 +72,11 @@ final class Http2FloodGuard implements RateControl {
   /// @return false to close the connection
   @Override
   public synchronized boolean onEvent(Object frame) {
+    // Jetty reports window updates for streams that have ended. client-go sends one for each 4 KiB
+    // that it reads of a buffered response. They cost no more than those for open streams.
+    if (frame instanceof WindowUpdateFrame update && update.getWindowDelta() > 0) {
+      return true;
+    }
     replenish();
     boolean isEarlyReset =
         frame instanceof ResetFrame reset && streams.awaitsResponse(reset.getStreamId());
@@ -72,24 +86,23 @@ final class Http2FloodGuard implements RateControl {
   private void replenish() {
     long now = nanoTime.getAsLong();
     long opened = streams.opened();
+    long sent = streams.bytesSent();
     double seconds = (double) (now - lastNanos) / TimeUnit.SECONDS.toNanos(1);
-    frames.add(opened - lastOpened, seconds);
-    earlyResets.add(opened - lastOpened, seconds);
+    long requests = opened - lastOpened;
+    double forTime = seconds * FRAMES_PER_SECOND;
+    frames.add(forTime + requests * FRAMES_PER_REQUEST + (sent - lastSent) / BYTES_SENT_PER_FRAME);
+    earlyResets.add(forTime + requests * EARLY_RESETS_PER_REQUEST);
     lastNanos = now;
     lastOpened = opened;
+    lastSent = sent;
   }
 
-  /// A token bucket that requests and time fill.
+  /// A token bucket.
   private static final class Allowance {
-    private final double perRequest;
     private double tokens = BURST;
 
-    Allowance(double perRequest) {
-      this.perRequest = perRequest;
-    }
-
-    void add(long requests, double seconds) {
-      tokens = Math.min(BURST, tokens + requests * perRequest + seconds * FRAMES_PER_SECOND);
+    void add(double earned) {
+      tokens = Math.min(BURST, tokens + earned);
     }
 
     boolean tryTake() {
@@ -106,6 +119,11 @@ final class Http2FloodGuard implements RateControl {
     @Override
     public long opened() {
       return session().getStreamsOpened();
+    }
+
+    @Override
+    public long bytesSent() {
+      return session().getBytesWritten();
     }
 
     @Override

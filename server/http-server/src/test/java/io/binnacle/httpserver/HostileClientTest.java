@@ -184,6 +184,20 @@ class HostileClientTest {
     }
   }
 
+  /// client-go does so while it reads the lists that it has buffered.
+  @Test
+  void aClientThatUpdatesTheWindowsOfEndedStreamsKeepsItsConnection() throws Exception {
+    try (Http2Socket client = new Http2Socket(served.socket())) {
+      client.get(1, "/");
+      assertThat(client.readData(1).text()).isEqualTo("served");
+      for (int i = 0; i < 2 * Http2FloodGuard.BURST; i++) {
+        client.write(Http2Socket.WINDOW_UPDATE, 0, 1, Http2Socket.number(4096));
+      }
+      client.get(3, "/");
+      assertThat(client.readData(3).text()).isEqualTo("served");
+    }
+  }
+
   /// A frame that is against the protocol.
   record Fault(String name, Frames frames) {
     @Override

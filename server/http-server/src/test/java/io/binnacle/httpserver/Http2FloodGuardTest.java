@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.frames.PingFrame;
 import org.eclipse.jetty.http2.frames.ResetFrame;
+import org.eclipse.jetty.http2.frames.WindowUpdateFrame;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,15 +17,23 @@ class Http2FloodGuardTest {
   private static final int ENDLESS = 100_000;
   private static final int UNANSWERED = 1;
   private static final int ANSWERED = 3;
+  private static final int PING_BYTES = 17;
+  private static final int EVENT_BYTES = 300;
 
   private long nanos;
   private long opened;
+  private long sent;
   private final Http2FloodGuard guard =
       new Http2FloodGuard(
           new Http2FloodGuard.Streams() {
             @Override
             public long opened() {
               return opened;
+            }
+
+            @Override
+            public long bytesSent() {
+              return sent;
             }
 
             @Override
@@ -55,7 +64,7 @@ class Http2FloodGuardTest {
     opened = 1_000_000;
     nanos = Duration.ofDays(1).toNanos();
 
-    assertThat(allowed(Duration.ZERO, this::ping)).isEqualTo(BURST);
+    assertThat(allowed(Duration.ZERO, this::ping)).isBetween(BURST, 2 * BURST);
   }
 
   @Test
@@ -81,6 +90,23 @@ class Http2FloodGuardTest {
     assertThat(allowed(Duration.ofSeconds(1), this::ping)).isEqualTo(ENDLESS);
   }
 
+  @Test
+  void aClientMayPingAfterEachEventOfAWatch() {
+    BooleanSupplier eventAndPing =
+        () -> {
+          sent += EVENT_BYTES;
+          return ping();
+        };
+
+    assertThat(allowed(Duration.ZERO, eventAndPing)).isEqualTo(ENDLESS);
+  }
+
+  @Test
+  void invalidWindowUpdatesCloseTheConnection() {
+    assertThat(allowed(Duration.ZERO, () -> guard.onEvent(new WindowUpdateFrame(ANSWERED, 0))))
+        .isEqualTo(BURST);
+  }
+
   /// Returns how often the client can repeat a step before the guard closes the connection.
   private int allowed(Duration interval, BooleanSupplier step) {
     int count = 0;
@@ -97,6 +123,7 @@ class Http2FloodGuardTest {
   }
 
   private boolean ping() {
+    sent += PING_BYTES;
     return guard.onEvent(new PingFrame(/* reply= */ false));
   }
 }
