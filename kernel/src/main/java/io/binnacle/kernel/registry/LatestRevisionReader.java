@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.thread.Watermark;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.ReadOptions;
@@ -7,9 +8,7 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the store's newest revision, with one read for all concurrent callers. A call during a
@@ -20,12 +19,16 @@ final class LatestRevisionReader {
   /// A read of any key returns the newest revision and, unlike [Store#revision], has a deadline.
   static final Bytes PROBE = Bytes.utf8(StorageKeys.ROOT);
 
+  /// @param read the number of the read, from 1
+  private record Result(long read, long revision, @Nullable StorageException failure) {}
+
   private final Store store;
-  private final ReentrantLock readLock = new ReentrantLock();
-  private final AtomicLong callCount = new AtomicLong();
-  private long lastAnsweredCall;
-  private long revision;
-  private @Nullable StorageException failure;
+
+  /// One read runs at a time, so these two differ by at most one.
+  private final AtomicLong startedReads = new AtomicLong();
+
+  private final Watermark endedReads = new Watermark(0);
+  private volatile Result newest = new Result(0, 0, null);
 
   LatestRevisionReader(Store store) {
     this.store = store;
@@ -34,25 +37,28 @@ final class LatestRevisionReader {
   /// @throws StorageException `TIMEOUT` when the store does not respond in time, or the store's own
   ///   error
   long get(Deadline deadline) throws StorageException {
-    long callNumber = callCount.incrementAndGet();
-    lockWithin(deadline);
-    try {
-      if (lastAnsweredCall < callNumber) {
-        readNewest(deadline);
+    long earlierReads = startedReads.get();
+    while (true) {
+      long ended = endedReads.get();
+      Result result = newest;
+      if (result.read() > earlierReads) {
+        StorageException cause = result.failure();
+        if (cause != null) {
+          throw new StorageException(cause.reason(), String.valueOf(cause.getMessage()), cause);
+        }
+        return result.revision();
       }
-      StorageException cause = failure;
-      if (cause != null) {
-        throw new StorageException(cause.reason(), String.valueOf(cause.getMessage()), cause);
+      if (startedReads.compareAndSet(ended, ended + 1)) {
+        read(ended + 1, deadline);
+      } else {
+        awaitRead(ended + 1, deadline);
       }
-      return revision;
-    } finally {
-      readLock.unlock();
     }
   }
 
-  private void lockWithin(Deadline deadline) throws StorageException {
+  private void awaitRead(long number, Deadline deadline) throws StorageException {
     try {
-      if (!readLock.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) {
+      if (!endedReads.await(number, deadline.remaining().toNanos())) {
         throw new StorageException(
             StorageException.Code.TIMEOUT, "timed out reading the latest revision");
       }
@@ -64,21 +70,17 @@ final class LatestRevisionReader {
 
   /// Reads for all callers so far, within this caller's deadline. A timeout is not shared: other
   /// callers may have later deadlines.
-  private void readNewest(Deadline deadline) throws StorageException {
-    long lastCall = callCount.get();
+  private void read(long number, Deadline deadline) throws StorageException {
     try {
-      revision =
-          store
-              .read(
-                  PROBE, new ReadOptions(Consistency.LINEARIZABLE, OptionalLong.empty(), deadline))
-              .revision();
-      failure = null;
+      var options = new ReadOptions(Consistency.LINEARIZABLE, OptionalLong.empty(), deadline);
+      newest = new Result(number, store.read(PROBE, options).revision(), null);
     } catch (StorageException e) {
       if (e.reason() == StorageException.Code.TIMEOUT) {
         throw e;
       }
-      failure = e;
+      newest = new Result(number, 0, e);
+    } finally {
+      endedReads.advance(number);
     }
-    lastAnsweredCall = lastCall;
   }
 }

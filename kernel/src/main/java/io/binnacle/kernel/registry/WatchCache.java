@@ -2,6 +2,7 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.thread.Watermark;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
 import io.binnacle.kernel.registry.ResourceCache.Update;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -69,22 +69,18 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private final ReentrantLock applying = new ReentrantLock();
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition advanced = lock.newCondition();
+  private final Watermark applied = new Watermark(0);
   private final LatestRevisionReader latestRevision;
   private final WatchTimer timer;
   private final RepresentationCache representationCache;
   private final RecentChanges recentChanges;
   private final StorageMetrics metrics;
   private volatile CachedResources resources;
-  private volatile long appliedRevision;
   private volatile boolean loaded;
   private volatile boolean closed;
   private volatile boolean sharesLoadedObjects;
   private volatile @Nullable Subscription subscription;
   private volatile @Nullable StoreListener newestListener;
-
-  /// The lowest revision that a reader waits for. Guarded by `lock`.
-  private long awaitedRevision = Long.MAX_VALUE;
 
   private volatile LongConsumer commitListener = _ -> {};
 
@@ -115,7 +111,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     String prefix = StorageKeys.prefix(resource.definition());
     return new ResourceCache(
         resource,
-        () -> appliedRevision,
+        applied::get,
         timer,
         representationCache,
         recentChanges,
@@ -146,7 +142,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       }
       Map<String, List<ResourceCache>> removed = before.cachesMissingIn(after);
       // Set before the caches are replaced: their watches must not report a later revision as seen.
-      long last = appliedRevision;
+      long last = applied.get();
       removed.values().forEach(caches -> caches.forEach(cache -> cache.setLastRevision(last)));
       resources = after;
       close(removed);
@@ -292,12 +288,12 @@ final class WatchCache implements AutoCloseable, StoreProgress {
 
   /// The revision up to which the cache is complete.
   long appliedRevision() {
-    return appliedRevision;
+    return applied.get();
   }
 
   @Override
   public long revision() {
-    return newestRevision().orElse(appliedRevision);
+    return newestRevision().orElse(applied.get());
   }
 
   private OptionalLong newestRevision() {
@@ -314,11 +310,11 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     if (closed || !loaded || newest.isEmpty()) {
       return true;
     }
-    if (appliedRevision < newest.getAsLong()) {
+    if (applied.get() < newest.getAsLong()) {
       requestProgress();
       return false;
     }
-    long received = appliedRevision;
+    long received = applied.get();
     return resources.caches().stream().allMatch(cache -> cache.appliedRevision() >= received);
   }
 
@@ -329,20 +325,15 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     Deadline deadline = StoreTimeouts.forRead(requestDeadline);
     long target = latestRevision.get(deadline);
     await(target, deadline);
-    return Math.max(target, appliedRevision);
+    return Math.max(target, applied.get());
   }
 
   /// Waits until the cache has reached a revision.
   ///
   /// @throws StorageException `TIMEOUT` when it does not in time
   void await(long revision, Deadline deadline) throws StorageException {
-    if (appliedRevision >= revision) {
-      return;
-    }
-    requestProgress();
-    lock.lock();
     try {
-      while (appliedRevision < revision) {
+      while (applied.get() < revision) {
         if (closed) {
           throw new StorageException(StorageException.Code.CLOSED, "the server is stopping");
         }
@@ -350,19 +341,15 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         if (remaining <= 0) {
           throw new StorageException(
               StorageException.Code.TIMEOUT,
-              "the cache is at revision " + appliedRevision + " and is waiting for " + revision);
+              "the cache is at revision " + applied.get() + " and is waiting for " + revision);
         }
-        awaitedRevision = Math.min(awaitedRevision, revision);
-        if (advanced.awaitNanos(Math.min(remaining, PROGRESS_REQUEST_NANOS)) <= 0) {
-          // The revision may have reached this member of the store only now.
-          requestProgress();
-        }
+        // Repeated, since the revision may reach this member of the store only later.
+        requestProgress();
+        applied.await(revision, Math.min(remaining, PROGRESS_REQUEST_NANOS));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StorageException(StorageException.Code.TIMEOUT, "interrupted", e);
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -380,10 +367,10 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     loading.lock();
     try {
       Page page = store.list(KeyRange.prefix(ROOT), options);
-      if (page.revision() < appliedRevision) {
+      if (page.revision() < applied.get()) {
         throw new StorageException(
             StorageException.Code.TIMEOUT,
-            "the store is at revision " + page.revision() + ", behind " + appliedRevision);
+            "the store is at revision " + page.revision() + ", behind " + applied.get());
       }
       replaceAll(page);
       advance(page.revision());
@@ -484,16 +471,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
 
   private void advance(long revision) {
     pending.forgetUpTo(revision);
-    lock.lock();
-    try {
-      appliedRevision = Math.max(appliedRevision, revision);
-      if (appliedRevision >= awaitedRevision) {
-        awaitedRevision = Long.MAX_VALUE;
-        advanced.signalAll();
-      }
-    } finally {
-      lock.unlock();
-    }
+    applied.advance(revision);
   }
 
   /// The change of one object, and the cache it belongs to.
@@ -593,7 +571,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         interruptedAt = System.nanoTime();
         LOG.atWarn()
             .addKeyValue("cause", cause.map(Throwable::getMessage).orElse("closed"))
-            .addKeyValue("revision", appliedRevision)
+            .addKeyValue("revision", applied.get())
             .log("the watch on the store ended; resuming it");
         Thread.ofVirtual().name("watch-cache-resume").start(WatchCache.this::resume);
       }
@@ -607,7 +585,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     while (!closed) {
       StorageException cause;
       try {
-        follow(appliedRevision);
+        follow(applied.get());
         return;
       } catch (StorageException e) {
         cause = e;
@@ -624,7 +602,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
         nextLog = System.nanoTime() + LOG_EVERY_NANOS;
         LOG.atWarn()
             .addKeyValue("cause", cause.getMessage())
-            .addKeyValue("revision", appliedRevision)
+            .addKeyValue("revision", applied.get())
             .log("cannot watch the store; retrying");
       }
       try {
@@ -640,7 +618,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   /// consistent reads wait for the newest revision anyway.
   private void reloadAll() throws StorageException {
     LOG.atWarn()
-        .addKeyValue("revision", appliedRevision)
+        .addKeyValue("revision", applied.get())
         .log("revision compacted; reloading the watch cache and closing all watches");
     follow(loadAll(StoreListOptions.wholeRange(ReadOptions.local())));
   }
@@ -655,12 +633,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     }
     resources.caches().forEach(ResourceCache::close);
     timer.close();
-    lock.lock();
-    try {
-      advanced.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    applied.close();
   }
 
   void endWatches() {
