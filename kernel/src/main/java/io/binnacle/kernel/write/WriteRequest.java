@@ -1,7 +1,7 @@
 package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.schema.KnownObject;
-import io.binnacle.apimachinery.schema.ObjectPasses;
+import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -25,7 +25,7 @@ record WriteRequest(
     SubmittedObject submitted,
     ObjectValue old,
     Instant now,
-    ObjectPasses passes) {
+    NormalizationPasses passes) {
 
   boolean creates() {
     return old.isEmpty();

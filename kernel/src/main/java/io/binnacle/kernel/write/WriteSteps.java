@@ -7,7 +7,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.apimachinery.schema.KnownObject;
-import io.binnacle.apimachinery.schema.ObjectPasses;
+import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -74,7 +74,8 @@ public final class WriteSteps {
       SubmittedObject submitted,
       ObjectValue old,
       KnownObject known) {
-    ObjectPasses passes = new ObjectPasses(target.resource(), known, old, submitted.decoded());
+    NormalizationPasses passes =
+        new NormalizationPasses(target.resource(), known, old, submitted.decoded());
     return new WriteRequest(target, options, submitted, old, now(), passes);
   }
 
@@ -399,7 +400,7 @@ public final class WriteSteps {
   private static ObjectValue applyDefaults(WriteRequest write, ObjectValue submitted) {
     ObjectValue object =
         write.target().strategy().withTimeDefaults(submitted, write.context().now());
-    ObjectPasses passes = write.passes();
+    NormalizationPasses passes = write.passes();
     OmittedEmptyFields emptyFields = write.submitted().emptyFields();
     if (emptyFields.isEmpty()) {
       return passes.withDefaults(object);

@@ -27,7 +27,7 @@ public final class ControllerManager {
   private final Map<String, List<EnabledController>> controllersByLease = new LinkedHashMap<>();
   private final Map<String, ControllerLease> leases = new LinkedHashMap<>();
   private final Map<String, ControllerRunner> runnersByName = new ConcurrentHashMap<>();
-  private final ControllerStarts controllerStarts;
+  private final StartingControllers controllerStarts;
   private final SharedInformerFactory informers;
   private final EventRecorder events;
 
@@ -41,7 +41,7 @@ public final class ControllerManager {
     this.dependencies = dependencies;
     this.leadership = leadership;
     this.candidate = candidate;
-    this.controllerStarts = new ControllerStarts(controllers.size());
+    this.controllerStarts = new StartingControllers(controllers.size());
     this.informers =
         new SharedInformerFactory(dependencies.informerSource(), controllerStarts::awaitSubscribed);
     this.events = new EventRecorder(dependencies.time(), identity);

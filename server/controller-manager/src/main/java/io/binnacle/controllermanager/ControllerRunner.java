@@ -37,7 +37,7 @@ final class ControllerRunner {
   private final EnabledController enabled;
   private final ControllerDependencies dependencies;
   private final SharedInformerFactory informers;
-  private final ControllerStarts starts;
+  private final StartingControllers starts;
   private final EventRecorder events;
   private final Term term;
 
@@ -56,7 +56,7 @@ final class ControllerRunner {
       EnabledController enabled,
       ControllerDependencies dependencies,
       SharedInformerFactory informers,
-      ControllerStarts starts,
+      StartingControllers starts,
       EventRecorder events,
       Term term) {
     this.enabled = enabled;

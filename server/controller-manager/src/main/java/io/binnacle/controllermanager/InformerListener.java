@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// An index or a subscription of a [SharedInformer]. It first receives the existing objects in an
-/// [ObjectPass], and then their changes.
+/// [InformerReplay], and then their changes.
 abstract sealed class InformerListener permits InformerIndex, TriggerSubscription {
   private final CompletableFuture<Void> admitted = new CompletableFuture<>();
 

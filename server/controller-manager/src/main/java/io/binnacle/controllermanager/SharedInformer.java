@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// thread reports the changes; reads take no lock.
 ///
 /// Until the informer has synced, it only collects the handles, and its indexes are empty. Then one
-/// [ObjectPass] serves all indexes and subscriptions that were added so far.
+/// [InformerReplay] serves all indexes and subscriptions that were added so far.
 final class SharedInformer implements Informer, ObjectHandleObserver {
   /// With this many objects, a pass is worth waiting for other controllers and using all cores.
   static final int MANY_OBJECTS = 2000;
@@ -285,7 +285,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       return;
     }
     try {
-      new ObjectPass(waiting, threads).run(objects.values());
+      new InformerReplay(waiting, threads).run(objects.values());
     } catch (RuntimeException | Error failure) {
       // In another pass they would get some objects twice, and controllers that count would err.
       indexesByFunction.values().removeAll(waiting);

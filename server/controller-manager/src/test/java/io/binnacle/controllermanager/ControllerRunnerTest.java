@@ -77,7 +77,7 @@ class ControllerRunnerTest {
         enabled,
         dependencies,
         new SharedInformerFactory(dependencies.informerSource(), () -> {}),
-        new ControllerStarts(1),
+        new StartingControllers(1),
         new EventRecorder(dependencies.time(), "here"),
         term);
   }

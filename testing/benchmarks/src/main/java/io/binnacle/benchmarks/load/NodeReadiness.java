@@ -36,7 +36,7 @@ record NodeReadiness(int nodes, Instant allReady) {
 
   private static List<Instant> readySince(String list) {
     List<Instant> times = new ArrayList<>();
-    for (String condition : ReadyConditions.thatAreTrue(list)) {
+    for (String condition : ReadyConditionScanner.thatAreTrue(list)) {
       Matcher transition = TRANSITION.matcher(condition);
       if (transition.find()) {
         times.add(Instant.parse(transition.group(1)));

@@ -36,7 +36,7 @@ final class StatusAges {
 
   synchronized void onPod(String event) {
     Matcher name = POD_NAME.matcher(event);
-    if (name.find() && !ReadyConditions.thatAreTrue(event).isEmpty()) {
+    if (name.find() && !ReadyConditionScanner.thatAreTrue(event).isEmpty()) {
       ReplicaSet owner = replicaSet(name.group(1));
       if (owner.readyPods.add(name.group(2))) {
         owner.uncounted.add(ages.start());

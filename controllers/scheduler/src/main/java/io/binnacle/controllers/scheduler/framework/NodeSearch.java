@@ -22,7 +22,7 @@ public final class NodeSearch {
   private final Cluster cluster;
   private final RandomGenerator random;
   private final Parallelism parallelism;
-  private final NodeResults results;
+  private final NodeResultCache results;
 
   /// The position at which the next search begins, so that all nodes get their turn.
   private int start;
@@ -31,7 +31,7 @@ public final class NodeSearch {
     this.cluster = cluster;
     this.random = random;
     this.parallelism = parallelism;
-    this.results = new NodeResults(cluster);
+    this.results = new NodeResultCache(cluster);
   }
 
   public Decision search(PodInfo pod, Profile profile) {

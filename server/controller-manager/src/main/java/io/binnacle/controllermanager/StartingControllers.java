@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Tracks which controllers are still adding their indexes and triggers. A large informer waits for
-/// them, so that one [ObjectPass] serves them all. A controller that comes too late only costs
+/// them, so that one [InformerReplay] serves them all. A controller that comes too late only costs
 /// further passes. Thread-safe.
-final class ControllerStarts {
+final class StartingControllers {
   /// A server acquires its Leases at slightly different times, or never if other programs have
   /// them.
   private static final Duration ELECTION_SKEW = Duration.ofMillis(1500);
@@ -22,7 +22,7 @@ final class ControllerStarts {
   private long lastBegin;
 
   /// @param enabled the number of controllers of all Leases
-  ControllerStarts(int enabled) {
+  StartingControllers(int enabled) {
     this.enabled = enabled;
   }
 

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /// Passes the existing objects of an informer to new indexes and subscriptions, and parses each
 /// object once for all of them. Works on a chunk of objects at a time: parses it, updates the
 /// indexes, and then calls the triggers, which may read the indexes.
-final class ObjectPass {
-  private static final Logger LOG = LoggerFactory.getLogger(ObjectPass.class);
+final class InformerReplay {
+  private static final Logger LOG = LoggerFactory.getLogger(InformerReplay.class);
   private static final int CHUNK_OBJECTS = 256;
 
   /// Limits the parsed objects that are in memory together.
@@ -34,7 +34,7 @@ final class ObjectPass {
   private final int threads;
 
   /// @param threads how many threads share the work; with 1, the caller's does it all
-  ObjectPass(Collection<InformerListener> listeners, int threads) {
+  InformerReplay(Collection<InformerListener> listeners, int threads) {
     Map<WorkQueue, List<TriggerSubscription>> byQueue = new LinkedHashMap<>();
     for (InformerListener listener : listeners) {
       switch (listener) {

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class ControllerStartsTest {
-  private final ControllerStarts starts = new ControllerStarts(2);
+class StartingControllersTest {
+  private final StartingControllers starts = new StartingControllers(2);
 
   @Test
   void anInformerWaitsUntilEachControllerHasSubscribedOrEnded() throws Exception {

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Finds the Ready conditions of nodes and pods in JSON, without parsing it.
-final class ReadyConditions {
+final class ReadyConditionScanner {
   private static final String READY = "\"type\":\"Ready\"";
 
-  private ReadyConditions() {}
+  private ReadyConditionScanner() {}
 
   /// Returns the text of each Ready condition whose status is `True`.
   static List<String> thatAreTrue(String json) {

@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 /// Caches the result of each [NodeFilter.Local] and [NodeScorer.Local] for each node, until the
 /// node or its pods change. Pods with equal constraints share these results, whatever their
 /// workloads and their order in the queue are. Not thread-safe.
-final class NodeResults {
+final class NodeResultCache {
   /// A smaller cluster is searched quickly enough, and one process can host very many of them.
   private static final int MIN_NODES = 100;
 
@@ -56,7 +56,7 @@ final class NodeResults {
     }
   }
 
-  NodeResults(Cluster cluster) {
+  NodeResultCache(Cluster cluster) {
     this.cluster = cluster;
   }
 

@@ -6,7 +6,7 @@ import io.binnacle.spi.value.ObjectValue;
 /// The passes that one attempt to write makes over its object. Each pass remembers an object that
 /// it leaves unchanged, and skips the subtrees that its input shares with it. Confined to the
 /// request's thread.
-public final class ObjectPasses {
+public final class NormalizationPasses {
   private final ObjectCompleter completer;
   private final KnownObject known;
 
@@ -19,7 +19,7 @@ public final class ObjectPasses {
 
   /// @param old the stored object; empty on creation
   /// @param decoded an object that is known to be normalized; may be empty
-  public ObjectPasses(
+  public NormalizationPasses(
       ObjectCompleter completer, KnownObject known, ObjectValue old, ObjectValue decoded) {
     this.completer = completer;
     this.known = known;
