@@ -42,7 +42,7 @@ final class InformerIndex extends InformerListener implements Informer.Index {
     } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError defect) {
       LOG.atLevel(hasFailed.getAndSet(true) ? Level.DEBUG : Level.ERROR)
           .setCause(defect)
-          .log("a controller's index function failed; an object is missing from the index");
+          .log("a controller's index function failed and omits an object; report it to its author");
       return List.of();
     }
   }

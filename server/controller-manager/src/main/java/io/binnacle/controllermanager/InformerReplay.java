@@ -89,7 +89,7 @@ final class InformerReplay {
       LOG.atError()
           .setCause(defect)
           .addKeyValue("key", object.key())
-          .log("cannot parse a stored object; controllers do not reconcile it");
+          .log("cannot parse a stored object, so controllers skip it; restore or delete it");
       return null;
     }
   }

@@ -55,7 +55,7 @@ final class TriggerSubscription extends InformerListener {
     } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError defect) {
       LOG.atLevel(PluginFailureLog.hasReported(defect) ? Level.DEBUG : Level.ERROR)
           .setCause(defect)
-          .log("a controller's trigger failed; the change is not reconciled");
+          .log("a controller's trigger failed and misses a change; report it to its author");
     }
   }
 
