@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.cache.SharedObject;
-import io.binnacle.apimachinery.cache.SharedValues;
+import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.kernel.resource.StorageTraits;
@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// What the [ObjectVersion]s of one resource have in common. Each has one reference to all of it,
 /// which keeps them small. Thread-safe.
 final class VersionContext {
-  private static final SharedValues<List<String>, PartialJsonReader> READERS = new SharedValues<>();
+  private static final WeakValueCache<List<String>, PartialJsonReader> READERS =
+      new WeakValueCache<>();
 
   private final RepresentationCache representationCache;
 

@@ -2,7 +2,7 @@ package io.binnacle.structural;
 
 import io.binnacle.apimachinery.apply.BuiltInShapes;
 import io.binnacle.apimachinery.apply.Shape.ObjectShape;
-import io.binnacle.apimachinery.cache.SharedValues;
+import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.error.FieldError;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// Making an instance compiles the schema, which takes long: make it on first use and keep it.
 /// Immutable and thread-safe.
 public final class StructuralSchema {
-  private static final SharedValues<Source, StructuralSchema> SHARED = new SharedValues<>();
+  private static final WeakValueCache<Source, StructuralSchema> SHARED = new WeakValueCache<>();
 
   private final KubernetesVersion version;
   private final SchemaNode root;

@@ -1,6 +1,6 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.apimachinery.cache.SharedValues;
+import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -25,8 +25,8 @@ record MutatingExpressions(
   /// @param expression makes an `Object` with the fields to set
   record ApplyMutation(CompiledExpression expression) implements PolicyMutation {}
 
-  private static final SharedValues<CompiledPolicyKey, MutatingExpressions> SHARED =
-      new SharedValues<>();
+  private static final WeakValueCache<CompiledPolicyKey, MutatingExpressions> SHARED =
+      new WeakValueCache<>();
 
   /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static MutatingExpressions of(KubernetesVersion version, ObjectValue spec) {

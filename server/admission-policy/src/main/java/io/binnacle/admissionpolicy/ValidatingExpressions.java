@@ -1,6 +1,6 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.apimachinery.cache.SharedValues;
+import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -26,8 +26,8 @@ record ValidatingExpressions(
   /// An annotation for the audit event.
   record Annotation(String key, CompiledExpression value) {}
 
-  private static final SharedValues<CompiledPolicyKey, ValidatingExpressions> SHARED =
-      new SharedValues<>();
+  private static final WeakValueCache<CompiledPolicyKey, ValidatingExpressions> SHARED =
+      new WeakValueCache<>();
 
   /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static ValidatingExpressions of(KubernetesVersion version, ObjectValue spec) {

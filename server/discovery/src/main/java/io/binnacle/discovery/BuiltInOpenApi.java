@@ -1,6 +1,6 @@
 package io.binnacle.discovery;
 
-import io.binnacle.apimachinery.cache.SharedValues;
+import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.discovery.OpenApi2Encoding.Part;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -13,7 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The encoded OpenAPI documents of the built-in resources, which take several megabytes. They are
 /// created on first use, once for all servers of the process that have the same API. Thread-safe.
 final class BuiltInOpenApi {
-  private static final SharedValues<ResourceCatalog, BuiltInOpenApi> SHARED = new SharedValues<>();
+  private static final WeakValueCache<ResourceCatalog, BuiltInOpenApi> SHARED =
+      new WeakValueCache<>();
 
   private final OpenApiDocuments documents;
   private final SortedSet<String> names;

@@ -1,6 +1,6 @@
 package io.binnacle.discovery;
 
-import io.binnacle.apimachinery.cache.SharedValues;
+import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.ProtobufWriter;
@@ -35,7 +35,7 @@ final class CachedDocument {
   private static final String AGGREGATED = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
   /// By hash: most documents are the same for all servers of the process.
-  private static final SharedValues<String, CachedDocument> SHARED = new SharedValues<>();
+  private static final WeakValueCache<String, CachedDocument> SHARED = new WeakValueCache<>();
 
   private final byte[] bytes;
   private final EntityTag tag;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.replicaset;
 
-import io.binnacle.controllers.replicaset.Replicas.Group;
+import io.binnacle.controllers.replicaset.ReplicaCounts.Group;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.views.ResourceObject;
 import io.binnacle.views.core.v1.Pod;
@@ -70,7 +70,8 @@ final class ReplicaCounter {
   }
 
   /// Returns the pods that `owner` controls, whether or not it still selects them.
-  synchronized Replicas of(ResourceObject<?> owner) {
-    return new Replicas(counts.getOrDefault(new Owner(owner.namespace(), owner.uid()), Map.of()));
+  synchronized ReplicaCounts of(ResourceObject<?> owner) {
+    return new ReplicaCounts(
+        counts.getOrDefault(new Owner(owner.namespace(), owner.uid()), Map.of()));
   }
 }

@@ -123,12 +123,12 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
     O owner = stored.get();
     ReplicaSet set = ReplicaSet.of(owner.json());
     LabelSelector selector = selectorOf.apply(owner);
-    Replicas counted = counter.of(owner);
+    ReplicaCounts counted = counter.of(owner);
     Optional<List<Pod>> pods =
         mustReadPods(set, selector, counted)
             ? Optional.of(claim(owner, selector, client))
             : Optional.empty();
-    int active = pods.map(Replicas::of).orElse(counted).active();
+    int active = pods.map(ReplicaCounts::of).orElse(counted).active();
     int missing = owner.isBeingDeleted() ? 0 : set.spec().replicas().orElse(0) - active;
     boolean mustWait = missing != 0 && !turn.tryTake();
     if (mustWait && active == 0 && set.status().observedGeneration() == 0) {
@@ -140,8 +140,9 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
     Instant now = clock.instant();
     // Scaling can take seconds, so the pods are counted again where that is free. The reason of a
     // failure follows from the former count: a creation that timed out may still have succeeded.
-    Replicas replicas =
-        pods.map(Replicas::of).orElseGet(() -> failure.isPresent() ? counted : counter.of(owner));
+    ReplicaCounts replicas =
+        pods.map(ReplicaCounts::of)
+            .orElseGet(() -> failure.isPresent() ? counted : counter.of(owner));
     ReplicaStatus status =
         new ReplicaStatus(
             set,
@@ -165,7 +166,7 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
 
   /// Whether the numbers of pods are not enough: some must be deleted, released or adopted, or
   /// their availability depends on when each became ready.
-  private boolean mustReadPods(ReplicaSet set, LabelSelector selector, Replicas counted) {
+  private boolean mustReadPods(ReplicaSet set, LabelSelector selector, ReplicaCounts counted) {
     return counted.active() > set.spec().replicas().orElse(0)
         || set.spec().minReadySeconds() > 0
         || counted.selectedBy(selector).active() < counted.active()

@@ -15,13 +15,14 @@ import java.util.Optional;
 ///
 /// @param replicas the pods that it controls and selects
 /// @param notYetAvailable those that have been ready for less than `minReadySeconds`
-record ReplicaStatus(ReplicaSet owner, Replicas replicas, List<Pod> notYetAvailable, Instant now) {
+record ReplicaStatus(
+    ReplicaSet owner, ReplicaCounts replicas, List<Pod> notYetAvailable, Instant now) {
   private static final String FAILURE = "ReplicaFailure";
 
   /// Returns the owner with its new numbers of pods; the same as before if nothing has changed.
   ReplicaSet withCounts(boolean reportsTerminating) {
     MapView<String> labels = owner.spec().template().metadata().labels();
-    Replicas fullyLabeled =
+    ReplicaCounts fullyLabeled =
         labels.isEmpty() ? replicas : replicas.selectedBy(Selectors.ofLabels(labels));
     return owner.withStatus(
         owner

@@ -49,7 +49,7 @@ class ReplicaCounterTest {
       var _ = counter.update(pods.set(random.nextInt(pods.size()), after), after);
       List<Pod> owned =
           pods.stream().flatMap(Optional::stream).filter(pod -> pod.isControlledBy(OWNER)).toList();
-      assertThat(counter.of(OWNER)).isEqualTo(Replicas.of(owned));
+      assertThat(counter.of(OWNER)).isEqualTo(ReplicaCounts.of(owned));
     }
   }
 

@@ -19,7 +19,7 @@ class ReplicaStatusTest {
     SpiException failure = new SpiException(ErrorKind.CALLER, "Forbidden", "denied");
     ReplicaSet updated =
         new ReplicaStatus(
-                new ReplicaSet(), Replicas.of(List.of(new Pod())), List.of(), Instant.EPOCH)
+                new ReplicaSet(), ReplicaCounts.of(List.of(new Pod())), List.of(), Instant.EPOCH)
             .update(/* reportsTerminating= */ true, Optional.of(failure));
     assertThat(Conditions.find(updated, "ReplicaFailure").map(Condition::message))
         .contains("unable to delete pods: denied");

@@ -28,7 +28,7 @@ public final class NodeOrder {
   private final List<NodeInfo> nodes;
   private final long[] generations;
   private final Map<String, Integer> positions = new HashMap<>();
-  private final Map<String, Topology> topologies = new LruMap<>(MAX_TOPOLOGIES);
+  private final Map<String, TopologyDomains> topologies = new LruMap<>(MAX_TOPOLOGIES);
 
   NodeOrder(Collection<NodeInfo> all, long generation) {
     Map<String, Deque<NodeInfo>> zones = new LinkedHashMap<>();
@@ -90,7 +90,7 @@ public final class NodeOrder {
   }
 
   /// Returns the domains of a topology key.
-  public Topology topology(String key) {
-    return topologies.computeIfAbsent(key, _ -> Topology.of(nodes, key));
+  public TopologyDomains topology(String key) {
+    return topologies.computeIfAbsent(key, _ -> TopologyDomains.of(nodes, key));
   }
 }

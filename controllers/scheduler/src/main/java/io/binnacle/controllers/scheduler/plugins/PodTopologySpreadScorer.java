@@ -7,7 +7,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.NodeOrder;
 import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.cluster.Topology;
+import io.binnacle.controllers.scheduler.cluster.TopologyDomains;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -26,7 +26,7 @@ final class PodTopologySpreadScorer implements NodeScorer {
   private final NodeOrder order;
 
   /// The topologies in which a node must have a domain, or else it is ignored.
-  private final List<Topology> required = new ArrayList<>();
+  private final List<TopologyDomains> required = new ArrayList<>();
 
   private final List<Part> parts = new ArrayList<>();
 
@@ -35,7 +35,8 @@ final class PodTopologySpreadScorer implements NodeScorer {
   /// @param podsNear returns the number of pods in the domain of the node at a position
   /// @param weight increases with the number of domains: the more there are, the fewer pods each of
   ///   them has
-  private record Part(Topology topology, int maxSkew, IntUnaryOperator podsNear, double weight) {}
+  private record Part(
+      TopologyDomains topology, int maxSkew, IntUnaryOperator podsNear, double weight) {}
 
   /// @param hasAllLabels whether nodes without the topology labels of all constraints are ignored
   PodTopologySpreadScorer(
@@ -49,7 +50,7 @@ final class PodTopologySpreadScorer implements NodeScorer {
       constraints.forEach(constraint -> required.add(order.topology(constraint.topologyKey())));
     }
     for (SpreadConstraint constraint : constraints) {
-      Topology topology = order.topology(constraint.topologyKey());
+      TopologyDomains topology = order.topology(constraint.topologyKey());
       if (topology.size() == 0) {
         continue;
       }
@@ -68,7 +69,7 @@ final class PodTopologySpreadScorer implements NodeScorer {
 
   private boolean isIgnored(int position) {
     for (int i = 0; i < required.size(); i++) {
-      if (required.get(i).domainAt(position) == Topology.NONE) {
+      if (required.get(i).domainAt(position) == TopologyDomains.NONE) {
         return true;
       }
     }
@@ -84,14 +85,14 @@ final class PodTopologySpreadScorer implements NodeScorer {
   }
 
   /// As in kube-scheduler, nodes without the label count as if its value were empty.
-  private int countDomains(NodeSample nodes, Topology topology) {
+  private int countDomains(NodeSample nodes, TopologyDomains topology) {
     int empty = topology.domainOf("");
-    int unlabeled = empty == Topology.NONE ? topology.size() : empty;
+    int unlabeled = empty == TopologyDomains.NONE ? topology.size() : empty;
     BitSet domains = new BitSet();
     for (int i = 0; i < nodes.size(); i++) {
       if (!isIgnored(nodes.positionAt(i))) {
         int domain = topology.domainAt(nodes.positionAt(i));
-        domains.set(domain == Topology.NONE ? unlabeled : domain);
+        domains.set(domain == TopologyDomains.NONE ? unlabeled : domain);
       }
     }
     return domains.cardinality();
@@ -107,14 +108,17 @@ final class PodTopologySpreadScorer implements NodeScorer {
   }
 
   private IntUnaryOperator podsInDomain(
-      Map<String, Integer> byNode, Topology topology, SpreadConstraint constraint, PodInfo pod) {
+      Map<String, Integer> byNode,
+      TopologyDomains topology,
+      SpreadConstraint constraint,
+      PodInfo pod) {
     RequiredNodes allowed = RequiredNodes.of(pod.object().spec());
     int[] counts = new int[topology.size()];
     byNode.forEach(
         (name, count) -> {
           int position = order.positionOf(name);
           if (position != NodeOrder.ABSENT
-              && topology.domainAt(position) != Topology.NONE
+              && topology.domainAt(position) != TopologyDomains.NONE
               && !isIgnored(position)
               && constraint.includes(order.at(position).node(), pod, allowed)) {
             counts[topology.domainAt(position)] += count;
@@ -140,7 +144,7 @@ final class PodTopologySpreadScorer implements NodeScorer {
     double score = 0;
     for (int i = 0; i < parts.size(); i++) {
       Part part = parts.get(i);
-      if (part.topology().domainAt(position) != Topology.NONE) {
+      if (part.topology().domainAt(position) != TopologyDomains.NONE) {
         score += part.podsNear().applyAsInt(position) * part.weight() + part.maxSkew() - 1;
       }
     }

@@ -4,7 +4,7 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.NodeOrder;
-import io.binnacle.controllers.scheduler.cluster.Topology;
+import io.binnacle.controllers.scheduler.cluster.TopologyDomains;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +63,7 @@ record TopologyCounts(Map<Domain, Integer> counts, Map<Domain, Integer> changes)
   /// Adds the positions of the nodes whose domains may have pods.
   void addNodes(NodeOrder order, BitSet positions) {
     // The order keeps only a few topologies, and computing one takes a pass over all nodes.
-    Map<String, Topology> topologies = new HashMap<>();
+    Map<String, TopologyDomains> topologies = new HashMap<>();
     for (Map<Domain, Integer> numbers : List.of(counts, changes)) {
       for (Domain domain : numbers.keySet()) {
         topologies

@@ -8,12 +8,12 @@ import java.util.Map;
 
 /// The domains of a topology key: the groups of nodes with equal values of that label. Domains are
 /// numbered from 0, and nodes are identified by their positions in a [NodeOrder]. Immutable.
-public final class Topology {
+public final class TopologyDomains {
   /// The domain of a node without the label.
   public static final int NONE = -1;
 
   /// A pod can name thousands of keys that no node has.
-  private static final Topology UNUSED = new Topology(Map.of(), new int[0]);
+  private static final TopologyDomains UNUSED = new TopologyDomains(Map.of(), new int[0]);
 
   private final Map<String, Integer> domainsByValue;
   private final int[] domainsByPosition;
@@ -23,7 +23,7 @@ public final class Topology {
 
   private final int[] nextInDomain;
 
-  private Topology(Map<String, Integer> domainsByValue, int[] domainsByPosition) {
+  private TopologyDomains(Map<String, Integer> domainsByValue, int[] domainsByPosition) {
     this.domainsByValue = domainsByValue;
     this.domainsByPosition = domainsByPosition;
     this.firstOfDomain = new int[domainsByValue.size()];
@@ -38,7 +38,7 @@ public final class Topology {
     }
   }
 
-  static Topology of(List<NodeInfo> nodes, String key) {
+  static TopologyDomains of(List<NodeInfo> nodes, String key) {
     Map<String, Integer> byValue = new HashMap<>();
     int[] byPosition = new int[nodes.size()];
     for (int position = 0; position < byPosition.length; position++) {
@@ -46,7 +46,7 @@ public final class Topology {
       byPosition[position] =
           value == null ? NONE : byValue.computeIfAbsent(value, _ -> byValue.size());
     }
-    return byValue.isEmpty() ? UNUSED : new Topology(byValue, byPosition);
+    return byValue.isEmpty() ? UNUSED : new TopologyDomains(byValue, byPosition);
   }
 
   /// The number of domains.

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /// How many pods of a ReplicaSet there are with each set of labels and in each state. Pods that
 /// have ended do not count.
-record Replicas(Map<Group, Integer> counts) {
+record ReplicaCounts(Map<Group, Integer> counts) {
   enum State {
     NOT_READY,
     READY,
@@ -36,22 +36,22 @@ record Replicas(Map<Group, Integer> counts) {
     }
   }
 
-  Replicas {
+  ReplicaCounts {
     counts = Map.copyOf(counts);
   }
 
-  static Replicas of(List<Pod> pods) {
+  static ReplicaCounts of(List<Pod> pods) {
     Map<Group, Integer> counts = new HashMap<>();
     for (Pod pod : pods) {
       Group.of(pod).ifPresent(group -> counts.merge(group, 1, Integer::sum));
     }
-    return new Replicas(counts);
+    return new ReplicaCounts(counts);
   }
 
-  Replicas selectedBy(LabelSelector selector) {
+  ReplicaCounts selectedBy(LabelSelector selector) {
     Map<Group, Integer> selected = new HashMap<>(counts);
     selected.keySet().removeIf(group -> !selector.matches(group.labels()));
-    return new Replicas(selected);
+    return new ReplicaCounts(selected);
   }
 
   /// Returns the number of pods that run or will run.

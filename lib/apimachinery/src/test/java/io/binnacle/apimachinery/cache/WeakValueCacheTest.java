@@ -6,8 +6,8 @@ import io.binnacle.testing.Polling;
 import java.lang.ref.WeakReference;
 import org.junit.jupiter.api.Test;
 
-class SharedValuesTest {
-  private final SharedValues<String, Object> values = new SharedValues<>();
+class WeakValueCacheTest {
+  private final WeakValueCache<String, Object> values = new WeakValueCache<>();
 
   @Test
   void callersWithEqualKeysGetOneValue() {
