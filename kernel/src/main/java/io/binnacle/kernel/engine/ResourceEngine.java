@@ -20,7 +20,7 @@ import io.binnacle.kernel.write.CreateOnUpdateAuthorizer;
 import io.binnacle.kernel.write.CreateOperation;
 import io.binnacle.kernel.write.DeleteCollectionOperation;
 import io.binnacle.kernel.write.DeleteOperation;
-import io.binnacle.kernel.write.KnownObjects;
+import io.binnacle.kernel.write.KnownGoodObjects;
 import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.ObjectDeleter;
 import io.binnacle.kernel.write.ObjectWriter;
@@ -69,13 +69,13 @@ public record ResourceEngine(
       Clock clock,
       RandomGenerator random) {
     WriteSteps steps = new WriteSteps(admission, options, clock, random);
-    KnownObjects knownObjects = new KnownObjects(store);
-    ObjectDecoder decoder = new ObjectDecoder(catalog, options, steps::now, knownObjects);
+    KnownGoodObjects knownGood = new KnownGoodObjects(store);
+    ObjectDecoder decoder = new ObjectDecoder(catalog, options, steps::now, knownGood);
     TableRendering tables = new TableRendering(clock);
     ProtobufRendering protobuf = new ProtobufRendering(catalog.get().schemas());
     Rendering rendering = new Rendering(tables, protobuf);
     ListRendering lists = new ListRendering(rendering, tables, protobuf);
-    ObjectWriter writer = new ObjectWriter(store, steps, knownObjects);
+    ObjectWriter writer = new ObjectWriter(store, steps, knownGood);
     ObjectDeleter deleter = new ObjectDeleter(store, steps);
     WatchOperation watch = new WatchOperation(store, new WatchEncoding(tables, protobuf), random);
     ListOperation list = new ListOperation(store, watch, lists, options);

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.cache.SharedObject;
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -75,7 +75,7 @@ final class HistoricalReads {
                 key,
                 entry.modRevision(),
                 entry.value(),
-                SharedObject.NONE,
+                ParsedObjectCache.NONE,
                 objects.versionContext()));
       }
     }

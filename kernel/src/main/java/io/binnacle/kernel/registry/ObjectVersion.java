@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.cache.SharedLabels;
-import io.binnacle.apimachinery.cache.SharedObject;
 import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -42,7 +42,7 @@ public final class ObjectVersion implements ObjectHandle {
   /// store may free its memory.
   private final Bytes stored;
 
-  private final SharedObject sharedObject;
+  private final ParsedObjectCache parsedCache;
 
   /// See [StoredJson#metadataStart]. With an `int`, an instance would take 8 more bytes.
   private final short metadataStart;
@@ -78,13 +78,13 @@ public final class ObjectVersion implements ObjectHandle {
       long revision,
       ObjectValue value,
       Bytes stored,
-      SharedObject sharedObject,
+      ParsedObjectCache parsedCache,
       boolean outdated,
       VersionContext context) {
     this.key = key;
     this.revision = revision;
     this.stored = stored;
-    this.sharedObject = sharedObject;
+    this.parsedCache = parsedCache;
     this.metadataStart = StoredJson.metadataStart(stored.unsafeArray());
     this.labels =
         SharedLabels.share(value.object("metadata", "labels").orElse(ObjectValue.empty()));
@@ -98,7 +98,7 @@ public final class ObjectVersion implements ObjectHandle {
     this.key = other.key;
     this.revision = revision;
     this.stored = other.stored;
-    this.sharedObject = other.sharedObject;
+    this.parsedCache = other.parsedCache;
     this.metadataStart = other.metadataStart;
     this.labels = other.labels;
     this.firstField = other.firstField;
@@ -113,7 +113,7 @@ public final class ObjectVersion implements ObjectHandle {
       ObjectKey key, long revision, ObjectValue value, Bytes stored, VersionContext context) {
     ObjectVersion version =
         new ObjectVersion(
-            key, revision, value, stored, SharedObject.NONE, /* outdated= */ false, context);
+            key, revision, value, stored, ParsedObjectCache.NONE, /* outdated= */ false, context);
     context.representationCache().keepValue(version, withResourceVersion(value, revision));
     return version;
   }
@@ -127,7 +127,11 @@ public final class ObjectVersion implements ObjectHandle {
   /// As [#decode], but parses only the fields that the constructor needs: for loading very many
   /// objects.
   static ObjectVersion load(
-      ObjectKey key, long revision, Bytes stored, SharedObject shared, VersionContext context) {
+      ObjectKey key,
+      long revision,
+      Bytes stored,
+      ParsedObjectCache shared,
+      VersionContext context) {
     requireReadable(stored);
     ObjectValue fields =
         shared.isShared() && stored.length() <= LARGE_BYTES
@@ -161,7 +165,7 @@ public final class ObjectVersion implements ObjectHandle {
 
   /// Returns the object in the form in which it is stored: without a resourceVersion, which the
   /// store assigns.
-  static ObjectValue withoutResourceVersion(ObjectValue object) {
+  public static ObjectValue withoutResourceVersion(ObjectValue object) {
     return object.withoutAt("metadata", "resourceVersion");
   }
 
@@ -202,7 +206,7 @@ public final class ObjectVersion implements ObjectHandle {
         served.add(object);
       } else {
         Bytes json = same ? object.stored : Bytes.wrap(JsonWriter.write(after.get(i)));
-        SharedObject shared = same ? object.sharedObject : SharedObject.NONE;
+        ParsedObjectCache shared = same ? object.parsedCache : ParsedObjectCache.NONE;
         served.add(
             new ObjectVersion(
                 object.key, object.revision, after.get(i), json, shared, outdated, object.context));
@@ -232,8 +236,8 @@ public final class ObjectVersion implements ObjectHandle {
   }
 
   /// Returns the cache for what is computed from [#stored] alone.
-  public SharedObject sharedObject() {
-    return sharedObject;
+  public ParsedObjectCache parsedCache() {
+    return parsedCache;
   }
 
   @Nullable Representations representations() {
@@ -252,7 +256,7 @@ public final class ObjectVersion implements ObjectHandle {
       return cached;
     }
     ObjectValue parsed = parse();
-    if (!sharedObject.isShared() && isReadAgain()) {
+    if (!parsedCache.isShared() && isReadAgain()) {
       context.representationCache().keepValue(this, parsed);
     }
     return parsed;
@@ -298,10 +302,10 @@ public final class ObjectVersion implements ObjectHandle {
   }
 
   private ObjectValue parse() {
-    return withResourceVersion(parse(stored, sharedObject), revision);
+    return withResourceVersion(parse(stored, parsedCache), revision);
   }
 
-  private static ObjectValue parse(Bytes stored, SharedObject shared) {
+  private static ObjectValue parse(Bytes stored, ParsedObjectCache shared) {
     return shared.derive(ObjectValue.class, () -> JsonReader.readStored(stored.unsafeArray()));
   }
 

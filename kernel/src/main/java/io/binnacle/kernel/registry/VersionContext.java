@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.cache.SharedObject;
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
@@ -45,7 +45,7 @@ final class VersionContext {
   }
 
   /// Parses only the labels and the indexed fields of an object.
-  ObjectValue readSelectorFields(Bytes stored, SharedObject shared) {
+  ObjectValue readSelectorFields(Bytes stored, ParsedObjectCache shared) {
     return shared.derive(fields, () -> selectorReader.read(stored.unsafeArray()));
   }
 

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.cache.SharedObject;
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.thread.Watermark;
 import io.binnacle.kernel.metrics.StorageMetrics;
@@ -160,7 +160,8 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   }
 
   private ObjectVersion load(ObjectKey key, Entry entry, Collection<ResourceCache> caches) {
-    SharedObject shared = sharesLoadedObjects ? SharedObject.of(entry.value()) : SharedObject.NONE;
+    ParsedObjectCache shared =
+        sharesLoadedObjects ? ParsedObjectCache.of(entry.value()) : ParsedObjectCache.NONE;
     return ObjectVersion.load(key, entry.modRevision(), entry.value(), shared, contextOf(caches));
   }
 

@@ -76,15 +76,15 @@ public final class ObjectDecoder {
   private final Supplier<ResourceCatalog> catalog;
   private final Set<EngineOption> engineOptions;
   private final Supplier<Instant> now;
-  private final KnownObjects knownObjects;
+  private final KnownGoodObjects knownGood;
 
   public ObjectDecoder(
       Supplier<ResourceCatalog> catalog,
       Set<EngineOption> engineOptions,
       Supplier<Instant> now,
-      KnownObjects knownObjects) {
+      KnownGoodObjects knownGood) {
     this.now = now;
-    this.knownObjects = knownObjects;
+    this.knownGood = knownGood;
     this.catalog = catalog;
     this.engineOptions = Set.copyOf(engineOptions);
   }
@@ -159,7 +159,7 @@ public final class ObjectDecoder {
   /// Returns a decoded object that probably has subtrees of the document; empty if there is none.
   private ObjectValue knownFor(RequestTarget target, ObjectView view, ObjectValue document) {
     return view.hasStoredType()
-        ? knownObjects.similarTo(target, document).complete()
+        ? knownGood.similarTo(target, document).complete()
         : ObjectValue.empty();
   }
 

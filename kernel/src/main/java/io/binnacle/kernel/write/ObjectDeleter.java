@@ -59,7 +59,7 @@ public final class ObjectDeleter {
     private final DeletionStrategy strategy;
     private final DeleteOptions options;
     private final boolean needsAdmission;
-    private final DirectUpdate marking;
+    private final UnvalidatedUpdate marking;
 
     /// The options that admission plugins see, as the latest attempt found them.
     private DeleteOptions admittedOptions;
@@ -76,7 +76,7 @@ public final class ObjectDeleter {
       this.options = options;
       this.admittedOptions = options;
       this.needsAdmission = needsAdmission;
-      this.marking = new DirectUpdate(target.resource());
+      this.marking = new UnvalidatedUpdate(target.resource());
     }
 
     DeletionResult run() {

@@ -5,7 +5,7 @@ import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.operation.EngineOption;
@@ -39,17 +39,17 @@ public final class ObjectWriter {
 
   private final ObjectStore store;
   private final WriteSteps steps;
-  private final KnownObjects knownObjects;
+  private final KnownGoodObjects knownGood;
 
-  public ObjectWriter(ObjectStore store, WriteSteps steps, KnownObjects knownObjects) {
+  public ObjectWriter(ObjectStore store, WriteSteps steps, KnownGoodObjects knownGood) {
     this.store = store;
     this.steps = steps;
-    this.knownObjects = knownObjects;
+    this.knownGood = knownGood;
   }
 
   /// Creates an object.
   WriteResult create(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
-    KnownObject known = knownObjects.createdLike(target.resource(), submitted.object());
+    KnownGoodObject known = knownGood.createdLike(target.resource(), submitted.object());
     WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty(), known);
     ObjectValue object = steps.withDefaults(write);
     object = steps.withFieldManagers(write, object);
@@ -69,7 +69,7 @@ public final class ObjectWriter {
           Optional<WriteResult> result =
               commit(named, steps.afterStorageRoundTrip(named, prepared));
           if (result.orElse(null) instanceof WriteResult.Stored(ObjectVersion version, boolean _)) {
-            knownObjects.recordCreated(target.resource(), version, named.result(prepared));
+            knownGood.recordCreated(target.resource(), version, named.result(prepared));
           }
           return result;
         });
@@ -79,10 +79,9 @@ public final class ObjectWriter {
   /// object; doing so again would reset its status and repeat changes.
   WriteResult restore(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
     WriteRequest write =
-        steps.writeRequest(target, options, submitted, ObjectValue.empty(), KnownObject.NONE);
+        steps.writeRequest(target, options, submitted, ObjectValue.empty(), KnownGoodObject.NONE);
     ObjectValue object =
-        Metadata.withoutSelfLink(steps.withDefaults(write))
-            .withoutAt("metadata", "resourceVersion");
+        ObjectVersion.withoutResourceVersion(Metadata.withoutSelfLink(steps.withDefaults(write)));
     return retryWhileTaken(
         target,
         /* generatesName= */ false,
@@ -224,7 +223,7 @@ public final class ObjectWriter {
     private boolean created;
 
     /// What the latest attempt has established about its object.
-    private KnownObject written = KnownObject.NONE;
+    private KnownGoodObject written = KnownGoodObject.NONE;
 
     Attempts(RequestTarget target, WriteOptions options, Update update) {
       this.target = target;
@@ -247,10 +246,10 @@ public final class ObjectWriter {
       }
       Optional<ObjectValue> stored = current.map(ObjectVersion::value);
       ServedResource resource = target.resource();
-      KnownObject known =
+      KnownGoodObject known =
           stored.isEmpty()
-              ? KnownObject.NONE
-              : KnownObjects.of(resource, current.get(), stored.get());
+              ? KnownGoodObject.NONE
+              : KnownGoodObjects.of(resource, current.get(), stored.get());
       ObjectValue old =
           (known.complete().isEmpty() ? stored.map(resource::completeStored) : stored)
               .orElse(ObjectValue.empty());
@@ -317,7 +316,7 @@ public final class ObjectWriter {
 
     WriteResult result(Optional<ObjectVersion> version) {
       if (notPersisted.isEmpty()) {
-        KnownObjects.recordStored(target.resource(), version.orElseThrow(), written);
+        KnownGoodObjects.recordStored(target.resource(), version.orElseThrow(), written);
       }
       return notPersisted
           .<WriteResult>map(object -> new WriteResult.NotPersisted(object, created))
@@ -338,7 +337,7 @@ public final class ObjectWriter {
     RequestTarget target = write.target();
     long version = ResourceVersionParser.ofObject(Metadata.text(object, "resourceVersion"));
     if (write.creates()) {
-      return object.withoutAt("metadata", "resourceVersion");
+      return ObjectVersion.withoutResourceVersion(object);
     }
     String stored = Metadata.text(write.old(), "resourceVersion");
     boolean specified = version != 0;

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
@@ -48,7 +48,7 @@ record WriteRequest(
   /// Returns what the write has established about its object, after its last pass.
   ///
   /// @param validated the object that validation has accepted
-  KnownObject result(ObjectValue validated) {
+  KnownGoodObject result(ObjectValue validated) {
     // Updates accept invalid values that were stored before. Empty fields are not stored, but rules
     // can see them.
     boolean isValid = (creates() || !passes.valid().isEmpty()) && submitted.emptyFields().isEmpty();

@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.name.RandomUuids;
-import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ObjectUpdate;
@@ -73,7 +73,7 @@ public final class WriteSteps {
       WriteOptions options,
       SubmittedObject submitted,
       ObjectValue old,
-      KnownObject known) {
+      KnownGoodObject known) {
     NormalizationPasses passes =
         new NormalizationPasses(target.resource(), known, old, submitted.decoded());
     return new WriteRequest(target, options, submitted, old, now(), passes);
@@ -363,7 +363,7 @@ public final class WriteSteps {
                 create.options(),
                 create.submitted(),
                 ObjectValue.empty(),
-                KnownObject.NONE),
+                KnownGoodObject.NONE),
             object);
     AdmissionRequest request = creationOfUnstored(target, create.options(), object);
     return Metadata.withDistinctOwnersAfterAdmission(

@@ -2,7 +2,7 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.cache.SharedObject;
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.time.ServerTime;
@@ -36,7 +36,7 @@ class ObjectVersionTest {
         new ObjectKey("ns", "a"),
         revision,
         Bytes.utf8(json),
-        SharedObject.NONE,
+        ParsedObjectCache.NONE,
         new VersionContext(
             StorageTraits.indexedBy("spec.owner", "status.state"), representationCache));
   }

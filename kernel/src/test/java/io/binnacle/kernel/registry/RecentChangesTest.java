@@ -2,7 +2,7 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.cache.SharedObject;
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.MetricRegistry;
@@ -58,7 +58,7 @@ class RecentChangesTest {
                 KEY,
                 Optional.of(
                     ObjectVersion.load(
-                        KEY, revision, json, SharedObject.NONE, cache.versionContext())))));
+                        KEY, revision, json, ParsedObjectCache.NONE, cache.versionContext())))));
   }
 
   private static boolean remembers(ResourceCache cache, long revision) {

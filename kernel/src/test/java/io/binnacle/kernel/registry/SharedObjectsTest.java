@@ -33,8 +33,8 @@ class SharedObjectsTest {
 
       ObjectVersion loaded = load(fixture, /* shares= */ true);
 
-      assertThat(loaded.sharedObject().isShared()).isTrue();
-      assertThat(loaded.sharedObject().derive(ObjectValue.class, ObjectValue::empty))
+      assertThat(loaded.parsedCache().isShared()).isTrue();
+      assertThat(loaded.parsedCache().derive(ObjectValue.class, ObjectValue::empty))
           .isEqualTo(ObjectValue.empty());
     }
   }

@@ -1,6 +1,6 @@
 package io.binnacle.customresources;
 
-import io.binnacle.apimachinery.cache.SharedObject;
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.kernel.catalog.StoredCrd;
@@ -16,28 +16,28 @@ final class CachedCrd implements StoredCrd {
           "spec.versions.schema", "metadata.annotations", "metadata.managedFields");
 
   private final ObjectValue withoutSchemas;
-  private final SharedObject sharedObject;
+  private final ParsedObjectCache parsedCache;
   private volatile Supplier<ObjectValue> source;
 
   CachedCrd(ObjectValue withoutSchemas, ObjectVersion stored) {
-    this(withoutSchemas, stored.sharedObject(), stored::value);
+    this(withoutSchemas, stored.parsedCache(), stored::value);
   }
 
   private CachedCrd(
-      ObjectValue withoutSchemas, SharedObject sharedObject, Supplier<ObjectValue> source) {
+      ObjectValue withoutSchemas, ParsedObjectCache parsedCache, Supplier<ObjectValue> source) {
     this.withoutSchemas = withoutSchemas;
-    this.sharedObject = sharedObject;
+    this.parsedCache = parsedCache;
     this.source = source;
   }
 
   static CachedCrd of(ObjectValue crd) {
     return new CachedCrd(
-        READER_WITHOUT_SCHEMAS.read(JsonWriter.write(crd)), SharedObject.NONE, () -> crd);
+        READER_WITHOUT_SCHEMAS.read(JsonWriter.write(crd)), ParsedObjectCache.NONE, () -> crd);
   }
 
   /// Reads a stored CRD without its schemas, annotations and managed fields.
   static ObjectValue readWithoutSchemas(ObjectVersion crd) {
-    return crd.sharedObject()
+    return crd.parsedCache()
         .derive(
             READER_WITHOUT_SCHEMAS, () -> READER_WITHOUT_SCHEMAS.read(crd.stored().unsafeArray()));
   }
@@ -48,9 +48,9 @@ final class CachedCrd implements StoredCrd {
     source = newer;
   }
 
-  /// Returns a result that depends only on the spec, see [SharedObject#derive].
+  /// Returns a result that depends only on the spec, see [ParsedObjectCache#derive].
   <T> T deriveFromSpec(Object name, Supplier<T> computation) {
-    return sharedObject.derive(name, computation);
+    return parsedCache.derive(name, computation);
   }
 
   @Override

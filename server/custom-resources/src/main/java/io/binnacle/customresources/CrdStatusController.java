@@ -379,7 +379,7 @@ public final class CrdStatusController implements ServerController {
         .orElseGet(
             () ->
                 version
-                    .sharedObject()
+                    .parsedCache()
                     .derive(
                         SchemaAssessment.class,
                         () -> new SchemaAssessment(uid, generation, nonStructuralCondition(crd))));

@@ -1,6 +1,6 @@
 package io.binnacle.embeddedserver;
 
-import io.binnacle.apimachinery.cache.SharedObject;
+import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.process.ControlPlaneProcess;
 import io.binnacle.process.HeapGauge;
@@ -52,7 +52,7 @@ public final class SharedHeap {
     boolean isDedicated = Boolean.getBoolean(ControlPlaneProcess.DEDICATED_JVM);
     return new SharedHeap(
         isDedicated ? Runtime.getRuntime().maxMemory() : Long.MAX_VALUE,
-        OnDemandHeapGauge.ofProcess(SharedObject::releaseResults));
+        OnDemandHeapGauge.ofProcess(ParsedObjectCache::releaseResults));
   }
 
   public static SharedHeap ofProcess() {

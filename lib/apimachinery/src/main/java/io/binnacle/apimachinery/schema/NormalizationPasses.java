@@ -8,7 +8,7 @@ import io.binnacle.spi.value.ObjectValue;
 /// request's thread.
 public final class NormalizationPasses {
   private final ObjectCompleter completer;
-  private final KnownObject known;
+  private final KnownGoodObject known;
 
   /// The object whose subtrees the results share: the stored one if there is one.
   private final ObjectValue model;
@@ -20,7 +20,7 @@ public final class NormalizationPasses {
   /// @param old the stored object; empty on creation
   /// @param decoded an object that is known to be normalized; may be empty
   public NormalizationPasses(
-      ObjectCompleter completer, KnownObject known, ObjectValue old, ObjectValue decoded) {
+      ObjectCompleter completer, KnownGoodObject known, ObjectValue old, ObjectValue decoded) {
     this.completer = completer;
     this.known = known;
     this.model = old.isEmpty() ? known.complete() : old;
@@ -62,9 +62,9 @@ public final class NormalizationPasses {
   /// Returns the most recent object that all passes leave unchanged.
   ///
   /// @param valid an object that is known to be valid; may be empty
-  public KnownObject result(ObjectValue valid) {
+  public KnownGoodObject result(ObjectValue valid) {
     return Subtrees.isSame(normalized, defaulted) && Subtrees.isSame(normalized, roundTripped)
-        ? new KnownObject(normalized, Subtrees.isSame(normalized, valid))
+        ? new KnownGoodObject(normalized, Subtrees.isSame(normalized, valid))
         : known;
   }
 }

@@ -78,7 +78,7 @@ public final class EnginePair implements AutoCloseable {
   private static ServedResource knowingNothing(ServedResource resource) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          if (method.isDefault() && takesKnownObject(method)) {
+          if (method.isDefault() && takesKnownGoodObject(method)) {
             return InvocationHandler.invokeDefault(proxy, method, arguments);
           }
           if (method.getName().equals("omittedEmptyFields")) {
@@ -95,7 +95,7 @@ public final class EnginePair implements AutoCloseable {
             ServedResource.class.getClassLoader(), new Class<?>[] {ServedResource.class}, handler);
   }
 
-  private static boolean takesKnownObject(Method method) {
+  private static boolean takesKnownGoodObject(Method method) {
     Class<?>[] types = method.getParameterTypes();
     return types.length >= 2 && types[0] == ObjectValue.class && types[1] == ObjectValue.class;
   }

@@ -22,8 +22,8 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.write.CreateRequest;
-import io.binnacle.kernel.write.DirectUpdate;
 import io.binnacle.kernel.write.ObjectDecoder;
+import io.binnacle.kernel.write.UnvalidatedUpdate;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -76,7 +76,7 @@ final class BindingOperation implements Operation {
     validate(binding);
     steps.validateUnstored(target.withName(name), options, binding);
     ServedResource pods = catalog.get().findServed(PODS).orElseThrow(ApiErrors::resourceNotServed);
-    DirectUpdate update = new DirectUpdate(pods);
+    UnvalidatedUpdate update = new UnvalidatedUpdate(pods);
     Optional<ObjectVersion> written =
         store.update(
             pods.definition(),

@@ -9,20 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SharedObjectTest {
+class ParsedObjectCacheTest {
   @Test
   void aResultIsComputedOnceForEachStoredValueAndName() {
     Bytes stored = Bytes.utf8("{}");
-    Object first = SharedObject.of(stored).derive("a", Object::new);
+    Object first = ParsedObjectCache.of(stored).derive("a", Object::new);
 
-    assertThat(SharedObject.of(Bytes.utf8("{}")).derive("a", Object::new)).isNotSameAs(first);
-    assertThat(SharedObject.of(stored).derive("b", Object::new)).isNotSameAs(first);
-    assertThat(SharedObject.of(stored).derive("a", Object::new)).isSameAs(first);
+    assertThat(ParsedObjectCache.of(Bytes.utf8("{}")).derive("a", Object::new)).isNotSameAs(first);
+    assertThat(ParsedObjectCache.of(stored).derive("b", Object::new)).isNotSameAs(first);
+    assertThat(ParsedObjectCache.of(stored).derive("a", Object::new)).isSameAs(first);
   }
 
   @Test
   void nothingIsCachedForAValueThatMayLeaveMemory() {
-    SharedObject object = SharedObject.of(Bytes.reloadable(new byte[1], () -> new byte[1]));
+    ParsedObjectCache object =
+        ParsedObjectCache.of(Bytes.reloadable(new byte[1], () -> new byte[1]));
 
     assertThat(object.derive("a", Object::new)).isNotSameAs(object.derive("a", Object::new));
   }
@@ -30,11 +31,11 @@ class SharedObjectTest {
   @Test
   void resultsAreReleasedWithTheStoredValue() throws Exception {
     WeakReference<Object> result =
-        new WeakReference<>(SharedObject.of(Bytes.utf8("{}")).derive("a", Object::new));
+        new WeakReference<>(ParsedObjectCache.of(Bytes.utf8("{}")).derive("a", Object::new));
 
     Polling.eventually(
         () -> {
-          var _ = SharedObject.of(Bytes.utf8("another"));
+          var _ = ParsedObjectCache.of(Bytes.utf8("another"));
           System.gc();
           return result.get() == null;
         });
@@ -43,27 +44,27 @@ class SharedObjectTest {
   @Test
   void resultsCanBeReleasedWhileTheyAreInUse() {
     Bytes stored = Bytes.utf8("{}");
-    Object first = SharedObject.of(stored).derive("a", Object::new);
+    Object first = ParsedObjectCache.of(stored).derive("a", Object::new);
 
-    SharedObject.releaseResults();
+    ParsedObjectCache.releaseResults();
 
-    assertThat(SharedObject.of(stored).derive("a", Object::new)).isNotSameAs(first);
+    assertThat(ParsedObjectCache.of(stored).derive("a", Object::new)).isNotSameAs(first);
   }
 
   @Test
   void objectsAreSharedUpToALimitInBytes() throws Exception {
     // A comma stands for a value of 74 bytes, so each takes more than half of the limit.
-    String text = ",".repeat((int) (SharedObject.MAX_BYTES / 120));
+    String text = ",".repeat((int) (ParsedObjectCache.MAX_BYTES / 120));
     List<Bytes> stored = new ArrayList<>(List.of(Bytes.utf8(text), Bytes.utf8(text)));
 
-    assertThat(SharedObject.of(stored.getFirst()).isShared()).isTrue();
-    assertThat(SharedObject.of(stored.getLast()).isShared()).isFalse();
+    assertThat(ParsedObjectCache.of(stored.getFirst()).isShared()).isTrue();
+    assertThat(ParsedObjectCache.of(stored.getLast()).isShared()).isFalse();
 
     stored.removeFirst();
     Polling.eventually(
         () -> {
           System.gc();
-          return SharedObject.of(stored.getLast()).isShared();
+          return ParsedObjectCache.of(stored.getLast()).isShared();
         });
   }
 }

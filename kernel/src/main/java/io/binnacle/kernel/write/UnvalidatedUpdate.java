@@ -2,7 +2,7 @@ package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.schema.IllTypedException;
-import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
@@ -12,22 +12,22 @@ import io.binnacle.spi.value.ObjectValue;
 /// An update that the server makes without [ObjectWriter], such as a binding. Passes on what is
 /// known of the stored version, so that the next update need not process the whole object. Confined
 /// to the request's thread.
-public final class DirectUpdate {
+public final class UnvalidatedUpdate {
   private final ServedResource resource;
-  private KnownObject known = KnownObject.NONE;
+  private KnownGoodObject known = KnownGoodObject.NONE;
 
-  public DirectUpdate(ServedResource resource) {
+  public UnvalidatedUpdate(ServedResource resource) {
     this.resource = resource;
   }
 
   /// Returns the action that stores a changed object, with its fields in their normal order.
   public UpdateAction put(ObjectVersion current, ObjectValue changed) {
-    known = KnownObject.NONE;
+    known = KnownGoodObject.NONE;
     // Normalizing a deeply nested object would overflow the stack of the request's thread.
     if (resource.goType().isEmpty() || NestingDepth.mayBeDeep(current.stored().unsafeArray())) {
       return new UpdateAction.Put(changed);
     }
-    known = KnownObjects.ifParsed(resource, current);
+    known = KnownGoodObjects.ifParsed(resource, current);
     try {
       NormalizedObject decoded = resource.decode(changed, known.complete());
       // Keeps the fields that a server with another schema has written.
@@ -41,7 +41,7 @@ public final class DirectUpdate {
   ///
   /// @param isChangeValid whether validation would accept the values that changed
   public void recordStored(ObjectVersion version, boolean isChangeValid) {
-    KnownObjects.recordStored(resource, version, known);
+    KnownGoodObjects.recordStored(resource, version, known);
     if (known.isValid() && isChangeValid && version.isComplete(resource)) {
       version.markValid(resource);
     }

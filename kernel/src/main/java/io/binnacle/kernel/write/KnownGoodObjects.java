@@ -1,7 +1,9 @@
 package io.binnacle.kernel.write;
 
+import static io.binnacle.kernel.registry.ObjectVersion.withoutResourceVersion;
+
 import io.binnacle.apimachinery.cache.LruMap;
-import io.binnacle.apimachinery.schema.KnownObject;
+import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
@@ -14,9 +16,9 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds the [KnownObject] for a write, and records what writes have established about the versions
-/// that they stored. Thread-safe.
-public final class KnownObjects {
+/// Finds the [KnownGoodObject] for a write, and records what writes have established about the
+/// versions that they stored. Thread-safe.
+public final class KnownGoodObjects {
   /// More than the number of workloads for which controllers create pods at the same time.
   private static final int MAX_NAME_PREFIXES = 256;
 
@@ -27,54 +29,55 @@ public final class KnownObjects {
   private final Map<Integer, WeakReference<ObjectVersion>> lastCreated =
       Collections.synchronizedMap(new LruMap<>(MAX_NAME_PREFIXES));
 
-  public KnownObjects(ObjectStore store) {
+  public KnownGoodObjects(ObjectStore store) {
     this.store = store;
   }
 
   /// Returns an object that probably resembles a submitted one: the cached version of the object in
   /// the path, or else the last one that was created with the same `generateName`. Never parses.
-  KnownObject similarTo(RequestTarget target, ObjectValue submitted) {
+  KnownGoodObject similarTo(RequestTarget target, ObjectValue submitted) {
     if (target.request().name().isEmpty()) {
       return createdLike(target.resource(), submitted);
     }
     return store
         .cachedReadable(target.definition(), target.key())
         .map(version -> ifParsed(target.resource(), version))
-        .orElse(KnownObject.NONE);
+        .orElse(KnownGoodObject.NONE);
   }
 
   /// Returns the object that was last created with the same `generateName`.
-  KnownObject createdLike(ServedResource resource, ObjectValue submitted) {
+  KnownGoodObject createdLike(ServedResource resource, ObjectValue submitted) {
     String prefix = Metadata.text(submitted, "generateName");
     WeakReference<ObjectVersion> last =
         prefix.isEmpty() ? null : lastCreated.get(prefix.hashCode());
     ObjectVersion version = last == null ? null : last.get();
-    return version == null ? KnownObject.NONE : ifParsed(resource, version);
+    return version == null ? KnownGoodObject.NONE : ifParsed(resource, version);
   }
 
   /// Returns what is known of a stored version whose value is in memory.
-  static KnownObject ifParsed(ServedResource resource, ObjectVersion version) {
+  static KnownGoodObject ifParsed(ServedResource resource, ObjectVersion version) {
     Optional<ObjectValue> value =
         version.isComplete(resource) ? version.valueIfParsed() : Optional.empty();
-    return value.map(parsed -> of(resource, version, parsed)).orElse(KnownObject.NONE);
+    return value.map(parsed -> of(resource, version, parsed)).orElse(KnownGoodObject.NONE);
   }
 
   /// Returns what is known of a stored version, after checking it unless this process has done so.
   ///
   /// @param value the value of `version`
-  static KnownObject of(ServedResource resource, ObjectVersion version, ObjectValue value) {
+  static KnownGoodObject of(ServedResource resource, ObjectVersion version, ObjectValue value) {
+    // A stored value has its resourceVersion last in its metadata, which is not the normal order.
     ObjectValue object = withoutResourceVersion(value);
     if (!version.isComplete(resource)) {
       if (!resource.isComplete(object, ObjectValue.empty())) {
-        return KnownObject.NONE;
+        return KnownGoodObject.NONE;
       }
       version.markComplete(resource);
     }
-    return new KnownObject(object, version.isValid(resource));
+    return new KnownGoodObject(object, version.isValid(resource));
   }
 
   /// Records a version that a creation has stored, as [#recordStored] does.
-  void recordCreated(ServedResource resource, ObjectVersion version, KnownObject written) {
+  void recordCreated(ServedResource resource, ObjectVersion version, KnownGoodObject written) {
     recordStored(resource, version, written);
     String prefix = Metadata.text(written.complete(), "generateName");
     if (!prefix.isEmpty()) {
@@ -84,7 +87,8 @@ public final class KnownObjects {
 
   /// Records the version that a write has returned. It may differ from the object that was passed
   /// to the store, for example after a conversion.
-  static void recordStored(ServedResource resource, ObjectVersion version, KnownObject written) {
+  static void recordStored(
+      ServedResource resource, ObjectVersion version, KnownGoodObject written) {
     Optional<ObjectValue> value = version.valueIfParsed();
     if (value.isEmpty() || written.complete().isEmpty()) {
       return;
@@ -97,10 +101,5 @@ public final class KnownObjects {
         version.markValid(resource);
       }
     }
-  }
-
-  /// A stored value has its resourceVersion last in its metadata, which is not the normal order.
-  private static ObjectValue withoutResourceVersion(ObjectValue object) {
-    return object.withoutAt("metadata", "resourceVersion");
   }
 }

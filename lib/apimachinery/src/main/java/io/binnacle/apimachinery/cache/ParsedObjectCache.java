@@ -14,15 +14,15 @@ import java.util.function.Supplier;
 /// Such stores have the same array for an object until one of them writes it, so the array's
 /// identity is the key. The results are released when memory is short, and by the first call of
 /// [#of] after the array was collected. Thread-safe.
-public final class SharedObject {
-  /// Stands for an object that is not shared, and caches nothing.
-  public static final SharedObject NONE = new SharedObject(0);
+public final class ParsedObjectCache {
+  /// The cache of an object that is not shared, which keeps nothing.
+  public static final ParsedObjectCache NONE = new ParsedObjectCache(0);
 
   /// The limit for the estimated size of all shared objects when they are parsed.
   static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
 
   /// Guarded by itself.
-  private static final Map<byte[], SharedObject> BY_ARRAY = new WeakHashMap<>();
+  private static final Map<byte[], ParsedObjectCache> BY_ARRAY = new WeakHashMap<>();
 
   // The number of entries and the sum of their sizes. Guarded by BY_ARRAY.
   private static int countedObjects;
@@ -31,23 +31,23 @@ public final class SharedObject {
   private final long parsedBytes;
   private final Map<Object, SoftReference<Object>> results = new ConcurrentHashMap<>();
 
-  private SharedObject(long parsedBytes) {
+  private ParsedObjectCache(long parsedBytes) {
     this.parsedBytes = parsedBytes;
   }
 
   /// Returns the cache for a stored value; [#NONE] if it does not fit into the limit, or if the
   /// store does not keep the value in memory.
-  public static SharedObject of(Bytes stored) {
+  public static ParsedObjectCache of(Bytes stored) {
     if (stored.lengthInMemory() == 0) {
       return NONE;
     }
     synchronized (BY_ARRAY) {
-      SharedObject known = BY_ARRAY.get(stored.unsafeArray());
+      ParsedObjectCache known = BY_ARRAY.get(stored.unsafeArray());
       return known == null ? add(stored.unsafeArray()) : known;
     }
   }
 
-  private static SharedObject add(byte[] stored) {
+  private static ParsedObjectCache add(byte[] stored) {
     if (BY_ARRAY.size() != countedObjects) {
       // The map has dropped entries, which it does not report.
       countedObjects = BY_ARRAY.size();
@@ -58,7 +58,7 @@ public final class SharedObject {
     if (countedBytes + size > MAX_BYTES) {
       return NONE;
     }
-    SharedObject added = new SharedObject(size);
+    ParsedObjectCache added = new ParsedObjectCache(size);
     BY_ARRAY.put(stored, added);
     countedObjects++;
     countedBytes += size;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Checks what writes know of earlier ones, and that rules which depend on other fields still apply
 /// to unchanged subtrees. [EnginePair] compares each response with that of the full way.
-class KnownObjectsTest {
+class KnownGoodObjectsTest {
   private static final String PODS = "/api/v1/namespaces/a/pods";
   private static final String CONTAINERS =
       "'containers':[{'name':'c','image':'i','resources':{'limits':{'cpu':'1'}}}]";

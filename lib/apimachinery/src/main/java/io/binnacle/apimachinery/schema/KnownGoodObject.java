@@ -7,8 +7,9 @@ import io.binnacle.spi.value.ObjectValue;
 ///
 /// @param complete an object that is [complete][ObjectCompleter#isComplete]; empty if none is known
 /// @param isValid whether validation has accepted each of its subtrees
-public record KnownObject(ObjectValue complete, boolean isValid) {
-  public static final KnownObject NONE = new KnownObject(ObjectValue.empty(), /* isValid= */ false);
+public record KnownGoodObject(ObjectValue complete, boolean isValid) {
+  public static final KnownGoodObject NONE =
+      new KnownGoodObject(ObjectValue.empty(), /* isValid= */ false);
 
   /// Returns the object if it is known to be valid; otherwise an empty one.
   public ObjectValue valid() {
