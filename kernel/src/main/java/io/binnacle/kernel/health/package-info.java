@@ -1,4 +1,4 @@
-/// `/healthz`, `/livez` and `/readyz` with their named checks.
+/// The checks that features add to `/healthz`, `/livez` and `/readyz`.
 @NullMarked
 package io.binnacle.kernel.health;
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.plugin;
 
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;

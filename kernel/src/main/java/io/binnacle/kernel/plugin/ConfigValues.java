@@ -1,5 +1,6 @@
 package io.binnacle.kernel.plugin;
 
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.files.PathParser;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;

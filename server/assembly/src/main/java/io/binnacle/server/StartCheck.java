@@ -1,12 +1,12 @@
 package io.binnacle.server;
 
 import io.binnacle.cluster.rotation.DerivedKey;
-import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.server.authorization.AuthorizationMetrics;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.encryption.ConfiguredEncryption;
 import io.binnacle.server.extension.ControllerChecks;

@@ -1,10 +1,10 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.embedded.RequestMatch;
 import io.binnacle.embeddedserver.FaultRules.Subject;
 import io.binnacle.embeddedserver.ServedResources.Resource;
 import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.plugin.Suggestion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.storage.DelegatingStore;
 import io.binnacle.cluster.maintenance.QuotaStore;
-import io.binnacle.kernel.registry.DelegatingStore;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;

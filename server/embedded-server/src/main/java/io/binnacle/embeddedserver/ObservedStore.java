@@ -1,6 +1,6 @@
 package io.binnacle.embeddedserver;
 
-import io.binnacle.kernel.registry.DelegatingStore;
+import io.binnacle.apimachinery.storage.DelegatingStore;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.StorageException;

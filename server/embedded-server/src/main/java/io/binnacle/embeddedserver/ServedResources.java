@@ -1,6 +1,6 @@
 package io.binnacle.embeddedserver;
 
-import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
@@ -10,7 +11,6 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInterceptor;

@@ -1,8 +1,8 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.WebhookCertificate;
-import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;

@@ -3,11 +3,11 @@ package io.binnacle.encryption;
 import static io.binnacle.apimachinery.validation.FieldType.Scalar.ANY;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.apimachinery.validation.FieldType.ListOf;
 import io.binnacle.apimachinery.validation.FieldType.Struct;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.encryption.EncryptionProvider.NamedKey;
-import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.TextValue;

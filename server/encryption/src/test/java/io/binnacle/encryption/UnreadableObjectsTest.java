@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.MetricRegistry;
@@ -22,7 +23,6 @@ import io.binnacle.kernel.registry.RegistryFixture;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.registry.Watcher;
-import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -1,6 +1,6 @@
 package io.binnacle.settings;
 
-import io.binnacle.kernel.plugin.ConfigDuration;
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.settings.Setting.Kind;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.binnacle.settings;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.HostName;
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.files.PathParser;
-import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import java.time.Duration;
 import java.util.Locale;

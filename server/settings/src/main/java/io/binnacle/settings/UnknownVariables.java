@@ -1,6 +1,6 @@
 package io.binnacle.settings;
 
-import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.apimachinery.name.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.cluster;
 
+import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.kernel.registry.StorageKeys;
-import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;

@@ -1,4 +1,4 @@
-/// Durations in Go's syntax. Pure.
+/// Durations in Go's syntax and in that of flags. Pure.
 @NullMarked
 package io.binnacle.apimachinery.time;
 

@@ -2,7 +2,6 @@ package io.binnacle.server.authorization;
 
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.files.FileWatcher;
-import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.options.ObjectFile;

@@ -1,7 +1,7 @@
 package io.binnacle.server.bootstrap;
 
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.model.GroupVersionResource;

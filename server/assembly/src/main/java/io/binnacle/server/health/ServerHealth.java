@@ -5,8 +5,6 @@ import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.health.HealthCheck;
 import io.binnacle.kernel.health.HealthEndpoint;
-import io.binnacle.kernel.health.HealthReporter;
-import io.binnacle.kernel.health.LogHealthCheck;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.PathHandler;

@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
@@ -22,7 +23,6 @@ import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.Reencryption;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.StaleStoredValues;
-import io.binnacle.kernel.registry.WrappedBackend;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.access.AuthorizationChain;
-import io.binnacle.kernel.metrics.AuthorizationMetrics;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;

@@ -1,5 +1,6 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
@@ -13,7 +14,6 @@ import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.server.PluginFolder;

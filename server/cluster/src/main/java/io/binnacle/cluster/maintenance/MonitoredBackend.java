@@ -1,7 +1,7 @@
 package io.binnacle.cluster.maintenance;
 
-import io.binnacle.kernel.registry.DelegatingBackend;
-import io.binnacle.kernel.registry.DelegatingStore;
+import io.binnacle.apimachinery.storage.DelegatingBackend;
+import io.binnacle.apimachinery.storage.DelegatingStore;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.Change;

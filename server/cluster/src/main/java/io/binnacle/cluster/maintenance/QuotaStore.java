@@ -1,7 +1,7 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.kernel.registry.DelegatingStore;
+import io.binnacle.apimachinery.storage.DelegatingStore;
 import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;

@@ -2,13 +2,13 @@ package io.binnacle.cluster.rotation;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cluster.doctor.ClockOffsets;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.ErrorKind;

@@ -3,8 +3,8 @@ package io.binnacle.cluster.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.registry.DelegatingStore;
-import io.binnacle.kernel.registry.WrappedBackend;
+import io.binnacle.apimachinery.storage.DelegatingStore;
+import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;

@@ -1,7 +1,7 @@
 package io.binnacle.embeddedserver.control;
 
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;

@@ -1,6 +1,6 @@
 package io.binnacle.settings.flags;
 
-import io.binnacle.kernel.plugin.Suggestion;
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.ErrorKind;

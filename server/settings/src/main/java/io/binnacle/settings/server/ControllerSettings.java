@@ -1,12 +1,12 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginException;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.kernel.plugin.Suggestion;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.settings.Configuration;

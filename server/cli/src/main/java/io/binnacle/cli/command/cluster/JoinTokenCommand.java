@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.cluster;
 
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
@@ -8,7 +9,6 @@ import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.cluster.join.StoredJoinTokens;
-import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;

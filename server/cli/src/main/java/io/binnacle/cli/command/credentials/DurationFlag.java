@@ -1,8 +1,8 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.kernel.plugin.ConfigDuration;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import java.time.Duration;
 

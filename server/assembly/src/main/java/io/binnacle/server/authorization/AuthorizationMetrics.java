@@ -1,4 +1,4 @@
-package io.binnacle.kernel.metrics;
+package io.binnacle.server.authorization;
 
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.spi.Meters;

@@ -1,6 +1,5 @@
-package io.binnacle.kernel.plugin;
+package io.binnacle.apimachinery.time;
 
-import io.binnacle.apimachinery.time.GoDuration;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;

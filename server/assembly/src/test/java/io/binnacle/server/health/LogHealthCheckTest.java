@@ -1,4 +1,4 @@
-package io.binnacle.kernel.health;
+package io.binnacle.server.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.binnacle.kernel.health;
+package io.binnacle.server.health;
 
 import static io.binnacle.kernel.health.HealthEndpoint.HEALTHZ;
 import static io.binnacle.kernel.health.HealthEndpoint.LIVEZ;
@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.health.HealthCheck;
+import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

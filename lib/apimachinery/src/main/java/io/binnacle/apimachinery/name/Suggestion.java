@@ -1,4 +1,4 @@
-package io.binnacle.kernel.plugin;
+package io.binnacle.apimachinery.name;
 
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,9 +1,11 @@
-package io.binnacle.kernel.health;
+package io.binnacle.server.health;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.health.HealthCheck;
+import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.kernel.metrics.HealthcheckMetrics;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.binnacle.kernel.registry;
+package io.binnacle.apimachinery.storage;
 
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.Store;
