@@ -18,6 +18,7 @@ import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.operation.ResourceHandlers;
 import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.registry.ReadBarrier;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -48,6 +49,10 @@ final class ResourceDispatcher implements OperationDispatcher {
 
   @Override
   public Response dispatch(OperationRequest request) {
+    return ReadBarrier.during(() -> findAndExecute(request));
+  }
+
+  private Response findAndExecute(OperationRequest request) {
     GroupVersionResource address = request.resource();
     ResourceCatalog served =
         request.raw().client().isInternal() ? catalog.get() : catalog.get().enabled();

@@ -16,6 +16,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -102,18 +103,28 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     }
   }
 
+  /// The result includes every write that was committed before the call. The reads of one request
+  /// share a [ReadBarrier], so an object that exists may be as old as the request.
   @Override
   public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key)
       throws SpiException {
-    return get(resource, key, ResourceVersions.NEWEST);
+    OptionalLong barrier = ReadBarrier.revision();
+    return barrier.isPresent()
+        ? getOrAskStore(resource, key, Long.toString(barrier.getAsLong()))
+        : get(resource, key, ResourceVersions.NEWEST);
   }
 
   /// Returns an object as it is in the cache, without asking the store whether there is a newer
   /// one. Asks the store only if the object is not in the cache.
   public Optional<ObjectValue> getCached(GroupVersionResource resource, ObjectKey key)
       throws SpiException {
-    Optional<ObjectValue> cached = get(resource, key, ResourceVersions.CACHED);
-    return cached.isPresent() ? cached : get(resource, key);
+    return getOrAskStore(resource, key, ResourceVersions.CACHED);
+  }
+
+  private Optional<ObjectValue> getOrAskStore(
+      GroupVersionResource resource, ObjectKey key, String resourceVersion) throws SpiException {
+    Optional<ObjectValue> cached = get(resource, key, resourceVersion);
+    return cached.isPresent() ? cached : get(resource, key, ResourceVersions.NEWEST);
   }
 
   private Optional<ObjectValue> get(

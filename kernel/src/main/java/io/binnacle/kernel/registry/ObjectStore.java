@@ -219,7 +219,9 @@ public final class ObjectStore implements AutoCloseable {
       switch (version) {
         case ListVersion.Latest _ -> {
           long began = System.nanoTime();
-          objects.await(cache.catchUp(deadline), StoreTimeouts.forRead(deadline));
+          long latest = cache.catchUp(deadline);
+          objects.await(latest, StoreTimeouts.forRead(deadline));
+          ReadBarrier.reached(latest);
           metrics.of(resource.address()).recordConsistentRead(System.nanoTime() - began);
           RequestTrace.spent(Latency.STORE, began);
         }

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.catalog.MadeUpResource;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,6 +73,51 @@ class CachedObjectReaderTest {
       RegistryFixture registry, Supplier<ResourceCatalog> catalog) {
     return new CachedObjectReader(
         catalog, CompletableFuture.completedStage(registry.store), ServerTime.system());
+  }
+
+  @Test
+  void theReadsOfARequestAskTheStoreOnce() throws Exception {
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
+      registry.create("ns/a", "1");
+      registry.create("ns/b", "1");
+      IntSupplier threeReads = () -> revisionReads(registry, objects, "ns/a", "ns/b", "ns/a");
+
+      assertThat(ReadBarrier.during(threeReads::getAsInt)).isEqualTo(1);
+      assertThat(ReadBarrier.during(threeReads::getAsInt)).as("the next request").isEqualTo(1);
+      assertThat(threeReads.getAsInt()).as("outside of a request").isEqualTo(3);
+    }
+  }
+
+  @Test
+  void aRequestAsksTheStoreAgainForAMissingObjectAndAfterARequestOfItsOwn() throws Exception {
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
+      registry.create("ns/a", "1");
+      IntSupplier read = () -> revisionReads(registry, objects, "ns/a");
+
+      List<Integer> counts =
+          ReadBarrier.during(
+              () ->
+                  List.of(
+                      read.getAsInt(),
+                      revisionReads(registry, objects, "ns/missing"),
+                      ReadBarrier.during(read::getAsInt),
+                      read.getAsInt(),
+                      read.getAsInt()));
+
+      assertThat(counts).containsExactly(1, 1, 1, 1, 0);
+    }
+  }
+
+  /// Reads objects, and returns how often the store was asked for its revision.
+  private static int revisionReads(
+      RegistryFixture registry, CachedObjectReader objects, String... keys) {
+    int before = registry.backend.revisionsAsked.get();
+    for (String key : keys) {
+      assertThatNoException().isThrownBy(() -> objects.get(GIZMOS, RegistryFixture.key(key)));
+    }
+    return registry.backend.revisionsAsked.get() - before;
   }
 
   @Test
