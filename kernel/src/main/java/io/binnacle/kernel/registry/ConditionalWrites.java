@@ -122,7 +122,7 @@ final class ConditionalWrites {
     while (true) {
       UpdateAction action;
       try {
-        current.ifPresent(object -> ObjectMemory.reserveToChange(object.stored()));
+        current.ifPresent(object -> ObjectMemory.reserveToChange(object.heapSize()));
         action = change.apply(current);
       } catch (ApiException refused) {
         // The reason may be that the cache is behind: try once more with the newest object.

@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.DeleteOptions;
@@ -179,9 +180,11 @@ public final class WriteSteps {
   /// made them invalid.
   private ObjectValue runMutatingAdmission(
       AdmissionRequest request, ObjectValue object, OperationRequest origin) {
-    Optional<ObjectValue> changed = admission.mutate(request, origin);
-    changed.ifPresent(result -> ObjectMemory.reserveFor(result, object));
-    ObjectValue mutated = changed.orElse(object);
+    ObjectValue mutated = admission.mutate(request, origin).orElse(object);
+    if (Subtrees.isSame(mutated, object)) {
+      return object;
+    }
+    ObjectMemory.reserveFor(mutated, object);
     if (ManagedFields.entries(mutated).equals(ManagedFields.entries(object))) {
       return mutated;
     }

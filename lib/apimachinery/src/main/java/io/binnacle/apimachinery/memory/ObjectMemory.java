@@ -28,7 +28,12 @@ public final class ObjectMemory {
 
   /// Before a stored object is parsed to be changed or compared.
   public static void reserveToChange(Bytes stored) {
-    reserveUpToLargest(COPIES * HeapSize.ofText(stored.unsafeArray(), /* isJson= */ true));
+    reserveToChange(HeapSize.ofText(stored.unsafeArray(), /* isJson= */ true));
+  }
+
+  /// Before a stored object that has this [HeapSize] is parsed to be changed or compared.
+  public static void reserveToChange(long heapSize) {
+    reserveUpToLargest(COPIES * heapSize);
   }
 
   /// Before a stored object is parsed to be shown.
