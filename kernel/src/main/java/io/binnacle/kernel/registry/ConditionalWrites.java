@@ -241,16 +241,11 @@ final class ConditionalWrites {
         };
       }
       case UpdateAction.Delete(ObjectValue last, List<RelatedWrite> related) -> {
-        // Before the commit, after which the resource may no longer be served.
-        ResourceCache objects = cache.cacheOf(resource);
+        ObjectVersion stored = current.orElseThrow();
         yield switch (committer.commitDeletion(resource, key, expected, related, deadline)) {
           case CommitResult.Committed committed -> {
             reportWrite(resource.address(), committed.revision());
-            yield new UpdateOutcome.Done(
-                Optional.of(
-                    ObjectCommitter.newWrite(
-                            objects, key, ObjectVersion.withoutResourceVersion(last))
-                        .version(committed.revision())));
+            yield new UpdateOutcome.Done(Optional.of(stored.deleted(committed.revision(), last)));
           }
           case CommitResult.Conflict conflict ->
               handleConflict(resource, key, expected, conflict, deadline);

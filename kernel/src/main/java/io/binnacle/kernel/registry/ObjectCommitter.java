@@ -90,7 +90,8 @@ final class ObjectCommitter {
                     && manager.text("operation").orElse("").equals("Apply"));
   }
 
-  static PendingWrites.Write newWrite(ResourceCache cache, ObjectKey key, ObjectValue stored) {
+  private static PendingWrites.Write newWrite(
+      ResourceCache cache, ObjectKey key, ObjectValue stored) {
     return new PendingWrites.Write(
         key, stored, Bytes.wrap(JsonWriter.write(stored)), cache.versionContext());
   }

@@ -166,7 +166,7 @@ public final class ObjectStore implements AutoCloseable {
       }
     }
 
-    /// The object is deleted.
+    /// The object, which must exist, is deleted.
     ///
     /// @param last the last state of the object, for the response
     /// @param related what is written in the same commit

@@ -154,6 +154,16 @@ public final class ObjectVersion implements ObjectHandle {
     return new ObjectVersion(this, later);
   }
 
+  /// Returns the last state of the object after its deletion, for the response.
+  ///
+  /// @param last usually the value of this version, which then is not encoded again
+  ObjectVersion deleted(long deletionRevision, ObjectValue last) {
+    ObjectValue value = withoutResourceVersion(last);
+    boolean isUnchanged = valueIfParsed().filter(last::equals).isPresent();
+    Bytes json = isUnchanged ? stored : Bytes.wrap(JsonWriter.write(value));
+    return of(key, deletionRevision, value, json, context);
+  }
+
   /// Converts the object from the storage version to the served version.
   ObjectVersion toServed(StorageConversion conversion) {
     return toServed(List.of(this), conversion).getFirst();

@@ -42,7 +42,12 @@ public final class Rendering {
   /// The response to a write.
   public Response writeResult(
       RequestTarget target, ObjectView view, OutputFormat format, WriteResult result) {
-    int code = result.created() ? 201 : 200;
+    return writeResult(target, view, format, result.created() ? 201 : 200, result);
+  }
+
+  /// The response to a write, with the given status code.
+  public Response writeResult(
+      RequestTarget target, ObjectView view, OutputFormat format, int code, WriteResult result) {
     return switch (result) {
       case WriteResult.Stored stored -> storedObject(target, view, format, code, stored.version());
       case WriteResult.NotPersisted notPersisted ->

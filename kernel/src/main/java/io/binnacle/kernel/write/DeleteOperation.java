@@ -44,8 +44,8 @@ public final class DeleteOperation implements Operation {
     boolean returnsObject =
         !result.wasDeleted() || target.strategy().traits().has(StrategyOption.RETURNS_DELETED);
     return returnsObject
-        ? rendering.object(target, target.view(), format, code, result.object())
-        : rendering.status(format, code, successStatus(target, result.object()));
+        ? rendering.writeResult(target, target.view(), format, code, result.object())
+        : rendering.status(format, code, successStatus(target, result.object().value()));
   }
 
   /// Whether the response has the status 202 instead of 200. As upstream, only for an object that

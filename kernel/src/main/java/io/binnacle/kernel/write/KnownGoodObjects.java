@@ -55,7 +55,7 @@ public final class KnownGoodObjects {
   }
 
   /// Returns what is known of a stored version whose value is in memory.
-  static KnownGoodObject ifParsed(ServedResource resource, ObjectVersion version) {
+  private static KnownGoodObject ifParsed(ServedResource resource, ObjectVersion version) {
     Optional<ObjectValue> value =
         version.isComplete(resource) ? version.valueIfParsed() : Optional.empty();
     return value.map(parsed -> of(resource, version, parsed)).orElse(KnownGoodObject.NONE);

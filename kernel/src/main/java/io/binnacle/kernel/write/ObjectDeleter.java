@@ -8,6 +8,7 @@ import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.operation.WriteResult;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -15,6 +16,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Deletes objects of any kind, or marks them as being deleted. Thread-safe.
 public final class ObjectDeleter {
@@ -36,7 +38,7 @@ public final class ObjectDeleter {
   ///
   /// @param object the last state of the object, or its current one while it waits for finalizers
   /// @param wasDeleted upstream's `wasDeleted`: whether the object was removed
-  record DeletionResult(ObjectValue object, boolean wasDeleted) {}
+  record DeletionResult(WriteResult object, boolean wasDeleted) {}
 
   DeletionResult delete(RequestTarget target, DeleteOptions options) {
     return delete(target, options, /* needsAdmission= */ true);
@@ -85,17 +87,25 @@ public final class ObjectDeleter {
       if (plan instanceof DeletionPlan.Mark) {
         marking.recordStored(written, /* isChangeValid= */ false);
       }
-      boolean dryRun = options.dryRun();
       return switch (plan) {
         case DeletionPlan.Remove(ObjectValue last) ->
-            new DeletionResult(dryRun ? last : written.value(), /* wasDeleted= */ true);
+            new DeletionResult(outcome(last, () -> written), /* wasDeleted= */ true);
         case DeletionPlan.Mark(ObjectValue marked) ->
-            new DeletionResult(dryRun ? marked : written.value(), /* wasDeleted= */ false);
+            new DeletionResult(outcome(marked, () -> written), /* wasDeleted= */ false);
         case DeletionPlan.MarkAndRemove(ObjectValue marked) ->
-            new DeletionResult(dryRun ? marked : removeMarked(written), /* wasDeleted= */ true);
+            new DeletionResult(
+                outcome(marked, () -> removeMarked(written)), /* wasDeleted= */ true);
         case DeletionPlan.NoChange _ ->
-            new DeletionResult(written.value(), /* wasDeleted= */ false);
+            new DeletionResult(
+                new WriteResult.Stored(written, /* created= */ false), /* wasDeleted= */ false);
       };
+    }
+
+    /// @param planned the result of a dry run
+    private WriteResult outcome(ObjectValue planned, Supplier<ObjectVersion> stored) {
+      return options.dryRun()
+          ? new WriteResult.NotPersisted(planned, /* created= */ false)
+          : new WriteResult.Stored(stored.get(), /* created= */ false);
     }
 
     private ObjectVersion write() {
@@ -142,7 +152,7 @@ public final class ObjectDeleter {
                     && !store.isOutdated(
                         target.definition(), current.get(), target.request().deadline())
                 ? new UpdateAction.None()
-                : marking.put(current.get(), marked);
+                : marking.put(current.get(), object, marked);
         case DeletionPlan.MarkAndRemove(ObjectValue marked) -> new UpdateAction.Put(marked);
         case DeletionPlan.NoChange _ -> new UpdateAction.None();
       };
@@ -158,7 +168,7 @@ public final class ObjectDeleter {
     /// Removes the object that this request has marked, and returns its last state. As upstream,
     /// admission is called again. If the request fails or the server stops before the removal, the
     /// next update or deletion of the object removes it.
-    private ObjectValue removeMarked(ObjectVersion marked) {
+    private ObjectVersion removeMarked(ObjectVersion marked) {
       letWatchersSeeMark();
       String uid = Metadata.uid(marked.value());
       Predicate<ObjectVersion> isSame = found -> Metadata.uid(found.value()).equals(uid);
@@ -176,8 +186,7 @@ public final class ObjectDeleter {
               },
               target.request().deadline())
           .filter(isSame)
-          .orElse(marked)
-          .value();
+          .orElse(marked);
     }
 
     private void admit(ObjectValue object) {

@@ -21,13 +21,17 @@ public final class UnvalidatedUpdate {
   }
 
   /// Returns the action that stores a changed object, with its fields in their normal order.
-  public UpdateAction put(ObjectVersion current, ObjectValue changed) {
+  ///
+  /// @param value the value of `current`
+  public UpdateAction put(ObjectVersion current, ObjectValue value, ObjectValue changed) {
     known = KnownGoodObject.NONE;
     // Normalizing a deeply nested object would overflow the stack of the request's thread.
     if (resource.goType().isEmpty() || NestingDepth.mayBeDeep(current.stored().unsafeArray())) {
       return new UpdateAction.Put(changed);
     }
-    known = KnownGoodObjects.ifParsed(resource, current);
+    if (current.isComplete(resource)) {
+      known = KnownGoodObjects.of(resource, current, value);
+    }
     try {
       NormalizedObject decoded = resource.decode(changed, known.complete());
       // Keeps the fields that a server with another schema has written.

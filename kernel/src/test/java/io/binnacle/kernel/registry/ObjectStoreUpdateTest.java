@@ -93,6 +93,36 @@ class ObjectStoreUpdateTest {
 
   /// Whatever wrote it: one object must not take all others along.
   @Test
+  void aDeletionReturnsTheStoredJsonWithItsOwnRevision() {
+    ObjectVersion created = fixture.create("ns/a", "1");
+
+    ObjectVersion deleted =
+        fixture
+            .store
+            .updateAgain(GIZMOS, created, _ -> new UpdateAction.Delete(created.value()), soon())
+            .orElseThrow();
+
+    assertThat(deleted.stored()).isSameAs(created.stored());
+    assertThat(deleted.revision()).isGreaterThan(created.revision());
+    assertThat(deleted.value().text("metadata", "resourceVersion"))
+        .contains(Long.toString(deleted.revision()));
+  }
+
+  @Test
+  void aDeletionReturnsALastStateThatWasNeverStored() {
+    fixture.create("ns/a", "1");
+
+    ObjectVersion deleted =
+        fixture
+            .store
+            .update(
+                GIZMOS, key("ns/a"), _ -> new UpdateAction.Delete(gizmo("ns/a", true, "2")), soon())
+            .orElseThrow();
+
+    assertThat(deleted.stored()).isEqualTo(Bytes.wrap(gizmo("ns/a", true, "2").toJsonBytes()));
+  }
+
+  @Test
   void anObjectThatCannotBeReadHoldsUpNoOthers() throws Exception {
     long revision = create("first");
     Bytes place = Bytes.utf8(ObjectStore.keyOf(GIZMOS, key("a/x")));

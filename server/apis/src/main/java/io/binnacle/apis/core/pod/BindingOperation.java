@@ -83,8 +83,9 @@ final class BindingOperation implements Operation {
             new ObjectKey(target.key().namespace(), name),
             current -> {
               ObjectVersion pod = current.orElseThrow(() -> ApiErrors.notFound(PODS, name));
-              ObjectValue bound = assign(pods.definition(), pod.value(), name, binding);
-              return options.dryRun() ? new UpdateAction.None() : update.put(pod, bound);
+              ObjectValue unbound = pod.value();
+              ObjectValue bound = assign(pods.definition(), unbound, name, binding);
+              return options.dryRun() ? new UpdateAction.None() : update.put(pod, unbound, bound);
             },
             target.request().deadline());
     written.ifPresent(version -> update.recordStored(version, keepsPodValid(binding)));
