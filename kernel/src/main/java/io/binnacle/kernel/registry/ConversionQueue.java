@@ -1,8 +1,8 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.ResourceCache.Update;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -131,32 +131,27 @@ final class ConversionQueue {
   void load(long revision, List<ObjectVersion> stored) {
     // Stores the applied revision now: with a `Load` in the queue it can no longer be computed.
     var _ = appliedRevision();
-    lock.lock();
-    try {
-      add(new Load(revision, stored));
-    } finally {
-      lock.unlock();
-    }
+    add(new Load(revision, stored));
   }
 
   /// Adds the changes of one commit.
   void commit(long revision, List<Update> updates) {
-    lock.lock();
-    try {
-      add(new Commit(revision, updates));
-    } finally {
-      lock.unlock();
-    }
+    add(new Commit(revision, updates));
   }
 
   private void add(Change change) {
-    if (closed) {
-      return;
-    }
-    put(change);
-    if (!running) {
-      running = true;
-      Thread.ofVirtual().name("convert-" + resource).start(this::run);
+    lock.lock();
+    try {
+      if (closed) {
+        return;
+      }
+      put(change);
+      if (!running) {
+        running = true;
+        Thread.ofVirtual().name("convert-" + resource).start(this::run);
+      }
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -94,17 +94,19 @@ public final class ObjectVersion implements ObjectHandle {
     this.context = context;
   }
 
-  private ObjectVersion(ObjectVersion other, long revision) {
+  /// @param context differs from that of `other` only if it converts the stored JSON on read
+  private ObjectVersion(ObjectVersion other, long revision, VersionContext context) {
+    boolean isSameForm = context.equals(other.context);
     this.key = other.key;
     this.revision = revision;
     this.stored = other.stored;
-    this.parsedCache = other.parsedCache;
-    this.metadataStart = other.metadataStart;
+    this.parsedCache = isSameForm ? other.parsedCache : ParsedObjectCache.NONE;
+    this.metadataStart = isSameForm ? other.metadataStart : StoredJson.OTHER_LAYOUT;
     this.labels = other.labels;
     this.firstField = other.firstField;
     this.secondField = other.secondField;
     this.outdated = other.outdated;
-    this.context = other.context;
+    this.context = context;
   }
 
   /// @param value the object without a resourceVersion
@@ -151,7 +153,12 @@ public final class ObjectVersion implements ObjectHandle {
 
   /// Returns the same content with a later revision, for the watch event of a deletion.
   ObjectVersion atRevision(long later) {
-    return new ObjectVersion(this, later);
+    return new ObjectVersion(this, later, context);
+  }
+
+  /// As [#toServed], but keeps the stored JSON, which `converting` converts whenever it is parsed.
+  ObjectVersion toServedOnRead(VersionContext converting) {
+    return new ObjectVersion(this, revision, converting);
   }
 
   /// Returns the last state of the object after its deletion, for the response.
@@ -240,7 +247,7 @@ public final class ObjectVersion implements ObjectHandle {
     return outdated;
   }
 
-  /// The object as JSON, without a resourceVersion.
+  /// The object as JSON, without a resourceVersion; unconverted after [#toServedOnRead].
   public Bytes stored() {
     return stored;
   }
@@ -312,7 +319,7 @@ public final class ObjectVersion implements ObjectHandle {
   }
 
   private ObjectValue parse() {
-    return withResourceVersion(parse(stored, parsedCache), revision);
+    return withResourceVersion(context.toServed(parse(stored, parsedCache)), revision);
   }
 
   private static ObjectValue parse(Bytes stored, ParsedObjectCache shared) {

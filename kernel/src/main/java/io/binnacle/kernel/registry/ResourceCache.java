@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ final class ResourceCache {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final StorageConversion conversion;
+  private final UnaryOperator<ObjectVersion> converter;
   private final LongSupplier reportedRevision;
 
   /// The revision up to which the cache has all changes, converted.
@@ -99,7 +101,14 @@ final class ResourceCache {
     this.recentChanges = recentChanges;
     this.meter = meter;
     StorageTraits traits = resource.definition().storage();
-    this.versionContext = new VersionContext(traits, representationCache);
+    this.versionContext = new VersionContext(traits, representationCache, StorageConversion.none());
+    if (traits.bypassesWatchCache() && !conversion.equals(StorageConversion.none())) {
+      // Most of these short-lived objects expire before anybody reads them in this version.
+      VersionContext converting = new VersionContext(traits, representationCache, conversion);
+      this.converter = object -> object.toServedOnRead(converting);
+    } else {
+      this.converter = object -> object.toServed(conversion);
+    }
     this.watchers = new WatcherIndex(traits.watcherIndexFields());
     this.emptyIndex =
         traits.indexesLists() ? FieldIndex.of(traits.indexedFields().getFirst()) : FieldIndex.NONE;
@@ -243,7 +252,7 @@ final class ResourceCache {
     if (conversions.isPresent()) {
       conversions.get().load(revision, stored);
     } else {
-      replace(revision, parallelIfMany(stored).map(object -> object.toServed(conversion)).toList());
+      replace(revision, parallelIfMany(stored).map(converter).toList());
     }
   }
 
@@ -328,8 +337,7 @@ final class ResourceCache {
   /// stays as it was: all other objects remain available, and a write of this one fails.
   private Optional<Update> toServed(Update update) {
     try {
-      return Optional.of(
-          new Update(update.key(), update.after().map(object -> object.toServed(conversion))));
+      return Optional.of(new Update(update.key(), update.after().map(converter)));
     } catch (RuntimeException unreadable) {
       LOG.atError()
           .setCause(unreadable)

@@ -9,6 +9,7 @@ final class StoredJson {
   /// The result of [#metadataStart] for an object that does not begin as this server writes it.
   static final short OTHER_LAYOUT = 0;
 
+  private static final byte[][] TYPE_META = {ascii("\"kind\":\""), ascii("\"apiVersion\":\"")};
   private static final byte[] METADATA = ascii("\"metadata\":{");
 
   /// A list has `kind` and `apiVersion` for all its items.
@@ -26,8 +27,7 @@ final class StoredJson {
   static short metadataStart(byte[] json) {
     int position = endOfTypeMeta(json) + METADATA.length;
     return position < Math.min(json.length, Short.MAX_VALUE)
-            && Arrays.equals(
-                json, position - METADATA.length, position, METADATA, 0, METADATA.length)
+            && matches(json, position - METADATA.length, METADATA)
             && json[position] != '}'
         ? (short) position
         : OTHER_LAYOUT;
@@ -37,11 +37,11 @@ final class StoredJson {
   /// those two.
   private static int endOfTypeMeta(byte[] json) {
     int position = 1;
-    for (String name : new String[] {"\"kind\":\"", "\"apiVersion\":\""}) {
+    for (byte[] name : TYPE_META) {
       if (!matches(json, position, name)) {
         return 1;
       }
-      position += name.length();
+      position += name.length;
       while (position < json.length && json[position] != '"') {
         position++;
       }
@@ -53,16 +53,9 @@ final class StoredJson {
     return position;
   }
 
-  private static boolean matches(byte[] json, int position, String text) {
-    if (position + text.length() > json.length) {
-      return false;
-    }
-    for (int i = 0; i < text.length(); i++) {
-      if (json[position + i] != text.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
+  private static boolean matches(byte[] json, int position, byte[] text) {
+    int end = position + text.length;
+    return end <= json.length && Arrays.equals(json, position, end, text, 0, text.length);
   }
 
   /// Returns a stored object with its resourceVersion, between two other texts.

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,6 +22,7 @@ final class VersionContext {
       new WeakValueCache<>();
 
   private final RepresentationCache representationCache;
+  private final StorageConversion conversionOnRead;
 
   /// See [StorageTraits#indexedFields].
   private final List<String> fields;
@@ -28,20 +30,22 @@ final class VersionContext {
   private final List<String[]> paths;
   private final PartialJsonReader selectorReader;
 
-  VersionContext(StorageTraits traits, RepresentationCache representationCache) {
-    this.representationCache = representationCache;
+  VersionContext(StorageTraits traits, RepresentationCache cache, StorageConversion onRead) {
+    this.representationCache = cache;
+    this.conversionOnRead = onRead;
     this.fields = traits.indexedFields();
     this.paths = fields.stream().map(field -> field.split("\\.", -1)).toList();
-    this.selectorReader = READERS.get(fields, () -> selectorReader(traits.indexedFields()));
-  }
-
-  private static PartialJsonReader selectorReader(List<String> fields) {
-    return PartialJsonReader.only(
-        Stream.concat(Stream.of("metadata.labels"), fields.stream()).toArray(String[]::new));
+    Stream<String> selected = Stream.concat(Stream.of("metadata.labels"), fields.stream());
+    this.selectorReader =
+        READERS.get(fields, () -> PartialJsonReader.only(selected.toArray(String[]::new)));
   }
 
   RepresentationCache representationCache() {
     return representationCache;
+  }
+
+  ObjectValue toServed(ObjectValue stored) {
+    return conversionOnRead.toServed(stored);
   }
 
   /// Parses only the labels and the indexed fields of an object.

@@ -383,27 +383,19 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   }
 
   private void replaceAll(Page page) {
-    Map<ResourceCache, List<ObjectVersion>> byCache = new HashMap<>();
-    Map<ResourceCache, Map<ObjectKey, String>> unreadableObjects = new HashMap<>();
-    for (ResourceCache cache : resources.caches()) {
-      byCache.put(cache, new ArrayList<>());
-      unreadableObjects.put(cache, new HashMap<>());
-    }
-    for (LoadedEntry loadedEntry : decodeAll(page.entries())) {
-      CachedResources.CachedKey key = loadedEntry.key();
-      for (ResourceCache cache : key.caches()) {
-        loadedEntry.object().ifPresent(byCache.computeIfAbsent(cache, _ -> new ArrayList<>())::add);
-        loadedEntry
-            .undecryptable()
-            .ifPresent(
-                reason ->
-                    unreadableObjects
-                        .computeIfAbsent(cache, _ -> new HashMap<>())
-                        .put(key.objectKey(), reason));
+    Map<ResourceCache, List<ObjectVersion>> objects = new HashMap<>();
+    Map<ResourceCache, Map<ObjectKey, String>> unreadable = new HashMap<>();
+    for (LoadedEntry entry : decodeAll(page.entries())) {
+      for (ResourceCache cache : entry.key().caches()) {
+        entry.object().ifPresent(objects.computeIfAbsent(cache, _ -> new ArrayList<>())::add);
+        Map<ObjectKey, String> reasons = unreadable.computeIfAbsent(cache, _ -> new HashMap<>());
+        entry.undecryptable().ifPresent(reason -> reasons.put(entry.key().objectKey(), reason));
       }
     }
-    byCache.forEach((cache, objects) -> cache.load(objects, page.revision()));
-    unreadableObjects.forEach(ResourceCache::replaceUnreadable);
+    for (ResourceCache cache : resources.caches()) {
+      cache.load(objects.getOrDefault(cache, List.of()), page.revision());
+      cache.replaceUnreadable(unreadable.getOrDefault(cache, Map.of()));
+    }
   }
 
   /// @param undecryptable why the object cannot be decrypted

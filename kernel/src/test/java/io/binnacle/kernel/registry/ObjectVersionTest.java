@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Polling;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +41,9 @@ class ObjectVersionTest {
         Bytes.utf8(json),
         ParsedObjectCache.NONE,
         new VersionContext(
-            StorageTraits.indexedBy("spec.owner", "status.state"), representationCache));
+            StorageTraits.indexedBy("spec.owner", "status.state"),
+            representationCache,
+            StorageConversion.none()));
   }
 
   private static ObjectValue read(byte[] json) {
@@ -92,6 +97,41 @@ class ObjectVersionTest {
     String json = "{\"metadata\":{\"labels\":{\"app\":\"web\",\"tier\":\"front\"}}}";
     assertThat(load(json, 1).labels()).isSameAs(load(json, 2).labels());
     assertThat(load(json.replace("web", "db"), 3).labels().text("app")).hasValue("db");
+  }
+
+  /// Serves the objects of version `v1` as `v2`.
+  private record CountingConversion(AtomicInteger calls) implements StorageConversion {
+    @Override
+    public ObjectValue toStorage(ObjectValue served) {
+      return served.with("apiVersion", Value.of("v1"));
+    }
+
+    @Override
+    public ObjectValue toServed(ObjectValue stored) {
+      calls.incrementAndGet();
+      return stored.with("apiVersion", Value.of("v2"));
+    }
+  }
+
+  @Test
+  void anObjectThatIsConvertedOnReadSharesItsJsonAndIsNeverServedAsStored() {
+    ObjectVersion stored =
+        load("{\"kind\":\"A\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\"}}", 7);
+    AtomicInteger calls = new AtomicInteger();
+
+    ObjectVersion served =
+        stored.toServedOnRead(
+            new VersionContext(
+                StorageTraits.shortLived(), representationCache, new CountingConversion(calls)));
+
+    assertThat(calls).hasValue(0);
+    assertThat(served.stored()).isSameAs(stored.stored());
+    ObjectValue expected = stored.value().with("apiVersion", Value.of("v2"));
+    assertThat(read(served.encoded("json", JsonWriter::write))).isEqualTo(expected);
+    assertThat(read(served.json(NOTHING, NOTHING))).isEqualTo(expected);
+    assertThat(served.value()).isEqualTo(expected);
+    assertThat(read(served.atRevision(8).json(NOTHING, NOTHING)))
+        .isEqualTo(expected.withAt(Value.of("8"), "metadata", "resourceVersion"));
   }
 
   @Test

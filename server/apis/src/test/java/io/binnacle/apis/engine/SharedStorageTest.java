@@ -50,6 +50,12 @@ class SharedStorageTest {
     assertThat(read.text("note")).isEqualTo("m");
     assertThat(read.text("metadata", "resourceVersion"))
         .isEqualTo(created.text("metadata", "resourceVersion"));
+    assertThat(
+            engine
+                .send("GET " + NEWER + "?fieldSelector=regarding.namespace%3Dns")
+                .body()
+                .objects("items"))
+        .containsExactly(read.body().without("kind").without("apiVersion"));
     List<ObjectValue> frames = engine.watch(NEWER + "?watch=true", 1);
     assertThat(frames.getFirst().text("object", "note")).contains("m");
   }
