@@ -50,6 +50,9 @@ final class HollowNodesController
   /// The ConfigMaps and Secrets that containers started with may take a sixteenth of the heap.
   private static final int HEAP_PER_REMEMBERED_BYTE = 16;
 
+  /// The key for finding the nodes that must be created at startup. No node can have this name.
+  private static final ObjectKey MISSING_NODES = new ObjectKey("", "(missing nodes)");
+
   private final HollowNodesSettings settings;
   private final TypedInformer<Node> nodes;
   private final RealNodes realNodes;
@@ -137,7 +140,13 @@ final class HollowNodesController
   @Override
   public void setQueue(ReconcileQueue queue) {
     this.queue = Optional.of(queue);
-    ownNodes().forEach(queue::add);
+    queue.add(MISSING_NODES);
+  }
+
+  /// Existing nodes stay in the backlog of the queue, where new pods overtake them.
+  private Result queueMissingNodes() {
+    ownNodes().stream().filter(key -> nodes.get(key).isEmpty()).forEach(queue.orElseThrow()::add);
+    return new Result.Done();
   }
 
   private List<ObjectKey> ownNodes() {
@@ -212,6 +221,9 @@ final class HollowNodesController
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     initialSync.end();
+    if (key.equals(MISSING_NODES)) {
+      return queueMissingNodes();
+    }
     if (NodeLeases.isKey(key)) {
       return leases.renew(key, client);
     }
