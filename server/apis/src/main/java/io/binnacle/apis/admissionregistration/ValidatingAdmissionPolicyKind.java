@@ -40,6 +40,7 @@ public final class ValidatingAdmissionPolicyKind {
                 "admissionregistration.v1.MatchResources", "objectSelector", ObjectValue.empty()))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
+        .metadataChecks("status")
         .rules(StaticNames.reservedIn(AdmissionPolicyRules.VALIDATING))
         .warnings(StaticNames.WARNINGS)
         .table(
