@@ -150,6 +150,14 @@ final class CrdVersions {
         && apiVersion.equals(apiVersion(nameOf(apiVersion)));
   }
 
+  /// Returns whether a group and version is served or stored, and has the subresource `status`.
+  boolean hasStatusSubresource(String apiVersion) {
+    return all().stream()
+        .filter(version -> version.hasTextAt(nameOf(apiVersion), "name"))
+        .filter(version -> version.flag("served") || version.flag("storage"))
+        .anyMatch(version -> version.object("subresources", "status").isPresent());
+  }
+
   private static String nameOf(String apiVersion) {
     return apiVersion.substring(apiVersion.indexOf('/') + 1);
   }

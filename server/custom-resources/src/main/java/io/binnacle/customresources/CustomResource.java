@@ -83,8 +83,7 @@ final class CustomResource implements ServedResource {
                     new CustomVersionConverter(versions),
                     definition.kind(),
                     emptyObject(definition.kind()),
-                    subresource ->
-                        resetFields(subresource, hasStatus, versions.kubernetesVersion())));
+                    subresource -> resetFields(subresource, hasStatus, versions)));
     this.terminating = false;
     this.strategy =
         new CustomWriteStrategy(resourceStrategy, selectableFields, hasStatus, definition);
@@ -122,7 +121,8 @@ final class CustomResource implements ServedResource {
 
   /// @param subresource the subresource in the path; empty for the object itself
   private static ResetFields resetFields(
-      String subresource, boolean hasStatus, KubernetesVersion version) {
+      String subresource, boolean hasStatus, CrdVersions versions) {
+    KubernetesVersion version = versions.kubernetesVersion();
     return switch (subresource) {
       case "" -> hasStatus ? ResetFields.only("status").inOwnVersion() : ResetFields.NONE;
       case "status" -> {
@@ -130,7 +130,9 @@ final class CustomResource implements ServedResource {
             version.isAtLeast(1, 36)
                 ? ResetFields.only("metadata", "spec")
                 : ResetFields.only("spec");
-        yield version.isAtLeast(1, 35) ? fields : fields.inOwnVersion();
+        yield version.isAtLeast(1, 35)
+            ? fields.inOwnVersionAnd(versions::hasStatusSubresource)
+            : fields.inOwnVersion();
       }
       default -> ResetFields.NONE;
     };

@@ -158,12 +158,15 @@ public final class FieldManager {
   /// Returns whether a manager of another version would see changes of the fields that are reset,
   /// or an object that does not match its schema.
   private boolean othersMaySeeChanges(List<Value> entries) {
-    return (!ownership.reset().inAllVersions() || converter.mayMismatch())
-        && entries.stream()
-            .anyMatch(
-                entry ->
-                    entry instanceof ObjectValue owner
-                        && !owner.hasTextAt(apiVersion, "apiVersion"));
+    for (Value entry : entries) {
+      if (entry instanceof ObjectValue owner && !owner.hasTextAt(apiVersion, "apiVersion")) {
+        String version = owner.text("apiVersion").orElse("");
+        if (converter.mayMismatch() || !ownership.reset().otherVersions().test(version)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /// Returns the object with the fields of a configuration, as a mutating admission policy changes

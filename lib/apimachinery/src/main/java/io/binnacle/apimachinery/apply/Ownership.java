@@ -141,7 +141,7 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
       ShapeCheck.SENT.require(after.get(), "failed to convert new object: ");
     }
     FieldChanges changes = FieldChanges.between(Part.root(before.get()), Part.root(after.get()));
-    return reset.inAllVersions() ? changes.map(reset::filter) : changes;
+    return reset.otherVersions().test(version) ? changes.map(reset::filter) : changes;
   }
 
   /// Drops the managers of versions that are no longer served, and adapts the others to the current
