@@ -320,11 +320,11 @@ public final class WriteSteps {
 
   /// Returns the object as upstream would read it from its store, whose encoding does not keep
   /// every empty value. Defaults are set again on reading, even of fields that a client had left
-  /// empty in order to have none. A custom resource gets only those of its storage version.
+  /// empty in order to have none. A custom resource is stored without them: its storage conversion
+  /// sets those that the CRD has at the time of reading.
   ObjectValue afterStorageRoundTrip(WriteRequest write, ObjectValue object) {
-    ServedResource resource = write.resource();
     ObjectValue stored = write.passes().afterStorage(object);
-    if (isCustomResource(write) && !resource.storageKind().equals(resource.definition().kind())) {
+    if (isCustomResource(write)) {
       return stored;
     }
     ObjectValue complete = write.passes().withDefaults(stored);
