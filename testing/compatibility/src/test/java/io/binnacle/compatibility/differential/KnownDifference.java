@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /// The entries of `docs/reference/differences.md` that sequences can reach. Each explains single
 /// values; all other values of the step are still compared.
 enum KnownDifference {
-  /// kube-apiserver sets a default or drops a null or unknown field when it reads an object, and
-  /// stores the result with the next update.
+  /// kube-apiserver sets a default, replaces a null or drops an unknown field when it reads an
+  /// object, and stores the result with the next update.
   STORED_WITH_NEXT_UPDATE {
     @Override
     boolean explains(Difference difference, Sequence sequence) {
@@ -20,10 +20,16 @@ enum KnownDifference {
             case "jobs" -> object -> Json.at(object, "metadata", "labels").isJsonNull();
             case "persistentvolumeclaims" ->
                 object -> Json.at(object, "status", "phase").isJsonNull();
+            case "secrets" -> object -> hasNullValue(Json.at(object, "data"));
+            case "configmaps" -> object -> hasNullValue(Json.at(object, "binaryData"));
             case "widgets" -> object -> object.toString().matches(".*(:null|\"unknown\":).*");
             default -> _ -> false;
           };
       return isOfAnIdleWrite(difference) && lastWrites(sequence).anyMatch(changesOnReading);
+    }
+
+    private static boolean hasNullValue(JsonElement map) {
+      return Json.names(map).stream().anyMatch(key -> Json.at(map, key).isJsonNull());
     }
   },
 

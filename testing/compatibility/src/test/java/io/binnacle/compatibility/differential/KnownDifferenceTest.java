@@ -28,6 +28,19 @@ class KnownDifferenceTest {
   }
 
   @Test
+  void idleWriteIsExplainedOnlyAfterAWriteOfNullInsteadOfBytes() {
+    String empty = "{data: {a: ''}, binaryData: {b: ''}}";
+
+    assertThat(explain(NEW_VERSION, "secrets", "{data: {a: null}}", empty))
+        .contains(KnownDifference.STORED_WITH_NEXT_UPDATE);
+    assertThat(explain(NEW_VERSION, "configmaps", "{binaryData: {b: null}}", empty))
+        .contains(KnownDifference.STORED_WITH_NEXT_UPDATE);
+    assertThat(explain(NEW_VERSION, "secrets", empty, empty)).isEmpty();
+    assertThat(explain(NEW_VERSION, "secrets", "{}", "{}")).isEmpty();
+    assertThat(explain(NEW_VERSION, "configmaps", "{data: {a: null}}", empty)).isEmpty();
+  }
+
+  @Test
   void onlyEmptyMetadataOfCustomResourcesMayBeMissing() {
     String finalizers = "reviews.0.request.object.metadata.finalizers";
 
