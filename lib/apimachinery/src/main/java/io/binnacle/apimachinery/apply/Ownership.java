@@ -9,8 +9,10 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Decides who owns which fields after a write to one endpoint. Changes only the [ManagedFields]
@@ -80,6 +82,7 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
     FieldSet fields = reset.filter(Part.root(live.with(sent)).fields());
     ManagerEntry current = entry(self, previous, fields.minus(UNOWNED));
     if (previous != null && !previous.fields().isEmpty() && !Values.identical(current, previous)) {
+      requireMatchInOtherVersions(managed, live);
       // With the name among its fields, the manager keeps `metadata` from being removed.
       managed.put(current.with(fields));
       result = Release.of(result, apiVersion, previous, managed.all(), converter);
@@ -89,6 +92,24 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
     FieldConflicts taken =
         takeChangedFields(managed, new Write(live, result, changes(live, result)), self);
     return new Applied(isSame ? live.object() : result.object(), taken);
+  }
+
+  /// Like kube-apiserver, reports an object that does not match the version of one of its managers
+  /// before any error from removing fields. [#changesIn] does so for writes that remove none.
+  private void requireMatchInOtherVersions(ManagedFields managed, TypedObject live)
+      throws SchemaMismatchException {
+    if (!converter.mayMismatch()) {
+      return;
+    }
+    Set<String> checked = new HashSet<>(Set.of(apiVersion));
+    for (ManagerEntry entry : managed.all()) {
+      if (checked.add(entry.apiVersion())) {
+        Optional<TypedObject> converted = converter.convert(live.object(), entry.apiVersion());
+        if (converted.isPresent()) {
+          ShapeCheck.SENT.require(converted.get(), "");
+        }
+      }
+    }
   }
 
   /// Most managers own the same fields as before, and then keep their entry.
