@@ -3,6 +3,8 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.controllers.common.pod.HostPort;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.Resources;
+import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,13 @@ import java.util.stream.Stream;
 final class AdmittedPods {
   private final Map<String, Usage> byNode = new ConcurrentHashMap<>();
 
+  /// Both versions in an update have the same requests as a rule, and so have the pods of one
+  /// template, which arrive together at startup.
+  private volatile Requests latest = new Requests(ObjectValue.empty(), Resources.NONE);
+
+  /// @param fields the [PodResources#relevantFields] from which `amounts` was computed
+  private record Requests(ObjectValue fields, Resources amounts) {}
+
   /// What the pods of a node use that it has admitted and that have not ended.
   record Usage(int pods, Resources requests, List<HostPort> ports) {
     private static final Usage NONE = new Usage(0, Resources.NONE, List.of());
@@ -24,26 +33,22 @@ final class AdmittedPods {
     static Usage of(List<Pod> pods) {
       Usage usage = NONE;
       for (Pod pod : pods) {
-        usage = usage.plus(pod);
+        usage = usage.plus(pod, Resources.requestedBy(AllocatedResources.granted(pod).json()));
       }
       return usage;
     }
 
-    private static Resources grantedTo(Pod pod) {
-      return Resources.requestedBy(AllocatedResources.granted(pod).json());
-    }
-
-    private Usage plus(Pod pod) {
+    private Usage plus(Pod pod, Resources granted) {
       return new Usage(
           pods + 1,
-          requests.plus(grantedTo(pod)),
+          requests.plus(granted),
           Stream.concat(ports.stream(), HostPort.of(pod).stream()).toList());
     }
 
-    private Usage minus(Pod pod) {
+    private Usage minus(Pod pod, Resources granted) {
       List<HostPort> others = new ArrayList<>(ports);
       HostPort.of(pod).forEach(others::remove);
-      return new Usage(pods - 1, requests.minus(grantedTo(pod)), List.copyOf(others));
+      return new Usage(pods - 1, requests.minus(granted), List.copyOf(others));
     }
   }
 
@@ -52,11 +57,29 @@ final class AdmittedPods {
     Optional<Pod> removed = before.filter(AdmittedPods::isAdmitted);
     Optional<Pod> added = after.filter(AdmittedPods::isAdmitted);
     if (removed.map(it -> it.spec().nodeName()).equals(added.map(it -> it.spec().nodeName()))) {
-      added.ifPresent(pod -> change(pod, usage -> usage.minus(removed.orElseThrow()).plus(pod)));
+      added.ifPresent(pod -> change(pod, usage -> plus(minus(usage, removed.orElseThrow()), pod)));
     } else {
-      removed.ifPresent(pod -> change(pod, usage -> usage.minus(pod)));
-      added.ifPresent(pod -> change(pod, usage -> usage.plus(pod)));
+      removed.ifPresent(pod -> change(pod, usage -> minus(usage, pod)));
+      added.ifPresent(pod -> change(pod, usage -> plus(usage, pod)));
     }
+  }
+
+  private Usage plus(Usage usage, Pod pod) {
+    return usage.plus(pod, grantedTo(pod));
+  }
+
+  private Usage minus(Usage usage, Pod pod) {
+    return usage.minus(pod, grantedTo(pod));
+  }
+
+  private Resources grantedTo(Pod pod) {
+    ObjectValue fields = PodResources.relevantFields(AllocatedResources.granted(pod).json());
+    Requests requests = latest;
+    if (!requests.fields().equals(fields)) {
+      requests = new Requests(fields, Resources.requestedBy(fields));
+      latest = requests;
+    }
+    return requests.amounts();
   }
 
   static boolean isAdmitted(Pod pod) {
