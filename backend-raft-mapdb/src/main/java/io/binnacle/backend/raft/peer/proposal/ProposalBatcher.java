@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,9 @@ public final class ProposalBatcher {
   /// Under load, there is about one log entry in this time. See [ProposalQueue].
   private static final Duration GATHER_TIME = Duration.ofMillis(2);
 
+  /// So many callers keep all CPU cores busy for longer than a commit takes.
+  private static final int SATURATING_CALLERS = 8 * Runtime.getRuntime().availableProcessors();
+
   private static final int ENTRIES_IN_FLIGHT = 4;
   private static final long RETRY_MILLIS = 20;
   private static final String CLOSED_MESSAGE = "the store is closed";
@@ -48,7 +52,13 @@ public final class ProposalBatcher {
   private final RaftStatus status;
   private final RatisProposer proposer;
   private final ProposalForwarder forwarder;
-  private final ProposalQueue queue = new ProposalQueue(GATHER_TIME, System::nanoTime);
+
+  /// The callers whose operations are applied, and whose threads have not run since.
+  private final AtomicInteger resumingCallers = new AtomicInteger();
+
+  private final ProposalQueue queue =
+      new ProposalQueue(
+          GATHER_TIME, () -> resumingCallers.get() >= SATURATING_CALLERS, System::nanoTime);
 
   /// The operations of this server's callers that are not applied yet, by the second part of their
   /// ids.
@@ -90,7 +100,10 @@ public final class ProposalBatcher {
       enqueue(List.of(pending));
       return pending.await();
     } finally {
-      unapplied.remove(id.sequence());
+      // Only `onApplied` can have removed it.
+      if (unapplied.remove(id.sequence()) == null) {
+        resumingCallers.decrementAndGet();
+      }
     }
   }
 
@@ -134,8 +147,9 @@ public final class ProposalBatcher {
   /// Called for each applied operation, whichever member proposed it.
   public void onApplied(Operation operation, Outcome outcome) {
     if (operation.id().client().equals(client)) {
-      PendingOperation pending = unapplied.get(operation.id().sequence());
+      PendingOperation pending = unapplied.remove(operation.id().sequence());
       if (pending != null) {
+        resumingCallers.incrementAndGet();
         pending.complete(outcome);
       }
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// The operations that wait for a log entry. Decides when the next entry is due (group commit).
@@ -16,12 +17,21 @@ import java.util.function.LongSupplier;
 /// An entry costs a sync and several thread switches, however few operations it has. So the next
 /// entry waits for as many operations as there are concurrent writers, but only until a short time
 /// after the last entry. A lone writer never waits, nor does anybody on a disk whose syncs take
-/// longer than that time. Thread-safe; one thread takes the entries.
+/// longer than that time.
+///
+/// While the writers of earlier entries wait for a CPU core, the next entry waits longer: its
+/// writers would only queue behind them, and frequent entries would take CPU time from all.
+///
+/// Thread-safe; one thread takes the entries.
 final class ProposalQueue {
   static final int MAX_ENTRY_OPERATIONS = 256;
   static final int MAX_ENTRY_BYTES = 1 << 20;
 
+  /// How many times as long an entry may wait while the CPU is saturated.
+  static final int SATURATED_GATHER_FACTOR = 5;
+
   private final long gatherNanos;
+  private final BooleanSupplier isCpuSaturated;
   private final LongSupplier nanoTime;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -34,15 +44,17 @@ final class ProposalQueue {
   /// The outcome of the last operation of the last entry.
   private Future<?> lastOutcome = CompletableFuture.completedFuture(null);
 
-  private long gatherUntil;
+  private long lastEntryTime;
   private boolean closed;
 
   /// @param gatherTime for how long after an entry the next one may wait for more operations
+  /// @param isCpuSaturated whether many writers of earlier entries wait for a CPU core
   /// @param nanoTime as [System#nanoTime]
-  ProposalQueue(Duration gatherTime, LongSupplier nanoTime) {
+  ProposalQueue(Duration gatherTime, BooleanSupplier isCpuSaturated, LongSupplier nanoTime) {
     this.gatherNanos = gatherTime.toNanos();
+    this.isCpuSaturated = isCpuSaturated;
     this.nanoTime = nanoTime;
-    this.gatherUntil = nanoTime.getAsLong();
+    this.lastEntryTime = nanoTime.getAsLong();
   }
 
   void add(List<PendingOperation> operations) {
@@ -56,7 +68,7 @@ final class ProposalQueue {
       if (!lastOutcome.isDone()) {
         concurrentWriters += operations.size();
       }
-      if (wasEmpty || isEntryComplete()) {
+      if (wasEmpty || isEntryDue()) {
         changed.signal();
       }
     } finally {
@@ -84,14 +96,18 @@ final class ProposalQueue {
   boolean awaitEntry() throws InterruptedException {
     lock.lock();
     try {
-      while (!closed && !isEntryDue()) {
+      while (!closed) {
         if (waiting.isEmpty()) {
           changed.await();
         } else {
-          changed.awaitNanos(gatherUntil - nanoTime.getAsLong());
+          long delay = nanosToWait();
+          if (delay <= 0) {
+            return true;
+          }
+          changed.awaitNanos(delay);
         }
       }
-      return !closed;
+      return false;
     } finally {
       lock.unlock();
     }
@@ -100,15 +116,23 @@ final class ProposalQueue {
   boolean isEntryDue() {
     lock.lock();
     try {
-      return !waiting.isEmpty() && (isEntryComplete() || nanoTime.getAsLong() - gatherUntil >= 0);
+      return !waiting.isEmpty() && nanosToWait() <= 0;
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean isEntryComplete() {
-    return waiting.size() >= Math.min(concurrentWriters, MAX_ENTRY_OPERATIONS)
-        || waitingBytes >= MAX_ENTRY_BYTES;
+  /// Returns when to check again whether an entry is due; 0 or less if one is due now.
+  private long nanosToWait() {
+    if (waiting.size() >= MAX_ENTRY_OPERATIONS || waitingBytes >= MAX_ENTRY_BYTES) {
+      return 0;
+    }
+    long elapsed = nanoTime.getAsLong() - lastEntryTime;
+    if (isCpuSaturated.getAsBoolean()) {
+      // Nothing signals the end of the saturation.
+      return Math.min(gatherNanos, SATURATED_GATHER_FACTOR * gatherNanos - elapsed);
+    }
+    return waiting.size() >= concurrentWriters ? 0 : gatherNanos - elapsed;
   }
 
   /// Removes the operations that fit into one entry.
@@ -127,7 +151,7 @@ final class ProposalQueue {
         lastOutcome = next.outcome();
       }
       waitingBytes -= bytes;
-      gatherUntil = nanoTime.getAsLong() + gatherNanos;
+      lastEntryTime = nanoTime.getAsLong();
       return entry;
     } finally {
       lock.unlock();

@@ -11,15 +11,19 @@ import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProposalQueueTest {
   private static final Duration GATHER_TIME = Duration.ofMillis(2);
 
   private final AtomicLong now = new AtomicLong();
-  private final ProposalQueue queue = new ProposalQueue(GATHER_TIME, now::get);
+  private final AtomicBoolean isCpuSaturated = new AtomicBoolean();
+  private final ProposalQueue queue = new ProposalQueue(GATHER_TIME, isCpuSaturated::get, now::get);
 
   @Test
   void aLoneWriterNeverWaits() {
@@ -61,7 +65,32 @@ class ProposalQueueTest {
   }
 
   @Test
-  void aFullEntryDoesNotWait() {
+  void anEntryWaitsLongerWhileTheCpuIsSaturated() {
+    isCpuSaturated.set(true);
+    add(3);
+    now.addAndGet(ProposalQueue.SATURATED_GATHER_FACTOR * GATHER_TIME.toNanos() - 1);
+    assertThat(queue.isEntryDue()).isFalse();
+
+    now.incrementAndGet();
+
+    assertThat(queue.isEntryDue()).isTrue();
+  }
+
+  @Test
+  void anEntryIsDueWhenTheSaturationEnds() {
+    isCpuSaturated.set(true);
+    add(3);
+    assertThat(queue.isEntryDue()).isFalse();
+
+    isCpuSaturated.set(false);
+
+    assertThat(queue.isEntryDue()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullEntryDoesNotWait(boolean isSaturated) {
+    isCpuSaturated.set(isSaturated);
     add(2 * ProposalQueue.MAX_ENTRY_OPERATIONS);
     assertThat(queue.takeEntry()).hasSize(ProposalQueue.MAX_ENTRY_OPERATIONS);
     assertThat(queue.isEntryDue()).isTrue();
