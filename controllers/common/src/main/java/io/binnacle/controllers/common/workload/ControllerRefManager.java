@@ -80,8 +80,9 @@ public final class ControllerRefManager<O extends ResourceObject<O>, T extends R
   /// Returns the trigger that reconciles the owner of a changed object. An object without one
   /// triggers all owners that may adopt it.
   ///
-  /// @param selectorOf returns the selector of an owner
+  /// @param selectorOf see [OwnersBySelector]
   public ChangeTrigger trigger(Function<O, LabelSelector> selectorOf) {
+    OwnersBySelector<O> adopters = new OwnersBySelector<>(owners, selectorOf);
     return Triggers.onChange(
         type,
         (before, after) -> {
@@ -89,9 +90,7 @@ public final class ControllerRefManager<O extends ResourceObject<O>, T extends R
           before.flatMap(this::ownerOf).ifPresent(keys::add);
           after.flatMap(this::ownerOf).ifPresent(keys::add);
           if (after.isPresent() && isNewOrphan(before, after.get())) {
-            owners.list(after.get().namespace()).stream()
-                .filter(owner -> selectorOf.apply(owner).selects(after.get().json()))
-                .forEach(owner -> keys.add(owner.key()));
+            keys.addAll(adopters.selecting(after.get()));
           }
           return keys;
         });

@@ -108,4 +108,32 @@ class ControllerRefManagerTest {
         .as("released")
         .containsExactly(new ObjectKey("default", "old"), web);
   }
+
+  @Test
+  void anOrphanReconcilesOnlyTheOwnersThatSelectIt() {
+    List<ObjectValue> owners =
+        List.of(
+            owner("default", "both-labels", "matchLabels: {tier: front, app: web}"),
+            owner("default", "second-label", "matchLabels: {tier: front}"),
+            owner("default", "expression", "matchExpressions: [{key: app, operator: Exists}]"),
+            owner("default", "other-tier", "matchLabels: {app: web, tier: back}"),
+            owner("default", "other-expression", "matchExpressions: [{key: x, operator: Exists}]"),
+            owner("other", "other-namespace", "matchLabels: {app: web}"));
+    ChangeTrigger.Keys keys =
+        new ControllerRefManager<>(
+                new TypedInformer<>(ReplicaSet.TYPE, new FakeInformer(owners)),
+                new TypedInformer<>(Pod.TYPE, new FakeInformer(List.of())))
+            .trigger(ControllerRefManagerTest::selectorOf)
+            .keys();
+
+    assertThat(keys.of(Optional.empty(), Optional.of(pod("labels: {app: web, tier: front}"))))
+        .extracting(ObjectKey::name)
+        .containsExactlyInAnyOrder("both-labels", "second-label", "expression");
+  }
+
+  private static ObjectValue owner(String namespace, String name, String selector) {
+    return TestCluster.parse(
+        "{metadata: {namespace: %s, name: %s}, spec: {selector: {%s}}}"
+            .formatted(namespace, name, selector));
+  }
 }

@@ -1,0 +1,54 @@
+package io.binnacle.controllers.common.workload;
+
+import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ApiObject;
+import io.binnacle.views.ResourceObject;
+import io.binnacle.views.client.Indexer;
+import io.binnacle.views.client.TypedInformer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+
+/// Finds the workloads whose selectors match an object, without reading the others of its
+/// namespace. Thread-safe.
+final class OwnersBySelector<O extends ResourceObject<O>> {
+  private final Function<O, LabelSelector> selectorOf;
+  private final TypedInformer.Index<O> byLabel;
+
+  /// @param selectorOf returns the selector of an owner. It identifies the index, so it must not
+  ///   capture anything
+  OwnersBySelector(TypedInformer<O> owners, Function<O, LabelSelector> selectorOf) {
+    this.selectorOf = selectorOf;
+    this.byLabel = owners.index(new Indexer<>(owners.type(), new FirstLabel<>(selectorOf)));
+  }
+
+  /// Indexes an owner by the first label that it requires; by its namespace if it requires none.
+  private record FirstLabel<O extends ResourceObject<O>>(Function<O, LabelSelector> selectorOf)
+      implements Function<O, Collection<String>> {
+    @Override
+    public Collection<String> apply(O owner) {
+      ObjectValue labels = selectorOf.apply(owner).requiredLabels();
+      return List.of(
+          labels.isEmpty() ? owner.namespace() : indexValue(owner.namespace(), labels, 0));
+    }
+  }
+
+  private static String indexValue(String namespace, ObjectValue labels, int position) {
+    return namespace + "/" + labels.nameAt(position) + "=" + labels.valueAt(position);
+  }
+
+  List<ObjectKey> selecting(ApiObject<?> object) {
+    ObjectValue labels = object.labels().json();
+    List<O> candidates = new ArrayList<>(byLabel.get(object.namespace()));
+    for (int i = 0; i < labels.size(); i++) {
+      candidates.addAll(byLabel.get(indexValue(object.namespace(), labels, i)));
+    }
+    return candidates.stream()
+        .filter(owner -> selectorOf.apply(owner).matches(labels))
+        .map(ApiObject::key)
+        .toList();
+  }
+}
