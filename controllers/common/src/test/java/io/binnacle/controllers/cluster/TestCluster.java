@@ -69,6 +69,7 @@ public final class TestCluster implements AutoCloseable {
   private final ControlledTime time = new ControlledTime(Duration.ZERO);
   private final WriteRecorder writes = new WriteRecorder();
   private volatile boolean waitsForControllers = true;
+  private volatile RequestInterceptor interceptor = RequestInterceptor.NONE;
 
   private TestCluster(
       Path directory, KubernetesFeatures features, List<ExtensionChoice> controllers)
@@ -101,7 +102,7 @@ public final class TestCluster implements AutoCloseable {
             plugins,
             new ServerEnvironment(
                 time,
-                RequestInterceptor.NONE,
+                (user, info, request, next) -> interceptor.intercept(user, info, request, next),
                 UnaryOperator.identity(),
                 writes::observe,
                 /* listensAtStart= */ true,
@@ -184,6 +185,11 @@ public final class TestCluster implements AutoCloseable {
     } finally {
       waitsForControllers = true;
     }
+  }
+
+  /// Passes all requests from now on through an interceptor, including those of the test.
+  public void intercept(RequestInterceptor interceptor) {
+    this.interceptor = interceptor;
   }
 
   /// Fails if the controllers, once idle, change an object when they reconcile everything again.

@@ -2,10 +2,10 @@ package io.binnacle.controllers.statefulset;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ApiFailures;
+import io.binnacle.controllers.common.ReconcileTurns.Turn;
 import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.WorkloadPacer;
-import io.binnacle.controllers.common.workload.WorkloadPacer.Turn;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.kinds.meta.Selectors;

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.common.InitialSync;
+import io.binnacle.controllers.common.ReconcileTurns;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.node.RealNodes;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
@@ -53,6 +54,13 @@ final class HollowNodesController
   /// The key for finding the nodes that must be created at startup. No node can have this name.
   private static final ObjectKey MISSING_NODES = new ObjectKey("", "(missing nodes)");
 
+  /// Many, since each mostly waits for the store, which commits the changes of several together.
+  private static final int WORKERS = 128;
+
+  /// How many workers may stop pods. That takes three writes and starting a pod one, so new pods
+  /// would otherwise wait behind deleted ones, which they do not on real nodes.
+  static final int STOPPING_WORKERS = 32;
+
   private final HollowNodesSettings settings;
   private final TypedInformer<Node> nodes;
   private final RealNodes realNodes;
@@ -63,6 +71,7 @@ final class HollowNodesController
   private final HollowPods pods;
   private final RequestHandler kubelet;
   private final Clock clock;
+  private final ReconcileTurns stops = new ReconcileTurns(STOPPING_WORKERS);
   private final InitialSync initialSync = new InitialSync();
   private volatile Optional<KubeletPorts> ports = Optional.empty();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
@@ -131,15 +140,15 @@ final class HollowNodesController
     return HollowNodesRole.upgrade(desired, existing);
   }
 
-  /// Many, since each mostly waits for the store, which commits the changes of several together.
   @Override
   public int workers() {
-    return 50;
+    return WORKERS;
   }
 
   @Override
   public void setQueue(ReconcileQueue queue) {
     this.queue = Optional.of(queue);
+    stops.setQueue(queue);
     queue.add(MISSING_NODES);
   }
 
@@ -227,7 +236,9 @@ final class HollowNodesController
     if (NodeLeases.isKey(key)) {
       return leases.renew(key, client);
     }
-    return key.namespace().isEmpty() ? reconcileNode(key, client) : pods.reconcile(key, client);
+    return key.namespace().isEmpty()
+        ? reconcileNode(key, client)
+        : stops.reconcile(key, turn -> pods.reconcile(key, turn, client));
   }
 
   private Result reconcileNode(ObjectKey key, TypedClient client) throws SpiException {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.common.ReconcileTurns.Turn;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
@@ -96,7 +97,8 @@ final class HollowPods {
     return waiting.waitingFor(reference);
   }
 
-  Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+  /// @param turn needed to stop a pod that is being deleted
+  Result reconcile(ObjectKey key, Turn turn, TypedClient client) throws SpiException {
     resizes.release(key);
     Optional<Pod> found = pods.get(key);
     if (found.filter(pod -> !Pods.hasEnded(pod)).isEmpty()) {
@@ -108,7 +110,7 @@ final class HollowPods {
     }
     Pod pod = found.get();
     Optional<Node> node = cluster.node(pod.spec().nodeName());
-    if (node.isEmpty()) {
+    if (node.isEmpty() || (pod.isBeingDeleted() && !turn.tryTake())) {
       return new Result.Done();
     }
     if (NodeRetirement.isRetired(node.get()) && !Pods.hasEnded(pod) && !pod.isBeingDeleted()) {

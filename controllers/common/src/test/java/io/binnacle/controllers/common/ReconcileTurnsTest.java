@@ -1,0 +1,105 @@
+package io.binnacle.controllers.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.controllers.common.ReconcileTurns.Turn;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.model.ObjectKey;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReconcileTurnsTest {
+  private static final int TURNS = 5;
+
+  private final RecordingQueue queue = new RecordingQueue();
+  private final ReconcileTurns turns = new ReconcileTurns(TURNS);
+
+  @BeforeEach
+  void setQueue() {
+    turns.setQueue(queue);
+  }
+
+  private static ObjectKey key(String name) {
+    return new ObjectKey("default", name);
+  }
+
+  private List<Turn> takeAllTurns() {
+    List<Turn> taken = new ArrayList<>();
+    for (int i = 0; i < TURNS; i++) {
+      taken.add(turns.begin(key("busy-" + i)));
+      assertThat(taken.getLast().tryTake()).isTrue();
+    }
+    return taken;
+  }
+
+  private boolean getsTurn(String name) {
+    try (Turn turn = turns.begin(key(name))) {
+      return turn.tryTake();
+    }
+  }
+
+  @Test
+  void keysGetTheirTurnsInOrder() {
+    List<Turn> busy = takeAllTurns();
+    assertThat(List.of(getsTurn("first"), getsTurn("second"), getsTurn("first")))
+        .containsOnly(false);
+    assertThat(queue.added()).isEmpty();
+
+    busy.getFirst().close();
+    assertThat(queue.added()).containsExactly(key("first"));
+    assertThat(getsTurn("second")).isFalse();
+    assertThat(getsTurn("first")).isTrue();
+    assertThat(queue.added()).containsExactly(key("first"), key("second"));
+  }
+
+  @Test
+  void aTurnThatIsNoLongerNeededIsPassedOn() {
+    List<Turn> busy = takeAllTurns();
+    assertThat(List.of(getsTurn("deleted"), getsTurn("next"))).containsOnly(false);
+    busy.getFirst().close();
+
+    turns.begin(key("deleted")).close();
+    assertThat(getsTurn("next")).isTrue();
+
+    busy.forEach(Turn::close);
+    var _ = takeAllTurns();
+    assertThat(getsTurn("one-more")).isFalse();
+  }
+
+  @Test
+  void aTurnThatArrivesDuringAReconciliationIsKeptForTheNext() {
+    List<Turn> busy = takeAllTurns();
+    try (Turn turn = turns.begin(key("first"))) {
+      assertThat(turn.tryTake()).isFalse();
+      busy.getFirst().close();
+    }
+    assertThat(getsTurn("second")).isFalse();
+    assertThat(getsTurn("first")).isTrue();
+  }
+
+  @Test
+  void aKeyThatFailsKeepsItsBackoff() throws Exception {
+    SpiException denied = new SpiException(ErrorKind.CALLER, "Forbidden", "exceeded quota");
+    ReconcileTurns.Reconciliation fails =
+        turn -> {
+          if (turn.tryTake()) {
+            throw denied;
+          }
+          return new Result.Done();
+        };
+    assertThatThrownBy(() -> turns.reconcile(key("web"), fails)).isSameAs(denied);
+
+    var _ = takeAllTurns();
+    for (int retry = 0; retry < 2; retry++) {
+      assertThatThrownBy(() -> turns.reconcile(key("web"), fails)).isSameAs(denied);
+    }
+
+    var _ = turns.reconcile(key("web"), _ -> new Result.Done());
+    assertThat(getsTurn("web")).as("after a success, it waits like the others").isFalse();
+  }
+}
