@@ -75,7 +75,7 @@ public final class JobController implements TypedController {
     return List.of(
         Triggers.self(Job.TYPE),
         pacer.ofOwned(refManager.trigger(JobController::selectorOf)),
-        pacer.batched(Triggers.of(Pod.TYPE, TrackingFinalizer::jobOf)));
+        pacer.batched(Triggers.onChange(Pod.TYPE, TrackingFinalizer::jobsAffectedBy)));
   }
 
   private static LabelSelector selectorOf(Job job) {

@@ -13,6 +13,7 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.ObjectMeta;
 import io.binnacle.views.meta.v1.OwnerReference;
 import java.util.List;
+import java.util.Optional;
 
 /// The finalizer that prevents the removal of a pod until its Job has counted it as succeeded or
 /// failed.
@@ -36,6 +37,15 @@ final class TrackingFinalizer {
     return isJob || !owner.isPresent()
         ? List.of(new ObjectKey(pod.namespace(), owner.name()))
         : List.of();
+  }
+
+  /// Returns the results of [#jobOf] for a change, except for a Job that already tracked the pod.
+  /// The trigger for owned pods returns that Job, and its change must count only once as load.
+  static List<ObjectKey> jobsAffectedBy(Optional<Pod> before, Optional<Pod> after) {
+    List<ObjectKey> former = before.map(TrackingFinalizer::jobOf).orElse(List.of());
+    return after.map(TrackingFinalizer::jobOf).orElse(former).stream()
+        .filter(job -> job.name().isEmpty() || !former.contains(job))
+        .toList();
   }
 
   /// Removes the finalizer, unless the pod is gone.
