@@ -226,7 +226,9 @@ final class EventWriter {
             .addKeyValue("component", next.component())
             .addKeyValue("reason", next.reason())
             .addKeyValue("cause", e.toString())
-            .log("cannot write an Event");
+            .log(
+                "cannot write an Event; dropped it. If this repeats, check the controller's"
+                    + " permissions for Events, and admission webhooks that match them");
       }
     }
   }
