@@ -376,27 +376,23 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /// The client has no cache to read from.
-  private static final class NoCache implements ObjectReader {
+  /// The client has no cache, and reads through the API instead.
+  private final class NoCache implements ObjectReader {
     @Override
     public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key)
         throws SpiException {
-      throw unsupported();
+      return client.fetch(resource, key, "");
     }
 
     @Override
     public List<ObjectValue> list(GroupVersionResource resource, String namespace)
         throws SpiException {
-      throw unsupported();
+      return client.fetchAll(resource, namespace, "");
     }
 
     @Override
     public Following follow(GroupVersionResource resource, Observer observer) throws SpiException {
-      throw unsupported();
-    }
-
-    private static SpiException unsupported() {
-      return new SpiException(ErrorKind.CALLER, "TEST", "use fetch or fetchAll");
+      throw new SpiException(ErrorKind.CALLER, "TEST", "the client of a test cannot watch");
     }
   }
 

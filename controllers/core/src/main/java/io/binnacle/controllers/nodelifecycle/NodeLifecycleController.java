@@ -18,7 +18,6 @@ import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
-import io.binnacle.views.coordination.v1.Lease;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.Taint;
@@ -32,8 +31,8 @@ import java.util.Optional;
 
 /// Taints the nodes that have failed.
 ///
-/// Heartbeats are only recorded. Every few seconds a pass over all nodes in memory finds those that
-/// have been silent for too long or whose taints are out of date, and only these are reconciled.
+/// Every few seconds a pass over all nodes and their Leases in memory finds the nodes that have
+/// been silent for too long or whose taints are out of date, and only these are reconciled.
 public final class NodeLifecycleController implements TypedController {
 
   /// The key of the pass over all nodes. No node can have this name.
@@ -61,6 +60,7 @@ public final class NodeLifecycleController implements TypedController {
   private final TypedInformer<Pod> pods;
   private final Clock clock;
   private final Heartbeats heartbeats;
+  private final NodeLeases leases;
   private final ZoneEvictions evictions;
   private final NodeUpdates updates;
   private Optional<ReconcileQueue> queue = Optional.empty();
@@ -72,9 +72,9 @@ public final class NodeLifecycleController implements TypedController {
     this.clock = context.clock();
     this.heartbeats = new Heartbeats(settings);
     this.evictions = new ZoneEvictions(settings);
-    NodeLeases leases =
+    this.leases =
         new NodeLeases(
-            TypedInformer.of(context, Lease.TYPE)::get,
+            context.objects(),
             FeatureGate.NODE_CONTROLLER_LEASE_CIRCUIT_BREAKER.isEnabledIn(
                 context.kubernetesFeatures()));
     this.updates =
@@ -96,16 +96,7 @@ public final class NodeLifecycleController implements TypedController {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.onChange(Node.TYPE, this::nodeChanged),
-        Triggers.onChange(Lease.TYPE, this::leaseChanged),
         Triggers.onChange(Pod.TYPE, this::podChanged));
-  }
-
-  private Collection<ObjectKey> leaseChanged(Optional<Lease> before, Optional<Lease> after) {
-    after
-        .filter(lease -> lease.namespace().equals(NodeLeases.NAMESPACE))
-        .filter(lease -> !NodeLeases.renewal(before).equals(NodeLeases.renewal(after)))
-        .ifPresent(lease -> heartbeats.note(lease.name()));
-    return List.of();
   }
 
   private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
@@ -178,12 +169,13 @@ public final class NodeLifecycleController implements TypedController {
   }
 
   /// Finds the nodes that must be reconciled.
-  private Result checkAllNodes() {
+  private Result checkAllNodes() throws SpiException {
     Instant now = clock.instant();
     List<Node> all = nodes.list();
     if (all.isEmpty()) {
       return new Result.Done();
     }
+    leases.pollRenewed().forEach(heartbeats::note);
     heartbeats.check(all, now);
     boolean wasStopped = evictions.isStopped();
     List<Finding> findings = all.stream().map(this::find).toList();

@@ -15,7 +15,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.coordination.v1.Lease;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.Condition;
@@ -173,11 +172,12 @@ class NodeLifecycleControllerTest {
   }
 
   @Test
-  void findsAHeartbeatThatALaggingInformerLacks() throws Exception {
+  void findsEachRenewalOnceAndAlsoBetweenPolls() throws Exception {
     TypedClient client = new TypedClient(cluster.client());
+    NodeLeases leases = new NodeLeases(cluster.client(), /* isVerified= */ true);
     renew("lagging");
-    Optional<Lease> seen = client.fetch(Lease.TYPE, new ObjectKey("kube-node-lease", "lagging"));
-    NodeLeases leases = new NodeLeases(_ -> seen, /* isVerified= */ true);
+    assertThat(leases.pollRenewed()).contains("lagging");
+    assertThat(leases.pollRenewed()).isEmpty();
     assertThat(leases.hasUnseenRenewal("lagging", client)).isFalse();
     assertThat(leases.hasUnseenRenewal("without-lease", client)).isFalse();
 
@@ -185,8 +185,10 @@ class NodeLifecycleControllerTest {
 
     assertThat(leases.hasUnseenRenewal("lagging", client)).isTrue();
     assertThat(
-            new NodeLeases(_ -> seen, /* isVerified= */ false).hasUnseenRenewal("lagging", client))
+            new NodeLeases(cluster.client(), /* isVerified= */ false)
+                .hasUnseenRenewal("lagging", client))
         .isFalse();
+    assertThat(leases.pollRenewed()).containsExactly("lagging");
   }
 
   @Test
