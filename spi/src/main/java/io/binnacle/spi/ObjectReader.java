@@ -5,6 +5,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Reads API objects from the server's cache, with the server's own permissions.
 ///
@@ -54,6 +55,23 @@ public interface ObjectReader {
     /// Called when the reports so far may be incomplete: all existing objects are reported again
     /// afterwards.
     default void restarted() {}
+
+    /// Returns the fields whose changes this observer needs, as paths with dots; empty for all
+    /// fields. The server may leave out an update that changes none of them, such as a heartbeat.
+    /// The other fields of the last reported object, and its resourceVersion, can then be out of
+    /// date. New and deleted objects are always reported, and [ObjectReader#followBeforeResponse]
+    /// reports every update.
+    ///
+    /// Must always return the same fields, and must not throw.
+    ///
+    /// ```java
+    /// return Set.of("metadata.labels", "spec");
+    /// ```
+    ///
+    /// @since 1.4
+    default Set<String> observedFields() {
+      return Set.of();
+    }
   }
 
   /// The subscription that [#follow] returns; closing it ends the reports.

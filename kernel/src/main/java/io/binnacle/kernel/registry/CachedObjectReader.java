@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -337,8 +338,14 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
         isAwaitingResource = true;
         return;
       }
-      Watcher watcher = watch(loaded, served.get());
-      watcher.markInternal();
+      ObjectFilter all =
+          served.get().storage().observedInPart() ? ObjectFilter.READABLE : _ -> true;
+      var everything = new ObjectStore.WatchStart.Everything(new ListVersion.Latest());
+      Watcher watcher =
+          loaded.watch(served.get(), ObjectStore.ALL_NAMESPACES, all, everything, Deadline.usual());
+      // A write waits until an awaited observer has received it.
+      watcher.markInternal(
+          awaited.contains(this) ? ObservedFields.ALL : ObservedFields.of(observer));
       current = watcher;
       // After `current` is set, so that either this thread or `close` ends the watcher.
       if (isEnded()) {
@@ -349,15 +356,6 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       deliver(loaded, watcher, /* first= */ true);
       // Only now, so that an observer that fails on a stored object is retried less and less often.
       failures = 0;
-    }
-
-    private static Watcher watch(ObjectStore loaded, ResourceDefinition definition) {
-      return loaded.watch(
-          definition,
-          ObjectStore.ALL_NAMESPACES,
-          definition.storage().observedInPart() ? ObjectFilter.READABLE : _ -> true,
-          new ObjectStore.WatchStart.Everything(new ListVersion.Latest()),
-          Deadline.usual());
     }
 
     private void restart() {

@@ -411,10 +411,6 @@ final class ResourceCache {
     }
   }
 
-  private static String namespace(ObjectChange change) {
-    return change.newestVersion().key().namespace();
-  }
-
   /// Begins a watch whose first events are the current objects, as ADDED.
   Watcher watchEverything(String namespace, ObjectFilter filter) {
     return beginWatch(namespace, filter, /* reportsCurrentObjects= */ true);
@@ -458,8 +454,7 @@ final class ResourceCache {
       Watcher watcher = addWatcher(namespace, filter);
       List<WatchEvent> missed = new ArrayList<>(older);
       for (ObjectChange change : recent) {
-        boolean inNamespace = namespace.isEmpty() || namespace(change).equals(namespace);
-        if (inNamespace && change.revision() > revision) {
+        if (change.revision() > revision && watcher.includes(change.newestVersion().key())) {
           change.eventFor(filter).ifPresent(missed::add);
         }
       }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
 import io.binnacle.spi.model.ObjectKey;
@@ -49,6 +50,7 @@ public final class Watcher implements AutoCloseable {
 
   private volatile Runnable listener = () -> {};
   private volatile boolean isInternal;
+  private volatile ObservedFields observed = ObservedFields.ALL;
   private boolean overflowed;
   private boolean ended;
   private @Nullable Future<?> scheduled;
@@ -74,13 +76,19 @@ public final class Watcher implements AutoCloseable {
     return namespace;
   }
 
+  /// Whether an object is in the watched namespace.
+  boolean includes(ObjectKey key) {
+    return namespace.isEmpty() || namespace.equals(key.namespace());
+  }
+
   Optional<ObjectFilter.IndexedField> indexedField() {
     return filter.indexedField();
   }
 
   /// Marks the watch as the server's own, which [ObjectStore#endWatches] does not end.
-  void markInternal() {
-    isInternal = true;
+  void markInternal(ObservedFields observed) {
+    this.isInternal = true;
+    this.observed = observed;
   }
 
   void closeUnlessInternal() {
@@ -92,9 +100,7 @@ public final class Watcher implements AutoCloseable {
   /// Ends the watch if it [may select][ObjectFilter#maySelect] an object that cannot be decrypted.
   /// Otherwise calls the listener, whose owner may want to retry the objects later.
   void noticeUnreadable(Set<ObjectKey> keys) {
-    if (keys.stream()
-        .filter(key -> namespace.isEmpty() || namespace.equals(key.namespace()))
-        .anyMatch(filter::maySelect)) {
+    if (keys.stream().filter(this::includes).anyMatch(filter::maySelect)) {
       close();
     } else {
       listener.run();
@@ -144,12 +150,11 @@ public final class Watcher implements AutoCloseable {
   }
 
   private List<WatchEvent> selected(List<ObjectChange> changes) {
-    if (changes.size() == 1) {
-      return changes.getFirst().eventFor(filter).map(List::of).orElse(List.of());
-    }
     List<WatchEvent> events = new ArrayList<>(changes.size());
     for (ObjectChange change : changes) {
-      change.eventFor(filter).ifPresent(events::add);
+      if (!observed.areUnchanged(change.before(), change.after(), ObjectVersion::valueIfParsed)) {
+        change.eventFor(filter).ifPresent(events::add);
+      }
     }
     return events;
   }

@@ -3,6 +3,7 @@ package io.binnacle.kernel.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -16,10 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -139,6 +142,54 @@ class CachedObjectReaderTest {
           observer.thread.join();
         }
       }
+    }
+  }
+
+  private static final class LabelRecorder extends Recorder {
+    @Override
+    public Set<String> observedFields() {
+      return Set.of("metadata.labels", "missing.field");
+    }
+  }
+
+  @Test
+  void anObserverGetsOnlyTheUpdatesOfItsFieldsUnlessResponsesWaitForIt() throws Exception {
+    Recorder observer = new LabelRecorder();
+    Recorder awaited = new LabelRecorder();
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG);
+        ObjectReader.Following _ = objects.follow(GIZMOS, observer);
+        ObjectReader.Following _ = objects.followBeforeResponse(GIZMOS, awaited)) {
+      observer.expect("synced");
+      awaited.expect("synced");
+
+      registry.create("ns/a", "new");
+      registry.put("ns/a", true, "heartbeat");
+      registry.put("ns/a", false, "relabeled");
+      registry.delete("ns/a");
+
+      observer.expect("a=new", "a=relabeled", "removed a");
+      awaited.expect("a=new", "a=heartbeat", "a=relabeled", "removed a");
+    }
+  }
+
+  @Test
+  void updatesOfOtherFieldsWakeNobody() throws Exception {
+    AtomicInteger wakeUps = new AtomicInteger();
+    var start = new ObjectStore.WatchStart.Everything(new ListVersion.Latest());
+    try (RegistryFixture registry = new RegistryFixture();
+        Watcher watcher = registry.watch("", _ -> true, start)) {
+      watcher.markInternal(ObservedFields.of(new LabelRecorder()));
+      watcher.onMore(wakeUps::incrementAndGet);
+      wakeUps.set(0);
+
+      registry.create("ns/a", "new");
+      for (int i = 0; i < 100; i++) {
+        registry.put("ns/a", true, "heartbeat " + i);
+      }
+
+      assertThat(registry.list(new ListVersion.Latest(), "")).containsExactly("ns/a=heartbeat 99");
+      assertThat(wakeUps).hasValue(1);
     }
   }
 

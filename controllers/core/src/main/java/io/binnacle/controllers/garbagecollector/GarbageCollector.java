@@ -190,7 +190,8 @@ public final class GarbageCollector implements Controller, Lifecycle {
       case Verdict.Delete(String policy) -> {
         ObjectWrites writes = new ObjectWrites(client);
         boolean isInCycle = states.containsValue(OwnerState.DELETES_DEPENDENTS) && isInCycle(node);
-        writes.delete(isInCycle ? writes.unblockOwners(node) : node, policy);
+        writes.delete(
+            isInCycle ? writes.unblockOwners(node) : writes.withNewestVersion(node), policy);
       }
     }
     return states.containsValue(OwnerState.UNOBSERVED)

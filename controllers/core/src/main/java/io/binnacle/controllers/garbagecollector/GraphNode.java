@@ -8,6 +8,7 @@ import io.binnacle.views.AnyObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// memory: it shares its key with the server's cache, and keeps its uid and its version as numbers.
 /// Thread-safe.
 final class GraphNode {
+  /// The fields that a node is made from, apart from the resourceVersion.
+  static final Set<String> FIELDS =
+      Set.of(
+          "metadata.uid",
+          "metadata.ownerReferences",
+          "metadata.finalizers",
+          "metadata.deletionTimestamp");
+
   private final Kind kind;
   private final ObjectKey key;
   private final Deletion deletion;
@@ -82,7 +91,7 @@ final class GraphNode {
     return deletionPolicy;
   }
 
-  /// Returns the newest version of the object that has this state.
+  /// Returns a version of the object that has this state. The object may have a newer one.
   String resourceVersion() {
     return revision == 0 ? "" : Long.toString(revision);
   }

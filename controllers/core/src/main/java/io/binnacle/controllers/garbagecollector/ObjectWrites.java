@@ -29,6 +29,20 @@ record ObjectWrites(ControllerClient client) {
             .orElse(node);
   }
 
+  /// Returns an object with its newest resourceVersion, since the graph misses the updates that
+  /// change none of [GraphNode#FIELDS].
+  ///
+  /// @return the same object if it is gone or has other owners now
+  GraphNode withNewestVersion(GraphNode node) throws SpiException {
+    if (node.kind().isAggregated()) {
+      return node;
+    }
+    return read(node)
+        .map(object -> GraphNode.of(node.kind(), node.key(), object.json()))
+        .filter(newest -> newest.owners().equals(node.owners()))
+        .orElse(node);
+  }
+
   /// Removes the references to some owners.
   void release(GraphNode node, Set<String> released) throws SpiException {
     Optional<AnyObject> latest = read(node);

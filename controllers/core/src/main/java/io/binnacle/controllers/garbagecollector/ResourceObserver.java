@@ -34,6 +34,11 @@ final class ResourceObserver implements ObjectReader.Observer {
   }
 
   @Override
+  public Set<String> observedFields() {
+    return GraphNode.FIELDS;
+  }
+
+  @Override
   public synchronized void changed(ObjectKey key, ObjectValue object) {
     if (ended) {
       return;

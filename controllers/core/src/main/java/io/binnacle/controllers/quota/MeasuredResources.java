@@ -128,6 +128,12 @@ final class MeasuredResources implements AutoCloseable {
       this.count = count;
     }
 
+    /// An update changes no count.
+    @Override
+    public Set<String> observedFields() {
+      return Set.of("metadata.uid");
+    }
+
     @Override
     public void changed(ObjectKey key, ObjectValue object) {}
 

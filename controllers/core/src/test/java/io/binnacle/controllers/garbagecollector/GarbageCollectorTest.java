@@ -73,6 +73,14 @@ class GarbageCollectorTest {
     return cluster.create(CONFIG_MAPS, "metadata: " + metadata(name, owners));
   }
 
+  private static GraphNode nodeOf(ObjectValue configMap) {
+    return GraphNode.of(
+        new Kind(
+            "ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true, false),
+        AnyObject.of(configMap).key(),
+        configMap);
+  }
+
   private static boolean exists(String name) {
     return cluster.find(CONFIG_MAPS, name).isPresent();
   }
@@ -168,12 +176,7 @@ class GarbageCollectorTest {
   void checksTheOwnersAgainWhenAnObjectHasChanged() throws Exception {
     ObjectValue owner = create("adopted-owner");
     ObjectValue before = create("adopted");
-    GraphNode outdated =
-        GraphNode.of(
-            new Kind(
-                "ConfigMap", new GroupVersionKind("", "v1", "ConfigMap"), CONFIG_MAPS, true, false),
-            AnyObject.of(before).key(),
-            before);
+    GraphNode outdated = nodeOf(before);
     ObjectWrites writes = new ObjectWrites(cluster.client());
 
     var _ =
@@ -187,6 +190,22 @@ class GarbageCollectorTest {
             CONFIG_MAPS, "adopted", "", "{metadata: {ownerReferences: null}, data: {a: b}}");
     writes.delete(outdated, "Background");
     assertThat(exists("adopted")).isFalse();
+  }
+
+  @Test
+  void usesTheNewestVersionOnlyIfItHasTheSameOwners() throws Exception {
+    ObjectValue owner = create("updated-owner");
+    GraphNode node = nodeOf(create("updated"));
+    ObjectWrites writes = new ObjectWrites(cluster.client());
+
+    ObjectValue updated = cluster.patch(CONFIG_MAPS, "updated", "", "data: {a: b}");
+    assertThat(writes.withNewestVersion(node).resourceVersion())
+        .isEqualTo(AnyObject.of(updated).metadata().resourceVersion());
+
+    var _ =
+        cluster.patch(
+            CONFIG_MAPS, "updated", "", "metadata: " + metadata("updated", ownedBy(owner)));
+    assertThat(writes.withNewestVersion(node)).isSameAs(node);
   }
 
   @Test

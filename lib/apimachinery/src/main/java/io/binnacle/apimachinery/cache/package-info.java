@@ -1,4 +1,4 @@
-/// Caches that stay bounded although clients control their keys.
+/// Caches that stay bounded although clients control their keys, and helpers of the watch cache.
 @NullMarked
 package io.binnacle.apimachinery.cache;
 
