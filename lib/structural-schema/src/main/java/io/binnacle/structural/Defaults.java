@@ -1,5 +1,6 @@
 package io.binnacle.structural;
 
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -14,24 +15,30 @@ import org.jspecify.annotations.Nullable;
 final class Defaults {
   private Defaults() {}
 
-  static Value set(Value value, @Nullable SchemaNode schema) {
-    if (schema == null || !schema.has(SchemaNode.HAS_DEFAULTS)) {
+  static Value set(Value value, SchemaNode schema) {
+    return set(value, schema, NullValue.NULL);
+  }
+
+  /// @param known the [counterpart][Subtrees] of the value in an object that has its defaults
+  static Value set(Value value, @Nullable SchemaNode schema, Value known) {
+    if (schema == null || !schema.has(SchemaNode.HAS_DEFAULTS) || Subtrees.isSame(value, known)) {
       return value;
     }
     return switch (value) {
-      case ObjectValue object -> setInObject(object, schema);
-      case ListValue list -> setInList(list, schema.items());
+      case ObjectValue object -> setInObject(object, schema, known);
+      case ListValue list -> setInList(list, schema.items(), known);
       default -> value;
     };
   }
 
-  private static ObjectValue setInObject(ObjectValue object, SchemaNode schema) {
+  private static ObjectValue setInObject(ObjectValue object, SchemaNode schema, Value known) {
     ObjectValue.Builder changed = null;
     for (int i = 0; i < object.size(); i++) {
       Value value = object.valueAt(i);
       SchemaNode property = schema.property(object.nameAt(i));
-      Value result = setOrReplaceNull(value, property == null ? schema.additional() : property);
-      if (!same(result, value)) {
+      SchemaNode inner = property == null ? schema.additional() : property;
+      Value result = setOrReplaceNull(value, inner, Subtrees.memberCounterpart(object, i, known));
+      if (!Subtrees.isSame(result, value)) {
         changed = changed == null ? ObjectValue.builder(object.size() + 4).putAll(object) : changed;
         changed.put(object.nameAt(i), result);
       }
@@ -46,11 +53,12 @@ final class Defaults {
     return changed == null ? object : changed.build();
   }
 
-  private static ListValue setInList(ListValue list, @Nullable SchemaNode schema) {
+  private static ListValue setInList(ListValue list, @Nullable SchemaNode schema, Value known) {
     List<Value> changed = null;
     for (int i = 0; i < list.size(); i++) {
-      Value result = setOrReplaceNull(list.get(i), schema);
-      if (!same(result, list.get(i))) {
+      Value result =
+          setOrReplaceNull(list.get(i), schema, Subtrees.itemCounterpart(list, i, known));
+      if (!Subtrees.isSame(result, list.get(i))) {
         changed = changed == null ? new ArrayList<>(list.items()) : changed;
         changed.set(i, result);
       }
@@ -58,17 +66,11 @@ final class Defaults {
     return changed == null ? list : new ListValue(changed);
   }
 
-  private static Value setOrReplaceNull(Value value, @Nullable SchemaNode schema) {
+  private static Value setOrReplaceNull(Value value, @Nullable SchemaNode schema, Value known) {
     if (value == NullValue.NULL && schema != null) {
       Value replacement = schema.replacementOfNull();
       return replacement == null ? value : replacement;
     }
-    return set(value, schema);
-  }
-
-  /// Compares by identity, which suffices: values that did not change are the same instances.
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean same(Value one, Value other) {
-    return one == other;
+    return set(value, schema, known);
   }
 }

@@ -105,7 +105,7 @@ public final class DefaultsPruner {
         case Kind(SchemaNode schema) ->
             Optional.of(
                 value instanceof ObjectValue object
-                    ? coercer.decode(object, schema).object()
+                    ? coercer.decode(object, schema, ObjectValue.empty()).object()
                     : value);
         case Schema(SchemaNode schema, boolean isPreserved) ->
             Optional.of(

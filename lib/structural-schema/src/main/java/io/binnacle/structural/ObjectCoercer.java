@@ -4,6 +4,8 @@ import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.value.ObjectRewriter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -54,22 +56,25 @@ final class ObjectCoercer {
 
   /// Decodes an object of the kind.
   ///
+  /// @param known an object that these steps leave unchanged, whose [subtrees][Subtrees] are
+  ///   skipped; may be empty
   /// @throws IllTypedException if its metadata has the wrong type
   /// @throws MalformedMetadataException if the metadata of an embedded object has the wrong type
-  NormalizedObject decode(ObjectValue document, SchemaNode schema)
+  NormalizedObject decode(ObjectValue document, SchemaNode schema, ObjectValue known)
       throws IllTypedException, MalformedMetadataException {
     List<String> paths = new ArrayList<>();
     boolean keepsUnknown = !prunes || schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS);
-    ObjectValue.Builder result = ObjectValue.builder(document.size());
+    ObjectRewriter result = new ObjectRewriter(document);
     for (int i = 0; i < document.size(); i++) {
       String name = document.nameAt(i);
       Value value = document.valueAt(i);
+      Value counterpart = Subtrees.memberCounterpart(document, i, known);
       if (name.equals("metadata")) {
-        result.append(name, decodeMetadata(value, paths));
+        result.append(name, decodeMetadata(value, counterpart, paths));
       } else if (isTypeMeta(name)) {
         result.append(name, value);
       } else {
-        appendMember(name, value, schema, keepsUnknown, result);
+        appendMember(name, value, counterpart, schema, keepsUnknown, result);
       }
     }
     Collections.sort(unknown);
@@ -81,12 +86,12 @@ final class ObjectCoercer {
 
   /// Decodes a part of an object.
   Value decodePart(Value value, SchemaNode schema) throws MalformedMetadataException {
-    return coerce(value, schema, !prunes);
+    return coerce(value, NullValue.NULL, schema, !prunes);
   }
 
   /// Decodes an item of a list that has `x-kubernetes-preserve-unknown-fields`.
   Value decodePreservedItem(Value item, SchemaNode schema) throws MalformedMetadataException {
-    return coerce(item, schema, /* keepsUnknown= */ true);
+    return coerce(item, NullValue.NULL, schema, /* keepsUnknown= */ true);
   }
 
   private static boolean isTypeMeta(String name) {
@@ -98,22 +103,23 @@ final class ObjectCoercer {
     return isTypeMeta(name) || name.equals("metadata");
   }
 
+  /// @param known the counterpart of the value in an object that these steps leave unchanged
   /// @param schema the schema; null if there is none, so that all members are unknown
   /// @param keepsUnknown whether unknown fields are kept
-  private Value coerce(Value value, @Nullable SchemaNode schema, boolean keepsUnknown)
+  private Value coerce(Value value, Value known, @Nullable SchemaNode schema, boolean keepsUnknown)
       throws MalformedMetadataException {
-    if (schema == null && keepsUnknown) {
+    if ((schema == null && keepsUnknown) || Subtrees.isSame(value, known)) {
       return value;
     }
     return switch (value) {
-      case ObjectValue object -> coerceMembers(object, schema, keepsUnknown);
-      case ListValue list -> coerceItems(list, schema, keepsUnknown);
+      case ObjectValue object -> coerceMembers(object, known, schema, keepsUnknown);
+      case ListValue list -> coerceItems(list, known, schema, keepsUnknown);
       default -> value;
     };
   }
 
   private ObjectValue coerceMembers(
-      ObjectValue object, @Nullable SchemaNode schema, boolean inherited)
+      ObjectValue object, Value known, @Nullable SchemaNode schema, boolean inherited)
       throws MalformedMetadataException {
     if (schema == null) {
       for (int i = 0; i < object.size(); i++) {
@@ -122,22 +128,22 @@ final class ObjectCoercer {
       return ObjectValue.empty();
     }
     boolean keepsUnknown = inherited || schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS);
-    ObjectValue.Builder result = ObjectValue.builder(object.size());
-    boolean changed = false;
+    ObjectRewriter result = new ObjectRewriter(object);
     for (int i = 0; i < object.size(); i++) {
-      int before = result.size();
-      Value value = object.valueAt(i);
-      Value coerced = appendMember(object.nameAt(i), value, schema, keepsUnknown, result);
-      changed |= result.size() == before || !same(coerced, value);
+      Value counterpart = Subtrees.memberCounterpart(object, i, known);
+      appendMember(object.nameAt(i), object.valueAt(i), counterpart, schema, keepsUnknown, result);
     }
-    return changed ? result.build() : object;
+    return result.build();
   }
 
   /// Appends a member to the result unless it is dropped.
-  ///
-  /// @return the decoded value of the member; the given one if the member was dropped
-  private Value appendMember(
-      String name, Value value, SchemaNode schema, boolean keepsUnknown, ObjectValue.Builder result)
+  private void appendMember(
+      String name,
+      Value value,
+      Value known,
+      SchemaNode schema,
+      boolean keepsUnknown,
+      ObjectRewriter result)
       throws MalformedMetadataException {
     SchemaNode property = schema.property(name);
     SchemaNode inner = property == null ? schema.additional() : property;
@@ -146,16 +152,17 @@ final class ObjectCoercer {
         && inner != null
         && !inner.has(SchemaNode.NULLABLE)
         && inner.defaultValue().isEmpty()) {
-      return value;
+      return;
     }
     boolean specified = property != null || schema.specifiesAdditional();
     boolean embedded = schema.has(SchemaNode.EMBEDDED_RESOURCE);
     if (embedded && isMeta(name)) {
-      return appendEmbeddedMetadata(name, value, result);
+      appendEmbeddedMetadata(name, value, result);
+      return;
     }
     if (!specified && !keepsUnknown) {
       reportUnknown(name);
-      return value;
+      return;
     }
     Value coerced = value;
     if (specified) {
@@ -165,14 +172,14 @@ final class ObjectCoercer {
         path.enterProperty(name);
       }
       // Within a specified field, pruning starts again.
-      coerced = coerce(value, inner, !prunes);
+      coerced = coerce(value, known, inner, !prunes);
       path.leave();
     }
     result.append(name, coerced);
-    return coerced;
   }
 
-  private ListValue coerceItems(ListValue list, @Nullable SchemaNode schema, boolean inherited)
+  private ListValue coerceItems(
+      ListValue list, Value known, @Nullable SchemaNode schema, boolean inherited)
       throws MalformedMetadataException {
     boolean keepsUnknown =
         inherited || (schema != null && schema.has(SchemaNode.PRESERVES_UNKNOWN_FIELDS));
@@ -180,9 +187,10 @@ final class ObjectCoercer {
     List<Value> changed = null;
     for (int i = 0; i < list.size(); i++) {
       path.enterItem(i);
-      Value coerced = coerce(list.get(i), inner, keepsUnknown);
+      Value coerced =
+          coerce(list.get(i), Subtrees.itemCounterpart(list, i, known), inner, keepsUnknown);
       path.leave();
-      if (!same(coerced, list.get(i))) {
+      if (!Subtrees.isSame(coerced, list.get(i))) {
         changed = changed == null ? new ArrayList<>(list.items()) : changed;
         changed.set(i, coerced);
       }
@@ -191,21 +199,22 @@ final class ObjectCoercer {
   }
 
   /// Decodes the metadata of the object itself.
-  private ObjectValue decodeMetadata(Value value, List<String> paths) throws IllTypedException {
+  private ObjectValue decodeMetadata(Value value, Value known, List<String> paths)
+      throws IllTypedException {
     if (dropsMalformed) {
       return ObjectMeta.decodeWellTyped(value);
     }
-    NormalizedObject metadata = ObjectMeta.decode(value);
+    NormalizedObject metadata = ObjectMeta.decode(value, known);
     metadata.unknownFields().forEach(field -> paths.add("metadata." + field));
     return metadata.object();
   }
 
-  /// Appends `apiVersion`, `kind` or `metadata` of an embedded object, and returns its value.
-  private Value appendEmbeddedMetadata(String name, Value value, ObjectValue.Builder result)
+  /// Appends `apiVersion`, `kind` or `metadata` of an embedded object.
+  private void appendEmbeddedMetadata(String name, Value value, ObjectRewriter result)
       throws MalformedMetadataException {
     if (!decodesMetadata && !dropsMalformed) {
       result.append(name, value);
-      return value;
+      return;
     }
     if (isTypeMeta(name)) {
       if (value instanceof TextValue) {
@@ -213,7 +222,7 @@ final class ObjectCoercer {
       } else if (!dropsMalformed) {
         throw malformed(name, value, "must be a string");
       }
-      return value;
+      return;
     }
     Value metadata;
     if (dropsMalformed) {
@@ -231,9 +240,7 @@ final class ObjectCoercer {
         throw malformed(name, value, String.valueOf(illTyped.getMessage()));
       }
     }
-    metadata = metadata.equals(value) ? value : metadata;
-    result.append(name, metadata);
-    return metadata;
+    result.append(name, metadata.equals(value) ? value : metadata);
   }
 
   private MalformedMetadataException malformed(String name, Value value, String detail) {
@@ -253,11 +260,5 @@ final class ObjectCoercer {
       fields.add(field);
       reportedLength += field.length();
     }
-  }
-
-  /// Compares by identity, which suffices: values that did not change are the same instances.
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean same(Value one, Value other) {
-    return one == other;
   }
 }

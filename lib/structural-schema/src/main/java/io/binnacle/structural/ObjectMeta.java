@@ -26,8 +26,17 @@ final class ObjectMeta {
 
   /// @throws IllTypedException with the message of Go's decoder
   static NormalizedObject decode(Value metadata) throws IllTypedException {
+    return decode(metadata, NullValue.NULL);
+  }
+
+  /// @param known decoded metadata, whose subtrees are skipped; JSON's null if there is none
+  static NormalizedObject decode(Value metadata, Value known) throws IllTypedException {
     return switch (metadata) {
-      case ObjectValue object -> ObjectNormalizer.normalize(object, schema());
+      case ObjectValue object ->
+          ObjectNormalizer.normalize(
+              object,
+              schema(),
+              known instanceof ObjectValue decoded ? decoded : ObjectValue.empty());
       case NullValue _ -> ObjectNormalizer.normalize(ObjectValue.empty(), schema());
       default ->
           throw new IllTypedException(

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.GoStrings;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.cel.step.Evaluation;
 import io.binnacle.cel.step.Evaluator;
 import io.binnacle.cel.value.CelBool;
@@ -17,6 +18,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,12 @@ final class RuleEvaluation {
   /// The CEL cost that rules may still use.
   private long budget;
 
+  /// The number of warnings so far.
+  private int warningCount;
+
+  /// Null while no subtree may be skipped or remembered.
+  private @Nullable PassedRules passed;
+
   /// The errors of a default, and what is left of the budget.
   ///
   /// @param budget the CEL cost that the rules for other defaults may still use; negative if no
@@ -61,8 +69,13 @@ final class RuleEvaluation {
   /// @param old the object before an update; null for a new one
   /// @param warnings receives the violations in unchanged values, which are no errors
   static List<FieldError> errors(
-      RuleNode rules, ObjectValue object, @Nullable ObjectValue old, Consumer<String> warnings) {
+      RuleNode rules,
+      ObjectValue object,
+      @Nullable ObjectValue old,
+      PassedRules passed,
+      Consumer<String> warnings) {
     RuleEvaluation evaluation = new RuleEvaluation(OBJECT_COST_LIMIT, warnings);
+    evaluation.passed = passed;
     evaluation.check(new RuleSubject(rules, object, old, null, /* isCorrelated= */ old != null));
     return evaluation.errors;
   }
@@ -91,6 +104,35 @@ final class RuleEvaluation {
   ///
   /// @return false if a cost limit was exceeded, so that no more rules may be evaluated
   private boolean check(RuleSubject subject) {
+    Value value = subject.value();
+    boolean isShared =
+        (value instanceof ObjectValue || value instanceof ListValue)
+            && subject.old() != null
+            && Subtrees.isSame(value, subject.old());
+    return (isShared && passed != null) ? checkShared(subject, passed) : evaluate(subject);
+  }
+
+  /// Checks a subtree that the object shares with the old one. If it is known to pass, only takes
+  /// its cost from the budget.
+  private boolean checkShared(RuleSubject subject, PassedRules known) {
+    OptionalLong cost = known.cost(subject.node(), subject.value());
+    if (cost.isPresent() && cost.getAsLong() < budget) {
+      budget -= cost.getAsLong();
+      return true;
+    }
+    long budgetBefore = budget;
+    int findingsBefore = errors.size() + warningCount;
+    // The subtrees within this one are shared too, and would fill the table.
+    passed = null;
+    boolean isWithinLimits = evaluate(subject);
+    passed = known;
+    if (errors.size() + warningCount == findingsBefore) {
+      known.add(subject.node(), subject.value(), budgetBefore - budget);
+    }
+    return isWithinLimits;
+  }
+
+  private boolean evaluate(RuleSubject subject) {
     if (subject.value() == NullValue.NULL) {
       return true;
     }
@@ -257,6 +299,7 @@ final class RuleEvaluation {
   /// @param isKept whether the value may violate the rule because it did so before
   private void report(FieldError error, boolean isKept) {
     if (isKept) {
+      warningCount++;
       warnings.accept(error.toString());
     } else {
       errors.add(error);

@@ -1,6 +1,7 @@
 package io.binnacle.structural;
 
 import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue.FloatNumber;
 import io.binnacle.spi.value.NumberValue.IntegerNumber;
@@ -18,9 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class SetNumbers {
   private SetNumbers() {}
 
-  static ObjectValue normalize(ObjectValue object, SchemaNode schema) {
-    Value normalized = NumberNormalizer.normalize(object);
-    return (ObjectValue) restoreFloats(object, normalized, schema);
+  /// Unchanged values stay the same instances.
+  ///
+  /// @param known a normalized object; may be empty
+  static ObjectValue normalize(ObjectValue object, SchemaNode schema, ObjectValue known) {
+    Value normalized = NumberNormalizer.normalize(object, known);
+    return Subtrees.share((ObjectValue) restoreFloats(object, normalized, schema), object);
   }
 
   private static Value restoreFloats(Value sent, Value normalized, @Nullable SchemaNode schema) {

@@ -10,6 +10,7 @@ import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -105,20 +106,32 @@ public final class StructuralSchema {
   /// @throws IllTypedException if the metadata of the object, or of one embedded in it, has the
   ///   wrong type
   public NormalizedObject decode(ObjectValue document) throws IllTypedException {
-    return decode(document, steps);
+    return decode(document, ObjectValue.empty());
+  }
+
+  /// Like [#decode(ObjectValue)], but skips the subtrees that the document shares with another.
+  ///
+  /// @param known an object that decoding leaves unchanged; may be empty
+  public NormalizedObject decode(ObjectValue document, ObjectValue known) throws IllTypedException {
+    return decode(document, steps, known);
   }
 
   /// Decodes the result of server-side apply or of an admission plugin. Unknown fields and nulls
   /// stay until the object is stored, so validation rejects a null: it also stands for an object or
   /// list that lost its last member, and dropping it would remove a field that a manager still
   /// owns.
-  public NormalizedObject decodeWithoutPruning(ObjectValue document) throws IllTypedException {
-    return decode(document, Set.of());
+  ///
+  /// @param known an object that decoding leaves unchanged; may be empty
+  public NormalizedObject decodeWithoutPruning(ObjectValue document, ObjectValue known)
+      throws IllTypedException {
+    return decode(document, Set.of(), known);
   }
 
-  private NormalizedObject decode(ObjectValue document, Set<Step> chosen) throws IllTypedException {
+  private NormalizedObject decode(ObjectValue document, Set<Step> chosen, ObjectValue known)
+      throws IllTypedException {
     try {
-      return coerce(SetNumbers.normalize(document, root), chosen, Step.DECODE_METADATA);
+      return coerce(
+          SetNumbers.normalize(document, root, known), chosen, Step.DECODE_METADATA, known);
     } catch (MalformedMetadataException malformed) {
       throw new IllTypedException(String.valueOf(malformed.getMessage()));
     }
@@ -129,7 +142,8 @@ public final class StructuralSchema {
   public ObjectValue decodeStored(ObjectValue stored) {
     try {
       ObjectValue normalized = (ObjectValue) NumberNormalizer.normalize(stored);
-      ObjectValue object = coerce(normalized, steps, Step.DROP_MALFORMED_METADATA).object();
+      ObjectValue object =
+          coerce(normalized, steps, Step.DROP_MALFORMED_METADATA, ObjectValue.empty()).object();
       return withDefaults(
           object.integer("metadata", "generation").orElse(0L) == 0
               ? object.withAt(NumberValue.of(1), "metadata", "generation")
@@ -139,17 +153,27 @@ public final class StructuralSchema {
     }
   }
 
-  private NormalizedObject coerce(ObjectValue object, Set<Step> chosen, Step metadata)
+  private NormalizedObject coerce(
+      ObjectValue object, Set<Step> chosen, Step metadata, ObjectValue known)
       throws IllTypedException, MalformedMetadataException {
     Set<Step> allSteps = EnumSet.of(metadata);
     allSteps.addAll(chosen);
-    return new ObjectCoercer(allSteps).decode(object, root);
+    return new ObjectCoercer(allSteps).decode(object, root, known);
   }
 
   /// Sets defaults for missing fields, and in place of nulls where the schema is not nullable.
   /// Returns the same instance if nothing changes.
   public ObjectValue withDefaults(ObjectValue object) {
-    return Defaults.set(object, root) instanceof ObjectValue result ? result : object;
+    return withDefaults(object, ObjectValue.empty());
+  }
+
+  /// Like [#withDefaults(ObjectValue)], but skips the subtrees that the object shares with another.
+  ///
+  /// @param known an object that has its defaults; may be empty
+  public ObjectValue withDefaults(ObjectValue object, ObjectValue known) {
+    return Defaults.set(object, root, Subtrees.rootCounterpart(known)) instanceof ObjectValue result
+        ? result
+        : object;
   }
 
   /// Returns the shape of the objects for server-side apply.
@@ -215,8 +239,8 @@ public final class StructuralSchema {
   /// in lists and violated rules, in the whole object.
   void addDuplicatesAndRuleErrors(
       ObjectValue object, ObjectValue old, List<FieldError> errors, Consumer<String> warnings) {
-    List<FieldError> duplicates = UniqueItems.errors(object, root);
-    // An object that had duplicates before may keep them.
+    List<FieldError> duplicates = UniqueItems.errorsInChanges(object, old, root);
+    // An object that had duplicates before may keep them, and get more.
     if (!duplicates.isEmpty() && UniqueItems.errors(old, root).isEmpty()) {
       errors.addAll(duplicates);
     }

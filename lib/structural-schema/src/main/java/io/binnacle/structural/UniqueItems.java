@@ -3,6 +3,7 @@ package io.binnacle.structural;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -25,16 +26,21 @@ final class UniqueItems {
   }
 
   static List<FieldError> errors(ObjectValue object, SchemaNode schema) {
+    return errorsInChanges(object, ObjectValue.empty(), schema);
+  }
+
+  /// Leaves out the [subtrees][Subtrees] that the object shares with `old`.
+  static List<FieldError> errorsInChanges(ObjectValue object, ObjectValue old, SchemaNode schema) {
     if (!schema.has(SchemaNode.HAS_UNIQUE_ITEMS)) {
       return List.of();
     }
     List<FieldError> errors = new ArrayList<>();
-    new UniqueItems(errors).check(object, schema);
+    new UniqueItems(errors).check(object, old, schema);
     return errors;
   }
 
-  private void check(Value value, @Nullable SchemaNode schema) {
-    if (schema == null || !schema.has(SchemaNode.HAS_UNIQUE_ITEMS)) {
+  private void check(Value value, Value old, @Nullable SchemaNode schema) {
+    if (schema == null || !schema.has(SchemaNode.HAS_UNIQUE_ITEMS) || Subtrees.isSame(value, old)) {
       return;
     }
     if (value instanceof ObjectValue object) {
@@ -46,7 +52,10 @@ final class UniqueItems {
         } else {
           path.enterProperty(name);
         }
-        check(object.valueAt(i), property == null ? schema.additional() : property);
+        check(
+            object.valueAt(i),
+            Subtrees.memberCounterpart(object, i, old),
+            property == null ? schema.additional() : property);
         path.leave();
       }
     } else if (value instanceof ListValue list) {
@@ -57,7 +66,7 @@ final class UniqueItems {
       }
       for (int i = 0; i < list.size(); i++) {
         path.enterItem(i);
-        check(list.get(i), schema.items());
+        check(list.get(i), Subtrees.itemCounterpart(list, i, old), schema.items());
         path.leave();
       }
     }

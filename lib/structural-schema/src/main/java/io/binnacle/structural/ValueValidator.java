@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.regex.GoPattern;
 import io.binnacle.apimachinery.schema.StringFormats;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -31,6 +32,10 @@ final class ValueValidator {
 
   private static final double MAX_SAFE_INTEGER = (double) (1L << 53) - 1;
   private static final double ALMOST_WHOLE = 1e-9;
+
+  /// Limits how often a value is compared in vain: once for each enclosing value down to this
+  /// depth.
+  private static final int MAX_SKIPPED_DEPTH = 8;
 
   private final String base;
   private final ValuePath path = new ValuePath();
@@ -59,6 +64,9 @@ final class ValueValidator {
   }
 
   private void check(Value value, @Nullable Value old, SchemaNode schema, ValidationResult result) {
+    if (old != null && isSkipped(value, old, schema)) {
+      return;
+    }
     int mark = result.mark();
     int before = result.errorCount();
     checkAsNew(value, old, schema, result);
@@ -71,6 +79,14 @@ final class ValueValidator {
     } else {
       result.dropSince(mark, before);
     }
+  }
+
+  /// Returns whether all errors in a value would be ignored. Even a value that is the old instance
+  /// may count as changed.
+  private boolean isSkipped(Value value, Value old, SchemaNode schema) {
+    return Subtrees.isSame(value, old)
+        && path.depth() <= MAX_SKIPPED_DEPTH
+        && Correlation.isUnchanged(value, old, schema);
   }
 
   /// Validates a value as if it were new. The values within it are still compared with their old

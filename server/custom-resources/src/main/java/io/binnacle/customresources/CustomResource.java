@@ -11,6 +11,7 @@ import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.kernel.catalog.FieldManagers;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ScaleConversion;
@@ -174,8 +175,19 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
+  public NormalizedObject decode(ObjectValue document, ObjectValue known) throws IllTypedException {
+    return schema.get().decode(document, known);
+  }
+
+  @Override
   public NormalizedObject decodeWithoutPruning(ObjectValue document) throws IllTypedException {
-    return schema.get().decodeWithoutPruning(document);
+    return decodeWithoutPruning(document, ObjectValue.empty());
+  }
+
+  @Override
+  public NormalizedObject decodeWithoutPruning(ObjectValue document, ObjectValue known)
+      throws IllTypedException {
+    return schema.get().decodeWithoutPruning(document, known);
   }
 
   /// Returns the object unchanged: values that the server sets are normalized already.
@@ -195,6 +207,11 @@ final class CustomResource implements ServedResource {
   }
 
   @Override
+  public ObjectValue withDefaults(ObjectValue object, ObjectValue known) {
+    return schema.get().withDefaults(object, known);
+  }
+
+  @Override
   public ObjectValue withoutDisabledFields(ObjectValue object, Optional<ObjectValue> old) {
     return object;
   }
@@ -202,10 +219,25 @@ final class CustomResource implements ServedResource {
   /// Drops the unknown fields that server-side apply or admission plugins have left.
   @Override
   public ObjectValue afterStorage(ObjectValue object) {
+    return afterStorage(object, ObjectValue.empty());
+  }
+
+  @Override
+  public ObjectValue afterStorage(ObjectValue object, ObjectValue known) {
     try {
-      return schema.get().decode(object).object();
+      return decode(object, known).object();
     } catch (IllTypedException illTyped) {
       throw ApiErrors.internal(String.valueOf(illTyped.getMessage()), illTyped);
+    }
+  }
+
+  @Override
+  public boolean isComplete(ObjectValue object, ObjectValue known) {
+    try {
+      return Subtrees.isSame(withDefaults(object, known), object)
+          && Subtrees.isSame(decode(object, known).object(), object);
+    } catch (IllTypedException illTyped) {
+      return false;
     }
   }
 

@@ -44,8 +44,7 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
 
   FieldChanges changes(TypedObject before, TypedObject after) throws SchemaMismatchException {
     if (converter.mayMismatch()) {
-      ShapeCheck.STORED.require(before, "");
-      ShapeCheck.STORED.require(after, "");
+      ShapeCheck.STORED.requireBoth(before, after);
     }
     return FieldChanges.between(Part.root(before), Part.root(after)).map(reset::filter);
   }

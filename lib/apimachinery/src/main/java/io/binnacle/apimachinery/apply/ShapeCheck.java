@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.apply.Shape.Property;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.apimachinery.codec.GoSyntaxFormatter;
 import io.binnacle.apimachinery.patch.GoValueFormatter;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -35,8 +36,14 @@ enum ShapeCheck {
 
   /// Returns the errors as one message; empty if the object is valid.
   Optional<String> errors(TypedObject typed) {
+    return errors(typed, NullValue.NULL);
+  }
+
+  /// @param valid an object of the same shape without errors, whose [subtrees][Subtrees] are
+  ///   skipped
+  private Optional<String> errors(TypedObject typed, Value valid) {
     Findings findings = new Findings(new ArrayList<>(), new MessageLines());
-    check(typed.shape(), typed.object(), findings);
+    check(typed.shape(), typed.object(), valid, findings);
     List<String> errors = findings.errors().lines();
     return errors.size() < 2
         ? errors.stream().findFirst()
@@ -51,6 +58,14 @@ enum ShapeCheck {
     }
   }
 
+  /// Throws the errors of an object before a write, or else those of the object after it.
+  void requireBoth(TypedObject before, TypedObject after) throws SchemaMismatchException {
+    Optional<String> errors = errors(before).or(() -> errors(after, before.object()));
+    if (errors.isPresent()) {
+      throw new SchemaMismatchException(errors.get());
+    }
+  }
+
   /// @param path the steps to the value that is being checked
   private record Findings(List<Step> path, MessageLines errors) {
     void add(String message) {
@@ -59,35 +74,43 @@ enum ShapeCheck {
     }
   }
 
-  private void check(Shape declared, Value value, Findings findings) {
+  private void check(Shape declared, Value value, Value valid, Findings findings) {
+    if (value != NullValue.NULL && Subtrees.isSame(value, valid)) {
+      return;
+    }
     Shape shape = declared.of(value);
     if (shape == Leaf.UNDECLARED) {
       findings.add(UNDECLARED);
     } else if (shape instanceof ObjectShape members && value instanceof ObjectValue object) {
       for (int i = 0; i < object.size(); i++) {
         Property property = members.property(object.nameAt(i));
-        checkAt(property.step(), property.shape(), object.valueAt(i), findings);
+        checkAt(
+            property.step(),
+            property.shape(),
+            object.valueAt(i),
+            Subtrees.memberCounterpart(object, i, valid),
+            findings);
         if (property.shape() == Leaf.UNDECLARED) {
           break;
         }
       }
     } else if (shape instanceof ListShape list && value instanceof ListValue items) {
-      checkItems(list, items, findings);
+      checkItems(list, items, valid, findings);
     } else if (value == NullValue.NULL ? this == COMPUTED : !isScalarOf(shape, value)) {
       findings.add(mismatch(shape, value));
     }
   }
 
-  private void checkAt(Step step, Shape shape, Value value, Findings findings) {
+  private void checkAt(Step step, Shape shape, Value value, Value valid, Findings findings) {
     if (findings.errors().isFull()) {
       return;
     }
     findings.path().addLast(step);
-    check(shape, value, findings);
+    check(shape, value, valid, findings);
     findings.path().removeLast();
   }
 
-  private void checkItems(ListShape list, ListValue items, Findings findings) {
+  private void checkItems(ListShape list, ListValue items, Value valid, Findings findings) {
     Set<Step> seen = new TreeSet<>();
     for (int i = 0; i < items.size() && !findings.errors().isFull(); i++) {
       Step step;
@@ -100,7 +123,8 @@ enum ShapeCheck {
       if (!list.atomic() && this != STORED && !seen.add(step)) {
         findings.add("duplicate entries for key " + step);
       }
-      checkAt(step, list.items(), items.get(i), findings);
+      checkAt(
+          step, list.items(), items.get(i), Subtrees.itemCounterpart(items, i, valid), findings);
     }
   }
 

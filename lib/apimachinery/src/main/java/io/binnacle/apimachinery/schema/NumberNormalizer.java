@@ -1,6 +1,8 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue.FloatNumber;
 import io.binnacle.spi.value.NumberValue.IntegerNumber;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,29 +23,39 @@ public final class NumberNormalizer {
   /// the integer `100000`, `1.50` becomes `1.5`. Returns the value itself if it has no floats, the
   /// usual case.
   public static Value normalize(Value value) {
-    return hasFloats(value) ? mapFloats(value, NumberNormalizer::withGoText) : value;
+    return normalize(value, NullValue.NULL);
+  }
+
+  /// Like [#normalize(Value)], but returns the value itself if it has floats only in objects and
+  /// lists that it shares with another.
+  ///
+  /// @param known the [counterpart][Subtrees] of the value in a normalized object
+  public static Value normalize(Value value, Value known) {
+    return hasFloats(value, known) ? mapFloats(value, NumberNormalizer::withGoText) : value;
   }
 
   /// Normalizes a value whose text Go keeps, as in `runtime.RawExtension`: numbers stay written as
   /// they were sent.
   public static Value normalizeKeepingText(Value value) {
-    return hasFloats(value) ? mapFloats(value, NumberNormalizer::toIntegerIfWhole) : value;
+    return hasFloats(value, NullValue.NULL)
+        ? mapFloats(value, NumberNormalizer::toIntegerIfWhole)
+        : value;
   }
 
-  private static boolean hasFloats(Value value) {
+  private static boolean hasFloats(Value value, Value known) {
     return switch (value) {
       case FloatNumber _ -> true;
-      case ObjectValue object -> {
+      case ObjectValue object when !Subtrees.isSame(object, known) -> {
         boolean found = false;
         for (int i = 0; i < object.size() && !found; i++) {
-          found = hasFloats(object.valueAt(i));
+          found = hasFloats(object.valueAt(i), Subtrees.memberCounterpart(object, i, known));
         }
         yield found;
       }
-      case ListValue list -> {
+      case ListValue list when !Subtrees.isSame(list, known) -> {
         boolean found = false;
         for (int i = 0; i < list.size() && !found; i++) {
-          found = hasFloats(list.get(i));
+          found = hasFloats(list.get(i), Subtrees.itemCounterpart(list, i, known));
         }
         yield found;
       }
