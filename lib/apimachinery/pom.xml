@@ -26,6 +26,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -53,6 +54,7 @@
             <configuration>
               <includes>
                 <include>**/FakePluginContext.class</include>
+                <include>**/JacksonReader*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -27,7 +27,6 @@ class ProgramsIT {
   /// Parts of libraries that the server uses too, and that would end it if it met them.
   private static final List<String> TRAPS =
       List.of(
-          "com.fasterxml.jackson.core.JsonFactory",
           "org.slf4j.LoggerFactory",
           "org.slf4j.Logger",
           "ch.qos.logback.classic.LoggerContext",

@@ -172,11 +172,7 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "java..",
-              "com.fasterxml.jackson..",
-              "org.jspecify..",
-              "io.binnacle.spi..",
-              "io.binnacle.apimachinery..")
+              "java..", "org.jspecify..", "io.binnacle.spi..", "io.binnacle.apimachinery..")
           .because("the server and the plugins share it");
 
   @ArchTest

@@ -29,13 +29,6 @@ final class LibraryRules {
           .because("each server can replace it in one package");
 
   @ArchTest
-  static final ArchRule textFormatsStayInCodec =
-      fence(
-          "io.binnacle.apimachinery.codec..",
-          "bytes become values in one package",
-          "com.fasterxml.jackson..");
-
-  @ArchTest
   static final ArchRule expressionsHaveOneRoom =
       fence(
           "io.binnacle.cel..",

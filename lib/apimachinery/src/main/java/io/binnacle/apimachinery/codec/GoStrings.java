@@ -1,7 +1,14 @@
 package io.binnacle.apimachinery.codec;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+
 /// Functions of Go's package `strings`. Pure.
 public final class GoStrings {
+  private static final char REPLACEMENT = '\uFFFD';
+
   private GoStrings() {}
 
   /// Compares by UTF-8 bytes, as `strings.Compare` does. This is the order of code points, not of
@@ -17,6 +24,23 @@ public final class GoStrings {
       }
     }
     return Integer.compare(left.length(), right.length());
+  }
+
+  /// Decodes UTF-8 as `strings.Map` and Go's JSON decoder do: each byte of a malformed sequence
+  /// becomes U+FFFD. Java's decoder replaces some sequences as a whole.
+  static String decodeUtf8(byte[] bytes, int start, int end) {
+    String text = new String(bytes, start, end - start, StandardCharsets.UTF_8);
+    if (text.indexOf(REPLACEMENT) < 0) {
+      return text;
+    }
+    ByteBuffer input = ByteBuffer.wrap(bytes, start, end - start);
+    CharBuffer output = CharBuffer.allocate(end - start);
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    while (decoder.decode(input, output, /* endOfInput= */ true).isError()) {
+      input.position(input.position() + 1);
+      output.put(REPLACEMENT);
+    }
+    return output.flip().toString();
   }
 
   /// Removes white space at both ends, as `strings.TrimSpace`.

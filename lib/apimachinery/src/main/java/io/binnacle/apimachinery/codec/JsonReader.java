@@ -1,10 +1,5 @@
 package io.binnacle.apimachinery.codec;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -12,15 +7,13 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 
 /// Reads JSON as kube-apiserver does. Numbers are 64-bit integers if they fit, else 64-bit floats
 /// that keep their text. The last of several fields with the same name wins, and the path of such
-/// duplicates is reported. Malformed UTF-8 is read as U+FFFD. Nothing may follow the value.
+/// duplicates is reported. Each byte of malformed UTF-8 is read as U+FFFD. Nothing may follow the
+/// value.
 ///
 /// Thread-safe.
 public final class JsonReader {
@@ -70,33 +63,11 @@ public final class JsonReader {
   ///
   /// @param unknown the paths of fields that the document's type does not have
   public static List<String> strictErrors(byte[] json, Collection<String> unknown) {
-    // Jackson rejects names with unpaired surrogates, which Go accepts.
-    String text = UnpairedSurrogates.replaceInJson(new String(json, StandardCharsets.UTF_8));
-    try (JsonParser parser = Tokenizer.FACTORY.createParser(text)) {
-      return StrictDecodingErrors.find(parser, unknown);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    try {
+      return StrictDecodingErrors.find(json, unknown);
+    } catch (MalformedException e) {
+      throw new IllegalArgumentException("the document is not JSON", e);
     }
-  }
-
-  /// Loads Jackson only when a document has strict decoding errors.
-  private static final class Tokenizer {
-    static final JsonFactory FACTORY =
-        JsonFactory.builder()
-            // The default is a set of buffers for each thread, which virtual threads do not reuse.
-            .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
-            .streamReadConstraints(
-                StreamReadConstraints.builder()
-                    .maxNestingDepth(MAX_DEPTH)
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .maxNumberLength(Integer.MAX_VALUE)
-                    .build())
-            .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
-            // Jackson's table of names fails on many names with equal hashes.
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .build();
   }
 
   /// Returns true only if reading the JSON of a value gives the same value. That is uncertain for

@@ -1,29 +1,14 @@
 package io.binnacle.apimachinery.codec;
 
-import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 
-/// Builds the tree of one JSON document from its bytes, for [JsonReader]. It only detects syntax
-/// errors; [JsonSyntaxChecker] words them. Confined to one thread.
+/// Builds the tree of one JSON document from its bytes, for [JsonReader]. Confined to one thread.
 final class JsonTreeParser {
-  private static final int END = -1;
-
-  /// Converting a number takes more than linear time.
-  private static final int MAX_DIGITS = 1000;
-
-  private static final int MAX_LONG_DIGITS = 19;
-
   /// Members at these levels use the [SubtreeCache]. The first level, such as `spec`, rarely recurs
   /// as a whole; the last has the parts of a status in `managedFields`.
   private static final int FIRST_SHARED_LEVEL = 2;
@@ -31,8 +16,8 @@ final class JsonTreeParser {
   private static final int LAST_SHARED_LEVEL = 6;
 
   private final byte[] json;
+  private final JsonTokenizer tokens;
   private final boolean isStored;
-  private int position;
   private int depth;
 
   /// The field names on the path of the current value, by depth.
@@ -47,6 +32,7 @@ final class JsonTreeParser {
 
   private JsonTreeParser(byte[] json, boolean isStored) {
     this.json = json;
+    this.tokens = new JsonTokenizer(json);
     this.isStored = isStored;
   }
 
@@ -61,42 +47,44 @@ final class JsonTreeParser {
   }
 
   private Value readDocument() throws MalformedException {
-    Value value = readValue();
-    if (peekToken() != END) {
-      throw syntaxError();
+    try {
+      Value value = readValue();
+      tokens.expectEnd();
+      return value;
+    } catch (MalformedException e) {
+      // Go checks the syntax of the whole document first. The checker is recursive too, so it runs
+      // here, where the parser has left the stack.
+      throw JsonSyntaxChecker.error(json).map(MalformedException::new).orElse(e);
     }
-    return value;
   }
 
   private Value readValue() throws MalformedException {
-    return switch (peekToken()) {
-      case '{' -> readObject();
-      case '[' -> readList();
-      case '"' -> new TextValue(readString());
-      case 't' -> readLiteral("true", BoolValue.TRUE);
-      case 'f' -> readLiteral("false", BoolValue.FALSE);
-      case 'n' -> readLiteral("null", NullValue.NULL);
-      default -> readNumber();
-    };
+    int first = tokens.peekToken();
+    if (first != '{' && first != '[') {
+      return tokens.readScalar();
+    }
+    open();
+    Value value = first == '{' ? readMembers() : readItems();
+    depth--;
+    return value;
   }
 
-  private ObjectValue readObject() throws MalformedException {
-    open();
-    if (tryClose('}')) {
+  private ObjectValue readMembers() throws MalformedException {
+    if (tokens.tryRead('}')) {
       return ObjectValue.empty();
     }
     ObjectValue.Builder object = ObjectValue.builder();
     indexes[depth] = -1;
     do {
-      String name = readName();
+      String name = tokens.readName();
       names[depth] = name;
-      expect(':');
+      int earlierDuplicates = duplicates.size();
       Value value = mayBeShared() ? readShared(name) : readValue();
       int size = object.size();
       if (object.put(name, value).size() == size) {
-        reportDuplicate();
+        reportDuplicate(earlierDuplicates);
       }
-    } while (hasMore('}'));
+    } while (tokens.hasMore('}'));
     return object.build();
   }
 
@@ -104,39 +92,38 @@ final class JsonTreeParser {
     if (!isStored || depth < FIRST_SHARED_LEVEL || depth > LAST_SHARED_LEVEL) {
       return false;
     }
-    int first = peekToken();
-    return first == '[' || (first == '{' && peek(position + 1) != '}');
+    int first = tokens.peekToken();
+    return first == '[' || (first == '{' && tokens.peek(tokens.position() + 1) != '}');
   }
 
   private Value readShared(String name) throws MalformedException {
-    int start = position;
+    int start = tokens.position();
     int slot = SubtreeCache.slot(name, json, start);
     SubtreeCache.Entry cached = SubtreeCache.find(slot, json, start);
     if (cached != null) {
-      position += cached.length();
+      tokens.advance(cached.length());
       return cached.value();
     }
     Value value = readValue();
-    SubtreeCache.offer(slot, json, start, position, value);
+    SubtreeCache.offer(slot, json, start, tokens.position(), value);
     return value;
   }
 
-  private ListValue readList() throws MalformedException {
-    open();
-    if (tryClose(']')) {
+  private ListValue readItems() throws MalformedException {
+    if (tokens.tryRead(']')) {
       return ListValue.empty();
     }
     List<Value> items = new ArrayList<>();
     do {
       indexes[depth] = items.size();
       items.add(readValue());
-    } while (hasMore(']'));
+    } while (tokens.hasMore(']'));
     return new ListValue(items);
   }
 
   /// Moves past an opening bracket.
   private void open() throws MalformedException {
-    position++;
+    tokens.advance(1);
     depth++;
     if (depth > (isStored ? JsonReader.MAX_STORED_DEPTH : JsonReader.MAX_DEPTH)) {
       throw new MalformedException(JsonReader.TOO_DEEP);
@@ -147,192 +134,12 @@ final class JsonTreeParser {
     }
   }
 
-  /// Moves past a closing bracket, if that is the next token.
-  private boolean tryClose(char bracket) {
-    if (peekToken() != bracket) {
-      return false;
-    }
-    position++;
-    depth--;
-    return true;
-  }
-
-  /// Moves past the comma or the closing bracket after a member or an item.
-  private boolean hasMore(char bracket) throws MalformedException {
-    if (tryClose(bracket)) {
-      return false;
-    }
-    expect(',');
-    return true;
-  }
-
-  private void expect(char token) throws MalformedException {
-    if (peekToken() != token) {
-      throw syntaxError();
-    }
-    position++;
-  }
-
-  /// Skips white space, and returns the byte after it.
-  private int peekToken() {
-    int next = peek(position);
-    while (next <= ' ' && (next == ' ' || next == '\n' || next == '\t' || next == '\r')) {
-      position++;
-      next = peek(position);
-    }
-    return next;
-  }
-
-  private int peek(int at) {
-    return at < json.length ? json[at] & 0xff : END;
-  }
-
-  private String readName() throws MalformedException {
-    if (peekToken() != '"') {
-      throw syntaxError();
-    }
-    int start = position + 1;
-    int hash = 0;
-    // Bytes outside of ASCII are negative.
-    for (int i = start; i < json.length && json[i] >= ' ' && json[i] != '\\'; i++) {
-      if (json[i] == '"') {
-        position = i + 1;
-        return JsonNameCache.intern(json, start, i, hash);
-      }
-      hash = 31 * hash + json[i];
-    }
-    return JsonNameCache.intern(readString());
-  }
-
-  private String readString() throws MalformedException {
-    position++;
-    String first = readUnescaped();
-    if (json[position++] == '"') {
-      return first;
-    }
-    StringBuilder text = new StringBuilder(first.length() + 32).append(first);
-    boolean hasSurrogates = false;
-    do {
-      char escaped = readEscape();
-      hasSurrogates |= Character.isSurrogate(escaped);
-      text.append(escaped).append(readUnescaped());
-    } while (json[position++] != '"');
-    return hasSurrogates ? UnpairedSurrogates.replace(text.toString()) : text.toString();
-  }
-
-  /// Reads up to the next quote or backslash. Malformed UTF-8 becomes U+FFFD.
-  private String readUnescaped() throws MalformedException {
-    int start = position;
-    for (int i = start; i < json.length && (json[i] & 0xff) >= ' '; i++) {
-      if (json[i] == '"' || json[i] == '\\') {
-        position = i;
-        return new String(json, start, i - start, StandardCharsets.UTF_8);
-      }
-    }
-    throw syntaxError();
-  }
-
-  /// Reads what follows a backslash.
-  private char readEscape() throws MalformedException {
-    int letter = peek(position++);
-    return switch (letter) {
-      case '"', '\\', '/' -> (char) letter;
-      case 'b' -> '\b';
-      case 'f' -> '\f';
-      case 'n' -> '\n';
-      case 'r' -> '\r';
-      case 't' -> '\t';
-      case 'u' -> readHexCharacter();
-      default -> throw syntaxError();
-    };
-  }
-
-  private char readHexCharacter() throws MalformedException {
-    int code = 0;
-    for (int i = 0; i < 4; i++) {
-      int digit = peek(position++);
-      if (!HexFormat.isHexDigit(digit)) {
-        throw syntaxError();
-      }
-      code = 16 * code + HexFormat.fromHexDigit(digit);
-    }
-    return (char) code;
-  }
-
-  private Value readLiteral(String word, Value value) throws MalformedException {
-    for (int i = 0; i < word.length(); i++) {
-      if (peek(position++) != word.charAt(i)) {
-        throw syntaxError();
-      }
-    }
-    return value;
-  }
-
-  private NumberValue readNumber() throws MalformedException {
-    int start = position;
-    var _ = skip('-');
-    int digits = skip('0') ? 1 : skipDigits();
-    int endOfInteger = position;
-    if (skip('.')) {
-      digits += skipDigits();
-    }
-    if (skip('e') || skip('E')) {
-      var _ = skip('+') || skip('-');
-      digits += skipDigits();
-    }
-    if (digits > MAX_DIGITS) {
-      throw new MalformedException("a number has too many digits");
-    }
-    String text = new String(json, start, position - start, StandardCharsets.ISO_8859_1);
-    return position == endOfInteger && fitsLong(text)
-        ? NumberValue.of(Long.parseLong(text))
-        : floating(text);
-  }
-
-  /// Throws no exception for a large integer: a document can have very many, deep in the stack.
-  private static boolean fitsLong(String integer) {
-    return integer.length() < MAX_LONG_DIGITS || new BigInteger(integer).bitLength() < Long.SIZE;
-  }
-
-  private NumberValue floating(String text) throws MalformedException {
-    double number = Double.parseDouble(text);
-    if (!Double.isFinite(number)) {
-      // Go checks the syntax of the whole document first.
-      throw new MalformedException(
-          JsonSyntaxChecker.error(json).orElse("number " + text + " cannot be represented"));
-    }
-    return new NumberValue.FloatNumber(number, text);
-  }
-
-  private boolean skip(char expected) {
-    if (peek(position) != expected) {
-      return false;
-    }
-    position++;
-    return true;
-  }
-
-  /// Skips at least one digit, and returns how many.
-  private int skipDigits() throws MalformedException {
-    int start = position;
-    while (peek(position) >= '0' && peek(position) <= '9') {
-      position++;
-    }
-    if (position == start) {
-      throw syntaxError();
-    }
-    return position - start;
-  }
-
-  private MalformedException syntaxError() {
-    return new MalformedException(JsonSyntaxChecker.error(json).orElse("invalid JSON"));
-  }
-
-  private void reportDuplicate() {
+  /// @param index its place in the list: as in Go, before the duplicates inside of its value
+  private void reportDuplicate(int index) {
     if (duplicates.size() < JsonReader.MAX_STRICT_ERRORS && paths.isLeft()) {
       String path = paths.spend(path());
       if (!duplicates.contains(path)) {
-        duplicates.add(path);
+        duplicates.add(index, path);
       }
     }
   }

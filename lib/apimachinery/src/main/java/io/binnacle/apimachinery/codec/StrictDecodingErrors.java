@@ -1,9 +1,6 @@
 package io.binnacle.apimachinery.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.binnacle.apimachinery.error.FieldError;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -16,8 +13,11 @@ import java.util.stream.Collectors;
 /// Finds the errors of strict decoding (`fieldValidation=Strict` or `Warn`) in document order:
 /// unknown fields, and duplicates of known ones. Nothing below an unknown field is reported, as in
 /// Go's decoder.
+///
+/// It reads the document again: the unknown fields are known only after parsing, and the tree has
+/// neither the positions of duplicates nor the values that they replaced.
 final class StrictDecodingErrors {
-  private final JsonParser parser;
+  private final JsonTokenizer tokens;
   private final Set<String> unknown;
 
   /// The hash codes of [#unknown]. The path of a field becomes text only if its hash code is one of
@@ -28,49 +28,52 @@ final class StrictDecodingErrors {
   private final PathBudget lookups = new PathBudget();
   private final PathBudget paths = new PathBudget();
 
-  private StrictDecodingErrors(JsonParser parser, Set<String> unknown) {
-    this.parser = parser;
+  private StrictDecodingErrors(byte[] json, Set<String> unknown) {
+    this.tokens = new JsonTokenizer(json);
     this.unknown = unknown;
     this.unknownHashes = unknown.stream().map(String::hashCode).collect(Collectors.toSet());
   }
 
-  /// @param parser at the beginning of a document that is known to be well-formed
+  /// @param json a document that is known to be well-formed
   /// @param unknown the paths of fields that the document's type does not have
-  static List<String> find(JsonParser parser, Collection<String> unknown) throws IOException {
-    StrictDecodingErrors finder = new StrictDecodingErrors(parser, Set.copyOf(unknown));
-    finder.searchValue(parser.nextToken(), Path.ROOT);
+  static List<String> find(byte[] json, Collection<String> unknown) throws MalformedException {
+    StrictDecodingErrors finder = new StrictDecodingErrors(json, Set.copyOf(unknown));
+    finder.searchValue(Path.ROOT);
     return List.copyOf(finder.errors);
   }
 
-  private void searchValue(JsonToken token, Path path) throws IOException {
-    if (token == JsonToken.START_OBJECT) {
-      searchObject(path);
-    } else if (token == JsonToken.START_ARRAY) {
-      int index = 0;
-      for (JsonToken item = parser.nextToken();
-          item != JsonToken.END_ARRAY;
-          item = parser.nextToken()) {
-        searchValue(item, path.item(index));
-        index++;
-      }
+  private void searchValue(Path path) throws MalformedException {
+    if (tokens.tryRead('{')) {
+      searchMembers(path);
+    } else if (tokens.tryRead('[')) {
+      searchItems(path);
+    } else {
+      tokens.skipValue();
     }
   }
 
-  private void searchObject(Path path) throws IOException {
+  private void searchItems(Path path) throws MalformedException {
+    int index = 0;
+    for (boolean more = !tokens.tryRead(']'); more; more = tokens.hasMore(']')) {
+      searchValue(path.item(index++));
+    }
+  }
+
+  private void searchMembers(Path path) throws MalformedException {
     Set<String> seenNames = new HashSet<>();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+    for (boolean more = !tokens.tryRead('}'); more; more = tokens.hasMore('}')) {
+      String name = tokens.readName();
       Path member = path.member(name);
-      JsonToken token = parser.nextToken();
       if (unknownHashes.contains(member.hash)
           && lookups.isLeft()
           && unknown.contains(lookups.spend(member.toString()))) {
         report("unknown field ", member);
-        parser.skipChildren();
+        tokens.skipValue();
       } else {
         if (!seenNames.add(name)) {
           report("duplicate field ", member);
         }
-        searchValue(token, member);
+        searchValue(member);
       }
     }
   }

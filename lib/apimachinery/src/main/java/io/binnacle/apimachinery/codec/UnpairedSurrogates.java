@@ -1,14 +1,8 @@
 package io.binnacle.apimachinery.codec;
 
-import java.util.regex.Pattern;
-
 /// Replaces unpaired surrogates, which Java strings can hold and UTF-8 cannot. Pure.
 final class UnpairedSurrogates {
   private static final char REPLACEMENT = '\uFFFD';
-
-  /// In JSON, an escaped backslash or pair of surrogates (group 1), or else an escaped surrogate.
-  private static final Pattern ESCAPE =
-      Pattern.compile("(?i)(\\\\\\\\|\\\\ud[89ab]..\\\\ud[c-f]..)|\\\\ud[89a-f]..");
 
   private UnpairedSurrogates() {}
 
@@ -27,13 +21,6 @@ final class UnpairedSurrogates {
       }
     }
     return result.toString();
-  }
-
-  /// Replaces the escape of each unpaired surrogate in well-formed JSON by U+FFFD.
-  static String replaceInJson(String json) {
-    return ESCAPE
-        .matcher(json)
-        .replaceAll(escape -> escape.start(1) >= 0 ? "$1" : String.valueOf(REPLACEMENT));
   }
 
   private static int indexOfFirst(String text) {

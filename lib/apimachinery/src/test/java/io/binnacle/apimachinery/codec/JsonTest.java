@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -113,12 +112,6 @@ class JsonTest {
   @MethodSource
   void errorsAreWordedAsGoWordsThem(Malformed malformed) {
     assertThatThrownBy(() -> read(malformed.json())).hasMessage(malformed.message());
-  }
-
-  @Test
-  void malformedUtf8IsReadAsTheReplacementCharacter() throws MalformedException {
-    byte[] json = {'"', 'a', (byte) 0xff, '"'};
-    assertThat(JsonReader.read(json)).isEqualTo(new TextValue("a\ufffd"));
   }
 
   @Test

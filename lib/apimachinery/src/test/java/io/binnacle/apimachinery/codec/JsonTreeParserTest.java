@@ -3,30 +3,27 @@ package io.binnacle.apimachinery.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonTreeParserTest {
-  private static final JsonFactory JACKSON = new JsonFactory();
-
   private static final String DOCUMENT =
       """
       {"spec": {"list":[0,-0,-12,1.50,2E+3,4e-1,9223372036854775807,-9223372036854775809,[],{}],
       "texts":{"":"a\\"\\\\\\/\\b\\f\\n\\r\\t","é\\u00e9":"漢😀\\ud83d\\ude00\\uD83D","a":"1","b":""},
       "k:{\\"name\\":1}":{"t":true,"f":false,"n":null,"inner":{"abcdefghijklmnop":[1,2,3,4]}}}}
       """;
+
+  private static final String TOO_LARGE = "a number is too large";
 
   private static final byte[] ALPHABET = "{}[]\":,\\ \t\r\n\f\0-+.019eEabdu/é😀".getBytes(UTF_8);
 
@@ -40,9 +37,9 @@ class JsonTreeParserTest {
       for (int changes = random.nextInt(3); changes > 0; changes--) {
         json[random.nextInt(json.length)] = ALPHABET[random.nextInt(ALPHABET.length)];
       }
-      String error = JsonSyntaxChecker.error(json).orElse(null);
-      String expected = error == null ? readWithJackson(json) : error;
-      accepted += error == null ? 1 : 0;
+      Optional<String> read = JacksonReader.read(json).map(Value::toJson);
+      String expected = JsonSyntaxChecker.error(json).or(() -> read).orElse(TOO_LARGE);
+      accepted += read.isPresent() ? 1 : 0;
 
       String text = new String(json, UTF_8);
       assertThat(outcome(json, /* isStored= */ false)).as(text).isEqualTo(expected);
@@ -74,6 +71,44 @@ class JsonTreeParserTest {
     assertThat(pods.get(3).text("spec", "nodeName")).contains("n3");
   }
 
+  /// The expected texts are those of Go's `json.Unmarshal`, with `?` for U+FFFD.
+  @ParameterizedTest
+  @CsvSource({
+    "ff, ?",
+    "e282, ??",
+    "e28241, ??A",
+    "f09f98, ???",
+    "eda080, ???",
+    "c080, ??",
+    "f4908080, ????",
+    "efbfbd80, ??",
+    "e2e282ac, ?€",
+    "f09f9880f0, 😀?"
+  })
+  void eachByteOfMalformedUtf8IsReplaced(String hex, String expected) throws Exception {
+    byte[] json = HexFormat.of().parseHex("7b22" + hex + "223a22" + hex + "227d");
+    String text = expected.replace('?', '\uFFFD');
+
+    assertThat(JsonReader.read(json)).isEqualTo(ObjectValue.of(text, Value.of(text)));
+  }
+
+  @Test
+  void strictErrorsAreInDocumentOrder() throws Exception {
+    byte[] json =
+        """
+        {"a": 1, "odd": {"x": ["]}", {}], "x": 2}, "a": [{}, [], {"b": 1, "b": 2, "odd": 3}]}
+        """
+            .getBytes(UTF_8);
+
+    assertThat(JsonReader.parse(json).duplicates()).containsExactly("odd.x", "a", "a[2].b");
+    assertThat(JsonReader.strictErrors(json, List.of("a[2].odd", "odd")))
+        .containsExactly(
+            "unknown field \"odd\"",
+            "duplicate field \"a\"",
+            "duplicate field \"a[2].b\"",
+            "unknown field \"a[2].odd\"");
+  }
+
   @Test
   void strictDecodingReadsTheSameNames() throws Exception {
     byte[] json = "{\"known\":{\"\\ud800\":1,\"\\ud801\":2},\"\\udc00\":3}".getBytes(UTF_8);
@@ -103,52 +138,8 @@ class JsonTreeParserTest {
     try {
       return (isStored ? JsonTreeParser.parseStored(json) : JsonReader.read(json)).toJson();
     } catch (MalformedException malformed) {
-      return String.valueOf(malformed.getMessage());
+      String message = String.valueOf(malformed.getMessage());
+      return message.endsWith(" cannot be represented") ? TOO_LARGE : message;
     }
-  }
-
-  private static String readWithJackson(byte[] json) throws IOException {
-    try (JsonParser parser = JACKSON.createParser(new String(json, UTF_8))) {
-      parser.nextToken();
-      return read(parser).toJson();
-    } catch (ArithmeticException tooLarge) {
-      return String.valueOf(tooLarge.getMessage());
-    }
-  }
-
-  private static Value read(JsonParser parser) throws IOException {
-    return switch (parser.currentToken()) {
-      case START_OBJECT -> {
-        ObjectValue.Builder object = ObjectValue.builder();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-          String name = UnpairedSurrogates.replace(parser.currentName());
-          parser.nextToken();
-          object.put(name, read(parser));
-        }
-        yield object.build();
-      }
-      case START_ARRAY -> {
-        List<Value> items = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-          items.add(read(parser));
-        }
-        yield new ListValue(items);
-      }
-      case VALUE_STRING -> Value.of(parser.getText());
-      case VALUE_TRUE, VALUE_FALSE -> Value.of(parser.getBooleanValue());
-      case VALUE_NULL -> NullValue.NULL;
-      default -> readNumber(parser);
-    };
-  }
-
-  private static Value readNumber(JsonParser parser) throws IOException {
-    if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT
-        && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
-      return Value.of(parser.getLongValue());
-    }
-    if (Double.isInfinite(parser.getDoubleValue())) {
-      throw new ArithmeticException("number " + parser.getText() + " cannot be represented");
-    }
-    return new NumberValue.FloatNumber(parser.getDoubleValue(), parser.getText());
   }
 }

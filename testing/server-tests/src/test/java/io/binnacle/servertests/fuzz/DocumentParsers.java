@@ -4,10 +4,12 @@ import static io.binnacle.servertests.fuzz.Internals.call;
 import static io.binnacle.servertests.fuzz.Parser.same;
 import static io.binnacle.servertests.fuzz.Parser.surely;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.apply.FieldSet;
 import io.binnacle.apimachinery.apply.FieldsV1;
 import io.binnacle.apimachinery.codec.CborReader;
+import io.binnacle.apimachinery.codec.JacksonReader;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
@@ -59,6 +61,7 @@ final class DocumentParsers {
   private static final int USUAL_DEPTH = 200;
 
   private static final PartialJsonReader WITHOUT_SPEC = PartialJsonReader.without("spec");
+  private static final int REPETITIONS = 5;
   private static final long CEL_COST = 100_000;
 
   private DocumentParsers() {}
@@ -114,14 +117,27 @@ final class DocumentParsers {
     return call("apimachinery.codec.JsonReader.isDeeper", value, USUAL_DEPTH).equals(false);
   }
 
-  /// Our check of the syntax agrees with Jackson, and all readers read what was written.
+  /// Our parser agrees with Jackson, and all readers read what was written.
   private static Object json(byte[] input) throws Throwable {
+    Optional<Value> expected = JacksonReader.read(input);
     Optional<?> error = (Optional<?>) call("apimachinery.codec.JsonSyntaxChecker.error", input);
-    Value value = JsonReader.read(input);
+    if (expected.isEmpty()) {
+      if (error.isPresent()) {
+        assertThatThrownBy(() -> parseStored(input)).isInstanceOf(MalformedException.class);
+      }
+      JsonReader.read(input);
+      throw new AssertionError("Jackson rejects it");
+    }
+    Value value = (Value) surely(() -> JsonReader.read(input));
     same(Optional.empty(), () -> error);
     JsonReader.strictErrors(input, List.of("spec"));
     if (isShallow(value)) {
-      byte[] written = JsonWriter.write(value);
+      byte[] written = JsonWriter.write(expected.get());
+      // Repetition fills the cache of subtrees, and makes objects keep their JSON.
+      for (int i = 0; i < REPETITIONS; i++) {
+        same(written, () -> JsonWriter.write(value));
+        same(written, () -> JsonWriter.write(parseStored(input)));
+      }
       Value stored = (Value) surely(() -> JsonReader.read(written));
       same(stored, () -> JsonReader.read(JsonWriter.pretty(stored)));
       if (stored instanceof ObjectValue object) {
@@ -129,6 +145,10 @@ final class DocumentParsers {
       }
     }
     return value;
+  }
+
+  private static Value parseStored(byte[] input) throws Throwable {
+    return (Value) call("apimachinery.codec.JsonTreeParser.parseStored", input);
   }
 
   private static List<byte[]> yamlSeeds() throws IOException, MalformedException {

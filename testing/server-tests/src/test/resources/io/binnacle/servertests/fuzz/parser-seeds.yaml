@@ -43,6 +43,7 @@ schema:
 json:
 - '{"kind":"a","spec":{"a":[1,-2.5e3,null,true],"b":{}},"status":{"a":"\"\\\n\u00e9\ud83d\ude00"},"kind":0}'
 - '[[{"a":{"a":[0.1,1E-7,9223372036854775808,-0]}}], "é", {"spec": 1}]'
+- '{"spec":{"list":[{"name":"web","image":"a:1","env":{"b":"<\u2028>","c":[[],{}],"d":1.50}}],"map":{"a-long-enough-name":{"b":"é"}}}}'
 yaml:
 - |
   %YAML 1.1

@@ -1,0 +1,262 @@
+package io.binnacle.apimachinery.codec;
+
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/// Reads the tokens of one JSON document from its bytes. It only detects syntax errors;
+/// [JsonSyntaxChecker] words them. Confined to one thread.
+final class JsonTokenizer {
+  private static final int END = -1;
+
+  /// Converting a number takes more than linear time.
+  private static final int MAX_DIGITS = 1000;
+
+  private static final int MAX_LONG_DIGITS = 19;
+
+  private final byte[] json;
+  private int position;
+
+  JsonTokenizer(byte[] json) {
+    this.json = json;
+  }
+
+  /// Returns the index of the next byte.
+  int position() {
+    return position;
+  }
+
+  /// Moves past bytes that the caller has already examined.
+  void advance(int bytes) {
+    position += bytes;
+  }
+
+  /// Moves past a bracket, if that is the next token.
+  boolean tryRead(char bracket) {
+    if (peekToken() != bracket) {
+      return false;
+    }
+    position++;
+    return true;
+  }
+
+  /// Moves past the comma or the closing bracket after a member or an item.
+  boolean hasMore(char bracket) throws MalformedException {
+    if (tryRead(bracket)) {
+      return false;
+    }
+    expect(',');
+    return true;
+  }
+
+  /// Reads a value that is neither an object nor a list.
+  Value readScalar() throws MalformedException {
+    return switch (peekToken()) {
+      case '"' -> new TextValue(readString());
+      case 't' -> readLiteral("true", BoolValue.TRUE);
+      case 'f' -> readLiteral("false", BoolValue.FALSE);
+      case 'n' -> readLiteral("null", NullValue.NULL);
+      default -> readNumber();
+    };
+  }
+
+  /// Moves past a value that is known to be well-formed.
+  void skipValue() throws MalformedException {
+    int levels = 0;
+    do {
+      switch (peekToken()) {
+        case '{', '[' -> {
+          levels++;
+          position++;
+        }
+        case '}', ']' -> {
+          levels--;
+          position++;
+        }
+        case ',', ':' -> position++;
+        default -> {
+          var _ = readScalar();
+        }
+      }
+    } while (levels > 0);
+  }
+
+  void expectEnd() throws MalformedException {
+    if (peekToken() != END) {
+      throw syntaxError();
+    }
+  }
+
+  private void expect(char token) throws MalformedException {
+    if (peekToken() != token) {
+      throw syntaxError();
+    }
+    position++;
+  }
+
+  /// Skips white space, and returns the byte after it.
+  int peekToken() {
+    int next = peek(position);
+    while (next <= ' ' && (next == ' ' || next == '\n' || next == '\t' || next == '\r')) {
+      position++;
+      next = peek(position);
+    }
+    return next;
+  }
+
+  /// Returns the byte at an index; negative after the end.
+  int peek(int at) {
+    return at < json.length ? json[at] & 0xff : END;
+  }
+
+  /// Reads the name of a member, and moves past the colon.
+  String readName() throws MalformedException {
+    String name = readQuotedName();
+    expect(':');
+    return name;
+  }
+
+  private String readQuotedName() throws MalformedException {
+    if (peekToken() != '"') {
+      throw syntaxError();
+    }
+    int start = position + 1;
+    int hash = 0;
+    // Bytes outside of ASCII are negative.
+    for (int i = start; i < json.length && json[i] >= ' ' && json[i] != '\\'; i++) {
+      if (json[i] == '"') {
+        position = i + 1;
+        return JsonNameCache.intern(json, start, i, hash);
+      }
+      hash = 31 * hash + json[i];
+    }
+    return JsonNameCache.intern(readString());
+  }
+
+  private String readString() throws MalformedException {
+    position++;
+    String first = readUnescaped();
+    if (json[position++] == '"') {
+      return first;
+    }
+    StringBuilder text = new StringBuilder(first.length() + 32).append(first);
+    boolean hasSurrogates = false;
+    do {
+      char escaped = readEscape();
+      hasSurrogates |= Character.isSurrogate(escaped);
+      text.append(escaped).append(readUnescaped());
+    } while (json[position++] != '"');
+    return hasSurrogates ? UnpairedSurrogates.replace(text.toString()) : text.toString();
+  }
+
+  /// Reads up to the next quote or backslash.
+  private String readUnescaped() throws MalformedException {
+    int start = position;
+    for (int i = start; i < json.length && (json[i] & 0xff) >= ' '; i++) {
+      if (json[i] == '"' || json[i] == '\\') {
+        position = i;
+        return GoStrings.decodeUtf8(json, start, i);
+      }
+    }
+    throw syntaxError();
+  }
+
+  /// Reads what follows a backslash.
+  private char readEscape() throws MalformedException {
+    int letter = peek(position++);
+    return switch (letter) {
+      case '"', '\\', '/' -> (char) letter;
+      case 'b' -> '\b';
+      case 'f' -> '\f';
+      case 'n' -> '\n';
+      case 'r' -> '\r';
+      case 't' -> '\t';
+      case 'u' -> readHexCharacter();
+      default -> throw syntaxError();
+    };
+  }
+
+  private char readHexCharacter() throws MalformedException {
+    int code = 0;
+    for (int i = 0; i < 4; i++) {
+      int digit = peek(position++);
+      if (!HexFormat.isHexDigit(digit)) {
+        throw syntaxError();
+      }
+      code = 16 * code + HexFormat.fromHexDigit(digit);
+    }
+    return (char) code;
+  }
+
+  private Value readLiteral(String word, Value value) throws MalformedException {
+    for (int i = 0; i < word.length(); i++) {
+      if (peek(position++) != word.charAt(i)) {
+        throw syntaxError();
+      }
+    }
+    return value;
+  }
+
+  private NumberValue readNumber() throws MalformedException {
+    int start = position;
+    var _ = skip('-');
+    int digits = skip('0') ? 1 : skipDigits();
+    int endOfInteger = position;
+    if (skip('.')) {
+      digits += skipDigits();
+    }
+    if (skip('e') || skip('E')) {
+      var _ = skip('+') || skip('-');
+      digits += skipDigits();
+    }
+    if (digits > MAX_DIGITS) {
+      throw new MalformedException("a number has too many digits");
+    }
+    String text = new String(json, start, position - start, StandardCharsets.ISO_8859_1);
+    return position == endOfInteger && fitsLong(text)
+        ? NumberValue.of(Long.parseLong(text))
+        : floating(text);
+  }
+
+  /// Throws no exception for a large integer: a document can have very many, deep in the stack.
+  private static boolean fitsLong(String integer) {
+    return integer.length() < MAX_LONG_DIGITS || new BigInteger(integer).bitLength() < Long.SIZE;
+  }
+
+  private NumberValue floating(String text) throws MalformedException {
+    double number = Double.parseDouble(text);
+    if (!Double.isFinite(number)) {
+      throw new MalformedException("number " + text + " cannot be represented");
+    }
+    return new NumberValue.FloatNumber(number, text);
+  }
+
+  private boolean skip(char expected) {
+    if (peek(position) != expected) {
+      return false;
+    }
+    position++;
+    return true;
+  }
+
+  /// Skips at least one digit, and returns how many.
+  private int skipDigits() throws MalformedException {
+    int start = position;
+    while (peek(position) >= '0' && peek(position) <= '9') {
+      position++;
+    }
+    if (position == start) {
+      throw syntaxError();
+    }
+    return position - start;
+  }
+
+  private static MalformedException syntaxError() {
+    return new MalformedException("invalid JSON");
+  }
+}
