@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.thread.ContextValue;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.x509.AnyClientTrustManager;
-import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,7 +28,6 @@ import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.util.component.Graceful;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.ThreadPool;
-import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +77,6 @@ public final class HttpServer implements AutoCloseable {
   /// For Jetty, zero means forever.
   private static final Duration NO_LINGER = Duration.ofMillis(1);
 
-  private static final int UNLIMITED = 0;
   static final int STREAMS_PER_CONNECTION = 1000;
 
   /// The flow-control window of an HTTP/2 stream, as in kube-apiserver: how much a client may send
@@ -174,10 +171,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   static ThreadPool threadPool() {
-    VirtualThreadPool threads = new VirtualThreadPool();
-    threads.setMaxConcurrentTasks(UNLIMITED);
-    threads.setVirtualThreadsExecutor(Executors.newThreadPerTaskExecutor(requestThreads()));
-    return threads;
+    return JavalinSetup.threadPool(Executors.newThreadPerTaskExecutor(requestThreads()));
   }
 
   static ThreadFactory requestThreads() {
@@ -197,10 +191,7 @@ public final class HttpServer implements AutoCloseable {
 
   /// Turns off everything that Javalin would do to requests and responses.
   static void disableJavalinFeatures(JavalinConfig config) {
-    config.startup.showJavalinBanner = false;
-    config.startup.showOldJavalinVersionWarning = false;
-    config.startup.startupWatcherEnabled = false;
-    config.http.compressionStrategy = CompressionStrategy.NONE;
+    JavalinSetup.disableExtras(config);
     config.http.generateEtags = false;
     config.router.ignoreTrailingSlashes = false;
     config.router.treatMultipleSlashesAsSingleSlash = false;

@@ -1,5 +1,6 @@
 package io.binnacle.httpserver;
 
+import io.binnacle.apimachinery.thread.AcceptLoop;
 import io.binnacle.apimachinery.thread.ContextValue;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,11 +9,8 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.ConnectionFactory;
@@ -33,7 +31,7 @@ final class PortConnector extends AbstractConnector {
   private final TimeoutChecks checks = new TimeoutChecks();
   private final AcceptedChannels channels = new AcceptedChannels(checks::start, checks::stop);
   private volatile @Nullable ServerSocketChannel socket;
-  private volatile CompletableFuture<?> accepting = CompletableFuture.completedFuture(true);
+  private volatile @Nullable AcceptLoop acceptor;
   private volatile int sendBufferSize = SYSTEM_DEFAULT;
 
   /// The threads of the port have the [ContextValue]s of the caller.
@@ -71,7 +69,7 @@ final class PortConnector extends AbstractConnector {
       opened.setOption(StandardSocketOptions.SO_REUSEADDR, true);
       opened.bind(new InetSocketAddress(InetAddress.getByName(host), port));
       LifeCycle.start(this);
-      startAcceptor(opened);
+      acceptor = AcceptLoop.start("http-acceptor", opened, this::serve, PortConnector::logFailure);
       return opened.socket().getLocalPort();
     } catch (IOException | RuntimeException | Error e) {
       close();
@@ -79,47 +77,13 @@ final class PortConnector extends AbstractConnector {
     }
   }
 
-  /// Jetty would interrupt an acceptor of its own. If a virtual thread has just accepted a socket
-  /// by then, the JDK drops that socket without closing it.
-  private void startAcceptor(ServerSocketChannel opened) {
-    CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .name("http-acceptor")
-        .start(
-            () -> {
-              try {
-                acceptWhileOpen(opened);
-              } finally {
-                ended.complete(true);
-              }
-            });
-    accepting = ended;
-  }
-
-  private void acceptWhileOpen(ServerSocketChannel opened) {
-    while (opened.isOpen()) {
-      try {
-        serve(opened.accept());
-      } catch (IOException | RuntimeException | Error e) {
-        if (opened.isOpen()) {
-          logFailure(e);
-          LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-        }
-      }
-    }
-  }
-
   private static void logFailure(Throwable failure) {
-    try {
-      LOG.atWarn().setCause(failure).log("cannot accept a connection; retrying");
-    } catch (OutOfMemoryError stillFull) {
-      // The port must outlive a full heap, even if the message is lost.
-    }
+    LOG.atWarn().setCause(failure).log("cannot accept a connection; retrying");
   }
 
-  /// Never called, since Jetty runs no acceptor for this connector.
+  /// Never called. Jetty would interrupt an acceptor of its own, which an [AcceptLoop] avoids.
   @Override
-  protected void accept(int acceptor) {}
+  protected void accept(int acceptorId) {}
 
   private void serve(SocketChannel channel) {
     try {
@@ -171,8 +135,10 @@ final class PortConnector extends AbstractConnector {
   /// Returns when the port is free. Connections stay open.
   void stopListening() {
     IO.close(socket);
-    // The JDK closes the socket only when the thread that waits on it has woken up.
-    accepting.join();
+    AcceptLoop started = acceptor;
+    if (started != null) {
+      started.close();
+    }
   }
 
   /// Closes the port and all its connections.

@@ -2,9 +2,7 @@ package io.binnacle.apimachinery.thread;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 
 /// A loop of short computations, spread over CPU cores in chunks. For iterations that block, see
 /// [ParallelLoop].
@@ -19,7 +17,7 @@ public final class ChunkedLoop {
   private final IntConsumer body;
   private final AtomicInteger nextChunk = new AtomicInteger();
   private final Semaphore endedChunks = new Semaphore(0);
-  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+  private final FirstFailure failure = new FirstFailure();
 
   private ChunkedLoop(int count, int chunkSize, IntConsumer body) {
     this.count = count;
@@ -53,12 +51,7 @@ public final class ChunkedLoop {
       // The caller may change what the helpers read as soon as this method ends.
       endedChunks.acquireUninterruptibly(chunks);
     }
-    switch (failure.get()) {
-      case null -> {}
-      case RuntimeException exception -> throw exception;
-      case Error error -> throw error;
-      case Throwable undeclared -> throw new IllegalStateException(undeclared);
-    }
+    failure.throwIfAny();
   }
 
   private void takeChunks() {
@@ -71,7 +64,7 @@ public final class ChunkedLoop {
           body.accept(index);
         }
       } catch (Throwable thrown) {
-        failure.compareAndSet(null, thrown);
+        failure.record(thrown);
       } finally {
         endedChunks.release();
       }

@@ -3,9 +3,7 @@ package io.binnacle.apimachinery.thread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 
 /// A loop whose iterations run on a bounded number of virtual threads. A thread takes the next
 /// index as soon as it is free, so a slow iteration delays no other.
@@ -13,7 +11,7 @@ public final class ParallelLoop {
   private final int count;
   private final IntConsumer body;
   private final AtomicInteger next = new AtomicInteger();
-  private final AtomicReference<@Nullable Throwable> defect = new AtomicReference<>();
+  private final FirstFailure failure = new FirstFailure();
 
   private ParallelLoop(int count, IntConsumer body) {
     this.count = count;
@@ -52,12 +50,7 @@ public final class ParallelLoop {
       threads.forEach(ParallelLoop::joinDespiteInterrupts);
       throw e;
     }
-    switch (defect.get()) {
-      case null -> {}
-      case RuntimeException exception -> throw exception;
-      case Error error -> throw error;
-      case Throwable undeclared -> throw new IllegalStateException(undeclared);
-    }
+    failure.throwIfAny();
   }
 
   private void takeIndexes() {
@@ -65,8 +58,8 @@ public final class ParallelLoop {
       for (int index = next.getAndIncrement(); index < count; index = next.getAndIncrement()) {
         body.accept(index);
       }
-    } catch (Throwable failure) {
-      defect.compareAndSet(null, failure);
+    } catch (Throwable thrown) {
+      failure.record(thrown);
       next.set(count);
     }
   }

@@ -1,4 +1,4 @@
-/// Threads that exist only while they have work.
+/// Threads that exist only while they have work, and loops that run on virtual threads.
 @NullMarked
 package io.binnacle.apimachinery.thread;
 

@@ -1,8 +1,7 @@
 package io.binnacle.embeddedserver.control;
 
+import io.binnacle.httpserver.JavalinSetup;
 import io.javalin.Javalin;
-import io.javalin.compression.CompressionStrategy;
-import io.javalin.config.JavalinConfig;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -23,11 +22,9 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.util.thread.VirtualThreadPool;
 
 /// The Javalin application of the [ControlApi]. Thread-safe.
 final class ControlServer implements AutoCloseable {
-  private static final int UNLIMITED = 0;
   private static final long STOP_TIMEOUT_SECONDS = 30;
 
   /// Clients cannot retry a POST that crosses the closing of an idle connection.
@@ -43,7 +40,8 @@ final class ControlServer implements AutoCloseable {
     this.javalin =
         Javalin.create(
             config -> {
-              configure(config);
+              JavalinSetup.disableExtras(config);
+              config.jetty.threadPool = JavalinSetup.threadPool(threads);
               config.jetty.addConnector(
                   (server, http) -> connector(server, http, socket, admissionTimeout));
               config.jetty.modifyServletContextHandler(
@@ -73,17 +71,6 @@ final class ControlServer implements AutoCloseable {
         .getEndPoint()
         .setIdleTimeout(IDLE_TIMEOUT.toMillis());
     routes.doFilter(admitted, response);
-  }
-
-  private void configure(JavalinConfig config) {
-    config.startup.showJavalinBanner = false;
-    config.startup.showOldJavalinVersionWarning = false;
-    config.startup.startupWatcherEnabled = false;
-    config.http.compressionStrategy = CompressionStrategy.NONE;
-    VirtualThreadPool pool = new VirtualThreadPool();
-    pool.setMaxConcurrentTasks(UNLIMITED);
-    pool.setVirtualThreadsExecutor(threads);
-    config.jetty.threadPool = pool;
   }
 
   private static ServerConnector connector(

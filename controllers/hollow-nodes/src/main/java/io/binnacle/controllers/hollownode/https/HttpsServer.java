@@ -1,16 +1,13 @@
 package io.binnacle.controllers.hollownode.https;
 
+import io.binnacle.apimachinery.thread.AcceptLoop;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.util.IO;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +20,12 @@ import org.slf4j.LoggerFactory;
 public final class HttpsServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HttpsServer.class);
   private static final int BACKLOG = 128;
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final TlsSource tls;
   private final RequestHandler handler;
   private final int maxConnections;
   private final List<ServerSocketChannel> sockets = new CopyOnWriteArrayList<>();
-  private final List<CompletableFuture<Boolean>> acceptors = new CopyOnWriteArrayList<>();
+  private final List<AcceptLoop> acceptors = new CopyOnWriteArrayList<>();
 
   /// Guarded by this.
   private @Nullable HttpsConnections connections;
@@ -75,18 +71,12 @@ public final class HttpsServer implements AutoCloseable {
     ServerSocketChannel socket = ServerSocketChannel.open();
     sockets.add(socket);
     socket.bind(new InetSocketAddress(InetAddress.getByName(address), port), BACKLOG);
-    CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .name("hollow-kubelet-port")
-        .start(
-            () -> {
-              try {
-                acceptWhileOpen(socket);
-              } finally {
-                ended.complete(true);
-              }
-            });
-    acceptors.add(ended);
+    acceptors.add(
+        AcceptLoop.start(
+            "hollow-kubelet-port",
+            socket,
+            channel -> connections().add(channel),
+            HttpsServer::logFailure));
   }
 
   /// Returns the ports that the server listens on, in the requested order.
@@ -94,28 +84,8 @@ public final class HttpsServer implements AutoCloseable {
     return sockets.stream().map(socket -> socket.socket().getLocalPort()).toList();
   }
 
-  private void acceptWhileOpen(ServerSocketChannel socket) {
-    while (socket.isOpen()) {
-      SocketChannel channel = null;
-      try {
-        channel = socket.accept();
-        connections().add(channel);
-      } catch (IOException | SpiException | RuntimeException | Error e) {
-        IO.close(channel);
-        if (socket.isOpen()) {
-          logFailure(e);
-          LockSupport.parkNanos(RETRY_DELAY.toNanos());
-        }
-      }
-    }
-  }
-
   private static void logFailure(Throwable failure) {
-    try {
-      LOG.atWarn().setCause(failure).log("hollow kubelet: cannot accept a connection; retrying");
-    } catch (OutOfMemoryError stillFull) {
-      // The port must outlive a full heap, even if the message is lost.
-    }
+    LOG.atWarn().setCause(failure).log("hollow kubelet: cannot accept a connection; retrying");
   }
 
   private synchronized HttpsConnections connections() throws SpiException {
@@ -129,8 +99,7 @@ public final class HttpsServer implements AutoCloseable {
   @Override
   public void close() {
     sockets.forEach(IO::close);
-    // The JDK closes a socket only when the thread that waits on it has woken up.
-    acceptors.forEach(CompletableFuture::join);
+    acceptors.forEach(AcceptLoop::close);
     synchronized (this) {
       if (connections != null) {
         connections.close();

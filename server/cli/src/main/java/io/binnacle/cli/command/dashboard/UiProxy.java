@@ -2,9 +2,9 @@ package io.binnacle.cli.command.dashboard;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
+import io.binnacle.httpserver.JavalinSetup;
 import io.binnacle.kernel.exchange.Headers;
 import io.javalin.Javalin;
-import io.javalin.compression.CompressionStrategy;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import jakarta.servlet.DispatcherType;
@@ -88,10 +88,8 @@ final class UiProxy implements AutoCloseable {
     this.javalin =
         Javalin.create(
             config -> {
-              config.startup.showJavalinBanner = false;
-              config.startup.showOldJavalinVersionWarning = false;
+              JavalinSetup.disableExtras(config);
               config.concurrency.useVirtualThreads = true;
-              config.http.compressionStrategy = CompressionStrategy.NONE;
               config.jetty.addConnector((server, http) -> connector(server, http, socket));
               config.jetty.modifyServletContextHandler(
                   context ->

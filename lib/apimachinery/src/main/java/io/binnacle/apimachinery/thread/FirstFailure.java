@@ -1,0 +1,22 @@
+package io.binnacle.apimachinery.thread;
+
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/// Carries the first failure among several threads to the one that waits for them. Thread-safe.
+final class FirstFailure {
+  private final AtomicReference<@Nullable Throwable> first = new AtomicReference<>();
+
+  void record(Throwable failure) {
+    first.compareAndSet(null, failure);
+  }
+
+  void throwIfAny() {
+    switch (first.get()) {
+      case null -> {}
+      case RuntimeException exception -> throw exception;
+      case Error error -> throw error;
+      case Throwable undeclared -> throw new IllegalStateException(undeclared);
+    }
+  }
+}
