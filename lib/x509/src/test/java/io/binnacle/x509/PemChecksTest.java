@@ -29,7 +29,8 @@ class PemChecksTest {
   private static KeyPair keys(String algorithm) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     if (!algorithm.equals("Ed25519")) {
-      generator.initialize(algorithm.equals("RSA") ? 2048 : 256);
+      // The shortest RSA key that Go accepts. One of twice the length takes seconds to generate.
+      generator.initialize(algorithm.equals("RSA") ? 1024 : 256);
     }
     return generator.generateKeyPair();
   }

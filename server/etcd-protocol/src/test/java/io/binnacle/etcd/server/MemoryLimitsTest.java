@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// One client may use 32 MiB, and the store has eight keys with a megabyte each.
+/// One client may use 32 MiB.
 class MemoryLimitsTest {
   private static final String VALUE = "x".repeat(1_000_000);
   private static final int KEYS = 8;
@@ -46,6 +46,10 @@ class MemoryLimitsTest {
     cluster.memory = budget;
     server = cluster.startServer(cluster.store());
     client = cluster.connect(server, TestCluster.ROOT);
+  }
+
+  /// Stores eight keys with a megabyte each.
+  private void putLargeKeys() {
     for (int i = 0; i < KEYS; i++) {
       client.put("k" + i, VALUE);
     }
@@ -63,12 +67,20 @@ class MemoryLimitsTest {
     await(() -> budget.reserved() == 0);
   }
 
+  /// Takes the share of the client `root`, except for some bytes.
+  private RequestMemory reserveAllBut(long bytes) {
+    RequestMemory others = new ClientIdentity("root", ObjectAccess.NONE, "", 0).openMemory(budget);
+    others.reserve(budget.largestReservation() - bytes);
+    return others;
+  }
+
   private JsonClient gateway() {
     return JsonClient.of(server, TestCluster.ROOT, HttpClient.Version.HTTP_1_1);
   }
 
   @Test
   void aTransactionCannotMultiplyARange() throws Exception {
+    putLargeKeys();
     Message.Builder[] ranges =
         Collections.nCopies(128, prefix("k")).toArray(Message.Builder[]::new);
     String operations = String.join(",", Collections.nCopies(128, "{\"request_range\":%1$s}"));
@@ -88,6 +100,7 @@ class MemoryLimitsTest {
 
   @Test
   void aResponseWithoutMemoryDoesNotDenyThatItsWriteWasApplied() {
+    putLargeKeys();
     List<Message.Builder> operations = new ArrayList<>(Collections.nCopies(100, prefix("k")));
     operations.add(put("applied", "yes"));
 
@@ -99,6 +112,7 @@ class MemoryLimitsTest {
 
   @Test
   void responsesThatAreNotReadStopOnlyTheirOwnClient() {
+    putLargeKeys();
     List<OpenCall<RangeResponse>> unread = new ArrayList<>();
     for (int i = 1; i <= 2; i++) {
       unread.add(
@@ -123,12 +137,17 @@ class MemoryLimitsTest {
   @Test
   void requestsThatAreNeverCompletedAreCounted() {
     List<OpenCall<TxnResponse>> open = new ArrayList<>();
-    for (int i = 0; i < 40; i++) {
-      open.add(client.open("KV/Txn", TxnResponse.getDefaultInstance()).send(all(put("a", VALUE))));
-    }
+    // Each request fits by itself.
+    try (RequestMemory _ = reserveAllBut(4L * VALUE.length())) {
+      assertThat(client.transaction(all(put("a", VALUE))).getSucceeded()).isTrue();
+      for (int i = 0; i < 6; i++) {
+        open.add(
+            client.open("KV/Txn", TxnResponse.getDefaultInstance()).send(all(put("a", VALUE))));
+      }
 
-    // The requests arrive interleaved, so any of them can be the one that does not fit.
-    await(() -> open.stream().anyMatch(OpenCall::hasEnded));
+      // The requests arrive interleaved, so any of them can be the one that does not fit.
+      await(() -> open.stream().anyMatch(OpenCall::hasEnded));
+    }
     assertThatThrownBy(open.stream().filter(OpenCall::hasEnded).findFirst().orElseThrow()::next)
         .hasMessageContaining("too many requests");
   }
@@ -146,7 +165,7 @@ class MemoryLimitsTest {
   void theGatewayDoesNotDecodeMoreValuesThanAnyRequestHas() throws Exception {
     try (JsonClient json = gateway()) {
       HttpResponse<String> response =
-          json.post("/v3/kv/txn", "{\"success\":[" + "{},".repeat(1_000_000) + "{}]}");
+          json.post("/v3/kv/txn", "{\"success\":[" + "{},".repeat(100_000) + "{}]}");
 
       assertThat(response.statusCode()).isEqualTo(429);
       assertThat(response.body()).contains("more than 100000 names and values");
@@ -158,9 +177,7 @@ class MemoryLimitsTest {
     OpenCall<WatchResponse> watch = client.watch(Requests.watchPrefix("w"));
     TestClient writer = cluster.connect(server, TestCluster.CERTIFICATES.tls("CN=writer"));
     List<Long> revisions = new ArrayList<>();
-    try (RequestMemory others =
-        new ClientIdentity("root", ObjectAccess.NONE, "", 0).openMemory(budget)) {
-      others.reserve(budget.largestReservation() - VALUE.length());
+    try (RequestMemory _ = reserveAllBut(VALUE.length())) {
       for (int i = 0; i < 5; i++) {
         revisions.add(writer.put("w", VALUE));
       }
@@ -176,6 +193,7 @@ class MemoryLimitsTest {
 
   @Test
   void consulQueriesUseTheSameBudget() throws Exception {
+    putLargeKeys();
     URI consul = URI.create("https://127.0.0.1:" + server.consulAddress().orElseThrow().getPort());
     try (HttpClient http = HttpClient.newBuilder().sslContext(TestCluster.ROOT).build()) {
       assertThat(status(http, consul.resolve("/v1/kv/k?recurse"))).isEqualTo(429);
