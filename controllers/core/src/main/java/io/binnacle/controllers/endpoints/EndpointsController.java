@@ -2,7 +2,7 @@ package io.binnacle.controllers.endpoints;
 
 import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.BatchPeriod;
-import io.binnacle.controllers.common.InitialSync;
+import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.service.EndpointSubsets;
 import io.binnacle.controllers.common.service.ServicePods;
 import io.binnacle.controllers.common.service.TriggerTimes;
@@ -42,7 +42,7 @@ public final class EndpointsController implements TypedController {
   private static final ObjectKey LEFTOVERS = new ObjectKey("", "leftovers");
 
   private final BatchPeriod batches;
-  private final InitialSync initialSync = new InitialSync();
+  private final ControllerStartup startup = new ControllerStartup();
   private final TypedInformer<Service> services;
   private final TypedInformer<Endpoints> endpoints;
   private final ServicePods servicePods;
@@ -72,7 +72,7 @@ public final class EndpointsController implements TypedController {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Service.TYPE),
-        initialSync.skip(
+        startup.skip(
             Triggers.onChange(
                 Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after)))),
         Triggers.onChange(Endpoints.TYPE, this::affectedBy));
@@ -100,7 +100,7 @@ public final class EndpointsController implements TypedController {
 
   @Override
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
-    initialSync.end();
+    startup.end();
     if (key.equals(LEFTOVERS)) {
       queueLeftovers();
       return new Result.Done();

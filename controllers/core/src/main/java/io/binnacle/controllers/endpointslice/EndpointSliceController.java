@@ -1,7 +1,7 @@
 package io.binnacle.controllers.endpointslice;
 
 import io.binnacle.controllers.common.BatchPeriod;
-import io.binnacle.controllers.common.InitialSync;
+import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.common.service.ManagedSlices;
@@ -34,7 +34,7 @@ import java.util.Optional;
 public final class EndpointSliceController implements TypedController {
   private final int capacity;
   private final BatchPeriod batches;
-  private final InitialSync initialSync = new InitialSync();
+  private final ControllerStartup startup = new ControllerStartup();
   private final TypedInformer<Service> services;
   private final TypedInformer<Node> nodes;
   private final PodsByNode podsByNode;
@@ -67,7 +67,7 @@ public final class EndpointSliceController implements TypedController {
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Service.TYPE),
-        initialSync.skip(
+        startup.skip(
             Triggers.onChange(
                 Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after)))),
         batches.delayUpdates(Triggers.of(EndpointSlice.TYPE, slices::serviceOf)),
@@ -80,7 +80,7 @@ public final class EndpointSliceController implements TypedController {
     boolean isUpdate = before.isPresent() && after.isPresent();
     boolean keepsZone =
         isUpdate && before.flatMap(ZoneShares::zoneOf).equals(after.flatMap(ZoneShares::zoneOf));
-    if (!keepsZone && initialSync.isOver()) {
+    if (!keepsZone && startup.isOver()) {
       String name = after.or(() -> before).map(Node::name).orElse("");
       podsByNode.on(name).forEach(pod -> affected.addAll(servicePods.servicesOf(pod)));
     }
@@ -90,7 +90,7 @@ public final class EndpointSliceController implements TypedController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    initialSync.end();
+    startup.end();
     Optional<Service> found = services.get(key);
     if (found.isEmpty()) {
       triggerTimes.forget(key);

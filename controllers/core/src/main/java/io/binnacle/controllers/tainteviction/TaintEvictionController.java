@@ -1,6 +1,6 @@
 package io.binnacle.controllers.tainteviction;
 
-import io.binnacle.controllers.common.InitialSync;
+import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.controllers.common.pod.PodsByNode;
@@ -40,7 +40,7 @@ public final class TaintEvictionController implements TypedController {
   private final TypedInformer<Pod> pods;
   private final PodsByNode podsByNode;
   private final Clock clock;
-  private final InitialSync initialSync = new InitialSync();
+  private final ControllerStartup startup = new ControllerStartup();
   private final Map<ObjectKey, Planned> planned = new ConcurrentHashMap<>();
   private Optional<ReconcileQueue> queue = Optional.empty();
 
@@ -97,7 +97,7 @@ public final class TaintEvictionController implements TypedController {
 
   /// Until the first reconciliation, every tainted node is in the queue, and will find its pods.
   private boolean isOnTaintedNode(Pod pod) {
-    return initialSync.isOver() && !pod.spec().nodeName().isEmpty() && !taintsOf(pod).isEmpty();
+    return startup.isOver() && !pod.spec().nodeName().isEmpty() && !taintsOf(pod).isEmpty();
   }
 
   private List<Taint> taintsOf(Pod pod) {
@@ -106,7 +106,7 @@ public final class TaintEvictionController implements TypedController {
 
   @Override
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
-    initialSync.end();
+    startup.end();
     if (key.namespace().isEmpty()) {
       podsByNode.on(key.name()).forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
       return new Result.Done();

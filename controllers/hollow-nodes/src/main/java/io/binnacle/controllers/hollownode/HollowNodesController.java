@@ -1,6 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.common.InitialSync;
+import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.ReconcileTurns;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.node.RealNodes;
@@ -72,7 +72,7 @@ final class HollowNodesController
   private final RequestHandler kubelet;
   private final Clock clock;
   private final ReconcileTurns stops = new ReconcileTurns(STOPPING_WORKERS);
-  private final InitialSync initialSync = new InitialSync();
+  private final ControllerStartup startup = new ControllerStartup();
   private volatile Optional<KubeletPorts> ports = Optional.empty();
   private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
@@ -170,7 +170,7 @@ final class HollowNodesController
     return List.of(
         Triggers.onChange(Node.TYPE, this::affectedByNode),
         Triggers.onChange(
-            Pod.TYPE, (before, after) -> pods.changed(before, after, !initialSync.isOver())),
+            Pod.TYPE, (before, after) -> pods.changed(before, after, !startup.isOver())),
         waitingPods(ConfigMap.TYPE, Reference.Kind.CONFIG_MAP),
         waitingPods(Secret.TYPE, Reference.Kind.SECRET));
   }
@@ -197,7 +197,7 @@ final class HollowNodesController
     }
     // At startup, the index of pods may still be empty. Their trigger then queues those that have
     // not settled, and a retired node's reconciliation queues the others.
-    if ((becomesHollow || retires) && initialSync.isOver()) {
+    if ((becomesHollow || retires) && startup.isOver()) {
       cluster.podsOn(name).forEach(pod -> keys.add(pod.key()));
     }
     if (!allocatable(before).equals(allocatable(after))) {
@@ -229,7 +229,7 @@ final class HollowNodesController
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
-    initialSync.end();
+    startup.end();
     if (key.equals(MISSING_NODES)) {
       return queueMissingNodes();
     }

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.common.workload;
 
 import io.binnacle.controllers.common.BatchPeriod;
-import io.binnacle.controllers.common.InitialSync;
+import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.ReconcileTurns;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -23,7 +23,7 @@ public final class WorkloadPacer {
   /// As many as kube-controller-manager has workers for a kind.
   private static final int TURNS = 5;
 
-  private final InitialSync initialSync = new InitialSync();
+  private final ControllerStartup startup = new ControllerStartup();
   private final ReconcileTurns turns = new ReconcileTurns(TURNS);
   private final BatchPeriod batches;
 
@@ -44,13 +44,13 @@ public final class WorkloadPacer {
   /// As [#batched], for a trigger that finds the owners of objects. It is skipped at startup, when
   /// all owners are queued anyway.
   public ChangeTrigger ofOwned(ChangeTrigger trigger) {
-    return initialSync.skip(batched(trigger));
+    return startup.skip(batched(trigger));
   }
 
   /// See [ReconcileTurns#reconcile].
   public Result reconcile(ObjectKey key, ReconcileTurns.Reconciliation reconciliation)
       throws SpiException, InterruptedException {
-    initialSync.end();
+    startup.end();
     return turns.reconcile(key, reconciliation);
   }
 }

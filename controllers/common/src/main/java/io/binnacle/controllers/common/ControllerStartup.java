@@ -6,7 +6,7 @@ import java.util.List;
 /// The time before a controller's first reconciliation, in which every existing object counts as a
 /// change. All keys that were queued are still waiting, so a trigger does not have to search for
 /// keys that another trigger has found more cheaply. Thread-safe.
-public final class InitialSync {
+public final class ControllerStartup {
   private volatile boolean isOver;
 
   /// Must be called at the beginning of each reconciliation, before it reads an informer.
