@@ -324,11 +324,10 @@ public final class WriteSteps {
   /// sets those that the CRD has at the time of reading.
   ObjectValue afterStorageRoundTrip(WriteRequest write, ObjectValue object) {
     ObjectValue stored = write.passes().afterStorage(object);
-    if (isCustomResource(write)) {
-      return stored;
-    }
+    // Even where its result is not stored, this pass finds out whether the object is complete.
     ObjectValue complete = write.passes().withDefaults(stored);
-    return complete.equals(stored) ? stored : write.passes().normalize(complete);
+    boolean staysAsItIs = isCustomResource(write) || complete.equals(stored);
+    return staysAsItIs ? stored : write.passes().normalize(complete);
   }
 
   /// Returns the stored object for comparison with a changed one: equal values, such as quantities,
