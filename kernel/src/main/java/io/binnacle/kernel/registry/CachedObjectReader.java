@@ -104,8 +104,8 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     }
   }
 
-  /// The result includes every write that was committed before the call. The reads of one request
-  /// share a [ReadBarrier], so an object that exists may be as old as the request.
+  /// The result includes every write that was committed before the current request began (see
+  /// [ReadBarrier]). Outside of a request, or if it is empty, it includes all before the call.
   @Override
   public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key)
       throws SpiException {

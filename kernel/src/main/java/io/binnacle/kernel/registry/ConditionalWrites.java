@@ -242,10 +242,13 @@ final class ConditionalWrites {
       }
       case UpdateAction.Delete(ObjectValue last, List<RelatedWrite> related) -> {
         ObjectVersion stored = current.orElseThrow();
+        // Before the commit, after which the resource may no longer be served.
+        VersionContext context = cache.cacheOf(resource).versionContext();
         yield switch (committer.commitDeletion(resource, key, expected, related, deadline)) {
           case CommitResult.Committed committed -> {
             reportWrite(resource.address(), committed.revision());
-            yield new UpdateOutcome.Done(Optional.of(stored.deleted(committed.revision(), last)));
+            yield new UpdateOutcome.Done(
+                Optional.of(stored.deleted(committed.revision(), last, context)));
           }
           case CommitResult.Conflict conflict ->
               handleConflict(resource, key, expected, conflict, deadline);

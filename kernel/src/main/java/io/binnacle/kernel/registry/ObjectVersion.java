@@ -164,11 +164,12 @@ public final class ObjectVersion implements ObjectHandle {
   /// Returns the last state of the object after its deletion, for the response.
   ///
   /// @param last usually the value of this version, which then is not encoded again
-  ObjectVersion deleted(long deletionRevision, ObjectValue last) {
+  /// @param asServed a context that does not convert on read, since `last` is in the served version
+  ObjectVersion deleted(long deletionRevision, ObjectValue last, VersionContext asServed) {
     ObjectValue value = withoutResourceVersion(last);
-    boolean isUnchanged = valueIfParsed().filter(last::equals).isPresent();
-    Bytes json = isUnchanged ? stored : Bytes.wrap(JsonWriter.write(value));
-    return of(key, deletionRevision, value, json, context);
+    boolean hasJson = context.equals(asServed) && valueIfParsed().filter(last::equals).isPresent();
+    Bytes json = hasJson ? stored : Bytes.wrap(JsonWriter.write(value));
+    return of(key, deletionRevision, value, json, asServed);
   }
 
   /// Converts the object from the storage version to the served version.

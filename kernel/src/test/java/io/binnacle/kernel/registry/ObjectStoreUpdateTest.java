@@ -91,7 +91,6 @@ class ObjectStoreUpdateTest {
         };
   }
 
-  /// Whatever wrote it: one object must not take all others along.
   @Test
   void aDeletionReturnsTheStoredJsonWithItsOwnRevision() {
     ObjectVersion created = fixture.create("ns/a", "1");
@@ -122,6 +121,7 @@ class ObjectStoreUpdateTest {
     assertThat(deleted.stored()).isEqualTo(Bytes.wrap(gizmo("ns/a", true, "2").toJsonBytes()));
   }
 
+  /// Whatever wrote it: one object must not take all others along.
   @Test
   void anObjectThatCannotBeReadHoldsUpNoOthers() throws Exception {
     long revision = create("first");

@@ -135,6 +135,29 @@ class ObjectVersionTest {
   }
 
   @Test
+  void theLastStateOfAnObjectThatIsConvertedOnReadIsInTheServedVersion() throws Exception {
+    StorageTraits traits = StorageTraits.shortLived();
+    AtomicInteger calls = new AtomicInteger();
+    ObjectVersion served =
+        load("{\"kind\":\"A\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\"}}", 7)
+            .toServedOnRead(
+                new VersionContext(traits, representationCache, new CountingConversion(calls)));
+    ObjectValue last = served.value();
+    Polling.eventually(() -> served.value().equals(last) && served.valueIfParsed().isPresent());
+
+    ObjectVersion deleted =
+        served.deleted(
+            8, last, new VersionContext(traits, representationCache, StorageConversion.none()));
+    representationCache.drop(deleted);
+    calls.set(0);
+
+    ObjectValue expected = last.withAt(Value.of("8"), "metadata", "resourceVersion");
+    assertThat(read(deleted.json(NOTHING, NOTHING))).isEqualTo(expected);
+    assertThat(deleted.value()).isEqualTo(expected);
+    assertThat(calls).as("conversions of a converted object").hasValue(0);
+  }
+
+  @Test
   void aValueIsCachedOnlyWhenItIsReadAgain() throws Exception {
     ObjectVersion object = load("{\"data\":{\"a\":\"b\"}}", 1);
 
