@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /// Writes queued Events one after the other, with the rules of client-go's `EventCorrelator`: a
 /// repetition raises the count of the first Event, and an object with too many Events gets no more
-/// for a while. Repetitions that wait together take one write. [EventSeriesWriter] has the rules
-/// for the `events.k8s.io` API.
+/// for a while. While the queue is close to dropping Events, repetitions that wait together take
+/// one write. [EventSeriesWriter] has the rules for the `events.k8s.io` API.
 final class EventWriter {
   private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
@@ -42,6 +42,9 @@ final class EventWriter {
 
   /// Further room that only warnings get, so that a flood of normal Events does not hide them.
   private static final int RESERVED_FOR_WARNINGS = 200;
+
+  /// While fewer Events wait, each gets its own write, so that watchers see every message.
+  static final int MIN_PENDING_TO_MERGE = MAX_PENDING / 2;
 
   /// How many waiting Events are searched for repetitions together.
   private static final int MAX_BATCH = 128;
@@ -188,8 +191,9 @@ final class EventWriter {
   private List<PendingEvent> takeBatch() {
     lock.lock();
     try {
-      List<PendingEvent> batch = new ArrayList<>();
-      while (batch.size() < MAX_BATCH && !pending.isEmpty()) {
+      int size = pending.size() < MIN_PENDING_TO_MERGE ? 1 : MAX_BATCH;
+      List<PendingEvent> batch = new ArrayList<>(size);
+      while (batch.size() < size && !pending.isEmpty()) {
         batch.add(pending.remove());
       }
       if (!pending.isEmpty()) {

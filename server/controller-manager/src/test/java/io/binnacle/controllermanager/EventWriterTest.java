@@ -68,7 +68,7 @@ class EventWriterTest {
   }
 
   @Test
-  void repetitionsThatWaitTogetherTakeOneWrite() throws Exception {
+  void repetitionsInALongQueueTakeOneWrite() throws Exception {
     synchronized (client) {
       add("web", "pod 1");
       eventually(Duration.ofSeconds(10), () -> client.creations.get() == 1);
@@ -77,6 +77,9 @@ class EventWriterTest {
       }
       add("web", "pod 1");
       add("web", "pod 1");
+      for (int i = 0; i < EventWriter.MIN_PENDING_TO_MERGE; i++) {
+        add("other", "flood");
+      }
     }
     List<String> written = new ArrayList<>();
     for (int i = 1; i <= 11; i++) {
@@ -84,21 +87,24 @@ class EventWriterTest {
     }
     assertThat(written)
         .endsWith("new 1 pod 9", "new 3 (combined from similar events): pod 12", "again 3 pod 1");
+    assertThat(describeNext()).isEqualTo("new 25 flood");
     add("web", "pod 13");
     assertThat(describeNext()).isEqualTo("again 4 (combined from similar events): pod 13");
   }
 
   @Test
-  void manySimilarEventsShareOne() throws Exception {
+  void manySimilarEventsShareOneAndWatchersSeeEveryMessage() throws Exception {
+    synchronized (client) {
+      for (int i = 1; i <= 12; i++) {
+        add("web", "pod " + i);
+      }
+      add("web", "pod 1");
+    }
     List<String> written = new ArrayList<>();
-    for (int i = 1; i <= 12; i++) {
-      add("web", "pod " + i);
+    for (int i = 1; i <= 13; i++) {
       written.add(describeNext());
     }
-    add("web", "pod 1");
-    written.add(describeNext());
     assertThat(written)
-        .hasSize(13)
         .startsWith("new 1 pod 1", "new 1 pod 2")
         .endsWith(
             "new 1 pod 9",
