@@ -161,6 +161,11 @@ public final class ObjectVersion implements ObjectHandle {
     return new ObjectVersion(this, revision, converting);
   }
 
+  /// Whether [#stored] is in another version than the object, so that each encoding must parse it.
+  public boolean isConvertedOnRead() {
+    return context.convertsOnRead();
+  }
+
   /// Returns the last state of the object after its deletion, for the response.
   ///
   /// @param last usually the value of this version, which then is not encoded again
@@ -248,7 +253,7 @@ public final class ObjectVersion implements ObjectHandle {
     return outdated;
   }
 
-  /// The object as JSON, without a resourceVersion; unconverted after [#toServedOnRead].
+  /// The object as JSON, without a resourceVersion; unconverted if [#isConvertedOnRead].
   public Bytes stored() {
     return stored;
   }

@@ -44,6 +44,10 @@ final class VersionContext {
     return representationCache;
   }
 
+  boolean convertsOnRead() {
+    return !(conversionOnRead instanceof StorageConversion.None);
+  }
+
   ObjectValue toServed(ObjectValue stored) {
     return conversionOnRead.toServed(stored);
   }

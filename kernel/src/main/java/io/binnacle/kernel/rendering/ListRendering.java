@@ -78,7 +78,7 @@ public final class ListRendering {
             list.compactJson(
                 metadataOnly
                     ? new EncodedItems(objects, itemMetadata, ListEncoder.COMMA)
-                    : new StoredItems(objects));
+                    : jsonItems(objects));
     if (format.encoding() == Encoding.PROTOBUF) {
       return protobuf
           .list(
@@ -101,6 +101,14 @@ public final class ListRendering {
     return objects.isEmpty()
         ? rendering.value(format, 200, empty)
         : text(format, list, objects, item, json);
+  }
+
+  /// Converting many objects takes long, so they are encoded once and with pauses for other
+  /// threads.
+  private static ContentBody jsonItems(List<ObjectVersion> objects) {
+    return objects.stream().anyMatch(ObjectVersion::isConvertedOnRead)
+        ? new EncodedItems(objects, object -> List.of(object.listItem()), ListEncoder.COMMA)
+        : new StoredItems(objects);
   }
 
   private Response table(RequestTarget target, OutputFormat format, ListPage page) {

@@ -77,6 +77,20 @@ class SharedStorageTest {
   }
 
   @Test
+  void deletedEventsAreShownInTheGroupOfTheRequest() {
+    engine.send(
+        "POST " + CORE,
+        event("v1", ",\"message\":\"m\",\"involvedObject\":{\"namespace\":\"ns\"}"));
+    assertThat(engine.send("GET " + NEWER).body().objects("items")).hasSize(1);
+
+    Answer deleted = engine.send("DELETE " + NEWER + "?fieldSelector=regarding.namespace%3Dns");
+
+    assertThat(deleted.body().objects("items"))
+        .singleElement()
+        .satisfies(item -> assertThat(item.text("note")).as("%s", item).contains("m"));
+  }
+
+  @Test
   void anAutoscalerIsSeenInBothVersions() {
     Answer created =
         engine.send(
