@@ -100,18 +100,22 @@ final class GraphNode {
   ///
   /// @return false if something else has changed
   boolean updateVersion(GraphNode newer) {
-    boolean isSame =
-        kind.equals(newer.kind)
-            && uidHighBits == newer.uidHighBits
-            && uidLowBits == newer.uidLowBits
-            && Objects.equals(unusualUid, newer.unusualUid)
-            && owners.equals(newer.owners)
-            && deletion == newer.deletion
-            && deletionPolicy.equals(newer.deletionPolicy);
+    boolean isSame = hasSameState(newer);
     if (isSame) {
       revision = newer.revision;
     }
     return isSame;
+  }
+
+  /// Whether two nodes of one key differ at most in their resourceVersions.
+  boolean hasSameState(GraphNode other) {
+    return kind.equals(other.kind)
+        && uidHighBits == other.uidHighBits
+        && uidLowBits == other.uidLowBits
+        && Objects.equals(unusualUid, other.unusualUid)
+        && owners.equals(other.owners)
+        && deletion == other.deletion
+        && deletionPolicy.equals(other.deletionPolicy);
   }
 
   /// Returns the key under which the object waits in the queue, e.g. `Pod/web-1` in its namespace.

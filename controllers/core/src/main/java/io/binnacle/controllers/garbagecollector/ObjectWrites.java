@@ -30,16 +30,17 @@ record ObjectWrites(ControllerClient client) {
   }
 
   /// Returns an object with its newest resourceVersion, since the graph misses the updates that
-  /// change none of [GraphNode#FIELDS].
+  /// change none of [GraphNode#FIELDS]. Almost every pod has had such an update, and a conflict
+  /// would cost two more requests.
   ///
-  /// @return the same object if it is gone or has other owners now
+  /// @return the same object if it is gone or [has another state][GraphNode#hasSameState] now
   GraphNode withNewestVersion(GraphNode node) throws SpiException {
     if (node.kind().isAggregated()) {
       return node;
     }
     return read(node)
         .map(object -> GraphNode.of(node.kind(), node.key(), object.json()))
-        .filter(newest -> newest.owners().equals(node.owners()))
+        .filter(node::hasSameState)
         .orElse(node);
   }
 
@@ -72,7 +73,8 @@ record ObjectWrites(ControllerClient client) {
     }
   }
 
-  /// Deletes an object, unless it has got other owners in the meantime.
+  /// Deletes an object, unless its owners, its deletion or its policy have changed in the meantime.
+  /// An outdated policy would remove a new `orphan` finalizer, and the dependents would be deleted.
   void delete(GraphNode node, String policy) throws SpiException {
     Preconditions sameObject = new Preconditions().withUid(node.uid());
     try {
@@ -88,7 +90,7 @@ record ObjectWrites(ControllerClient client) {
               .map(AnyObject::of)
               .filter(object -> object.uid().equals(node.uid()));
       if (latest.isPresent()) {
-        if (!OwnerRef.of(latest.get()).equals(node.owners())) {
+        if (!node.hasSameState(GraphNode.of(node.kind(), node.key(), latest.get().json()))) {
           throw e;
         }
         // Only other fields have changed, such as the status of a pod, which can change often.

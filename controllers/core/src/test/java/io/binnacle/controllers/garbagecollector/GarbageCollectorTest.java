@@ -209,6 +209,19 @@ class GarbageCollectorTest {
   }
 
   @Test
+  void keepsAnOrphanFinalizerThatTheGraphHasNotReceived() throws Exception {
+    GraphNode outdated = nodeOf(create("orphaning"));
+    ObjectWrites writes = new ObjectWrites(cluster.client());
+
+    var _ = cluster.patch(CONFIG_MAPS, "orphaning", "", "metadata: {finalizers: [orphan]}");
+
+    assertThatThrownBy(() -> writes.delete(writes.withNewestVersion(outdated), "Background"))
+        .isInstanceOfSatisfying(
+            ApiFailure.class, failure -> assertThat(failure.status().code()).isEqualTo(409));
+    assertThat(exists("orphaning")).isTrue();
+  }
+
+  @Test
   void endsCycles() {
     ObjectValue first = create("cy-first");
     ObjectValue second = create("cy-second", ownedBy(first));
