@@ -62,6 +62,9 @@ public interface ObjectReader {
     /// date. New and deleted objects are always reported, and [ObjectReader#followBeforeResponse]
     /// reports every update.
     ///
+    /// Each dot leads into an object. A path into a list, or to a key that contains a dot, matches
+    /// no change: name the whole list or map, such as `spec.containers` or `metadata.labels`.
+    ///
     /// Must always return the same fields, and must not throw.
     ///
     /// ```java
