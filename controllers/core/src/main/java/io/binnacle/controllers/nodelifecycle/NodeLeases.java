@@ -1,6 +1,5 @@
 package io.binnacle.controllers.nodelifecycle;
 
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -37,7 +36,7 @@ final class NodeLeases {
     Map<String, String> before = renewals;
     Map<String, String> now = HashMap.newHashMap(before.size());
     List<String> renewed = new ArrayList<>();
-    for (ObjectValue json : listIfServed()) {
+    for (ObjectValue json : cache.list(Lease.TYPE.resource(), NAMESPACE)) {
       Lease lease = Lease.of(json);
       Optional<String> time = renewTime(lease);
       if (time.isPresent()) {
@@ -49,19 +48,6 @@ final class NodeLeases {
     }
     renewals = now;
     return renewed;
-  }
-
-  /// If `--runtime-config` turns Leases off, the updates of a node's status are its only
-  /// heartbeats.
-  private List<ObjectValue> listIfServed() throws SpiException {
-    try {
-      return cache.list(Lease.TYPE.resource(), NAMESPACE);
-    } catch (SpiException e) {
-      if (e.kind() != ErrorKind.CALLER) {
-        throw e;
-      }
-      return List.of();
-    }
   }
 
   private static Optional<String> renewTime(Lease lease) {
