@@ -37,7 +37,8 @@ final class StrictDecodingErrors {
   /// @param json a document that is known to be well-formed
   /// @param unknown the paths of fields that the document's type does not have
   static List<String> find(byte[] json, Collection<String> unknown) throws MalformedException {
-    StrictDecodingErrors finder = new StrictDecodingErrors(json, Set.copyOf(unknown));
+    // The client chooses the names, and Set.copyOf takes quadratic time for equal hash codes.
+    StrictDecodingErrors finder = new StrictDecodingErrors(json, new HashSet<>(unknown));
     finder.searchValue(Path.ROOT);
     return List.copyOf(finder.errors);
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -107,6 +108,21 @@ class JsonTreeParserTest {
             "duplicate field \"a\"",
             "duplicate field \"a[2].b\"",
             "unknown field \"a[2].odd\"");
+  }
+
+  /// A custom resource may have tens of thousands of unknown fields.
+  @Test
+  @Timeout(60)
+  void strictDecodingCopesWithUnknownFieldsThatHaveEqualHashCodes() {
+    List<String> unknown = new ArrayList<>();
+    for (int bits = 1 << 17; bits < 1 << 18; bits++) {
+      unknown.add(Integer.toBinaryString(bits).replace("0", "Aa").replace("1", "BB"));
+    }
+    String last = unknown.getLast();
+    byte[] json = "{\"a\":1,\"a\":2,\"%s\":3}".formatted(last).getBytes(UTF_8);
+
+    assertThat(JsonReader.strictErrors(json, unknown))
+        .containsExactly("duplicate field \"a\"", "unknown field " + FieldError.quote(last));
   }
 
   @Test
