@@ -81,18 +81,30 @@ public final class ServerJvm {
 
   private static final int FEW_PROCESSORS = 2;
 
+  private static final String CARRIERS_OPTION = "-Djdk.virtualThreadScheduler.parallelism=";
+
   private final List<String> userOptions;
   private final Map<String, String> environment;
   private final File hugePagesSetting;
+  private final int processors;
 
   /**
    * @param userOptions the options that the user gave to the JVM
    */
   public ServerJvm(List<String> userOptions, Map<String, String> environment) {
-    this(userOptions, environment, TransparentHugePages.SETTING);
+    this(
+        userOptions,
+        environment,
+        TransparentHugePages.SETTING,
+        Runtime.getRuntime().availableProcessors());
   }
 
-  ServerJvm(List<String> userOptions, Map<String, String> environment, File hugePagesSetting) {
+  ServerJvm(
+      List<String> userOptions,
+      Map<String, String> environment,
+      File hugePagesSetting,
+      int processors) {
+    this.processors = processors;
     this.hugePagesSetting = hugePagesSetting;
     this.userOptions = BundledRuntime.userOptions(userOptions);
     this.environment = environment;
@@ -199,6 +211,10 @@ public final class ServerJvm {
       if (!hasUserOption("Pages") && TransparentHugePages.mustBeRequested(hugePagesSetting)) {
         options.add(TransparentHugePages.OPTION);
       }
+      if (processors <= FEW_PROCESSORS && !hasUserOption("jdk.virtualThreadScheduler")) {
+        // Java does not preempt virtual threads, so requests would wait behind two busy ones.
+        options.add(CARRIERS_OPTION + 2 * processors);
+      }
     }
     // Another user may have created the file since its path was chosen.
     if (cache.isPresent()
@@ -206,7 +222,7 @@ public final class ServerJvm {
         && (BundledRuntime.provides(cache.get())
             || !FileOwnershipCheck.findWeakness(cache.get().toPath()).isPresent())) {
       options.addAll(AotCache.options(cache.get()));
-      if (!compilesAtStartup(Runtime.getRuntime().availableProcessors(), arguments)) {
+      if (!compilesAtStartup(processors, arguments)) {
         options.add("-XX:-AOTReplayTraining");
       }
     }

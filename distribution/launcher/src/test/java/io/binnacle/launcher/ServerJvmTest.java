@@ -23,7 +23,12 @@ class ServerJvmTest {
   @TempDir Path folder;
 
   private ServerJvm jvm(List<String> userOptions, Map<String, String> environment) {
-    return new ServerJvm(userOptions, environment, folder.resolve("huge-pages").toFile());
+    return jvm(userOptions, environment, 4);
+  }
+
+  private ServerJvm jvm(List<String> userOptions, Map<String, String> environment, int processors) {
+    return new ServerJvm(
+        userOptions, environment, folder.resolve("huge-pages").toFile(), processors);
   }
 
   private static List<String> words(String text) {
@@ -147,6 +152,22 @@ class ServerJvmTest {
     List<String> options =
         jvm(words(userOptions), Map.of()).options(Optional.empty(), HEAP, argument);
     assertThat(options.contains("-XX:+UseTransparentHugePages")).isEqualTo(isRequested);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1,'',server,-Djdk.virtualThreadScheduler.parallelism=2",
+    "2,'',dev,-Djdk.virtualThreadScheduler.parallelism=4",
+    "3,'',dev,''",
+    "2,'',--ephemeral,''",
+    "2,-Djdk.virtualThreadScheduler.maxPoolSize=2,dev,''"
+  })
+  void smallMachinesGetMoreCarrierThreadsThanCores(
+      int processors, String userOptions, String argument, String added) {
+    assertThat(
+            jvm(words(userOptions), Map.of(), processors).options(Optional.empty(), HEAP, argument))
+        .filteredOn(option -> option.contains("virtualThreadScheduler"))
+        .isEqualTo(words(added));
   }
 
   @Test

@@ -19,7 +19,7 @@ final class TransferThreads {
   /// A shorter body is not worth a thread.
   static final int MIN_BODY_BYTES = 1 << 20;
 
-  /// Twice the carriers of virtual threads, which therefore keep at least a third of the CPU time.
+  /// At most twice the carriers of virtual threads, which so keep a third of the CPU time or more.
   static final int LIMIT = 2 * Runtime.getRuntime().availableProcessors();
 
   /// Each write may have to wait for the other streams of its connection.

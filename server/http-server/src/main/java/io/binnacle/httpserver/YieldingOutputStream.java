@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// While there are fewer long responses than carriers, one is left for the others, and none waits.
 final class YieldingOutputStream extends FilterOutputStream {
 
+  /// The JVM's default. A server can have more, and then yields earlier than it must.
   private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
 
   /// Longer with more processors, since all of them get their slices from the one line of
