@@ -34,6 +34,15 @@ public final class ServerJvm {
           Arrays.asList(
               "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "-XX:MaxInlineLevel=9"));
 
+  /**
+   * The option with which a server that lives long needs less heap and CPU time. A cache fits only
+   * a JVM with the same size of headers as the one that created it.
+   */
+  public static final String COMPACT_HEADERS = "-XX:+UseCompactObjectHeaders";
+
+  /** The opposite of {@link #COMPACT_HEADERS}, and the JVM's default. */
+  public static final String PLAIN_HEADERS = "-XX:-UseCompactObjectHeaders";
+
   /** The environment variables from which a JVM takes options. */
   private static final List<String> VARIABLES =
       Arrays.asList("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -66,8 +75,7 @@ public final class ServerJvm {
    * the same ones.
    */
   private static final List<String> UNCACHEABLE_OPTIONS =
-      Arrays.asList(
-          "--", "-XX:-UseCompressed", "-XX:+UseCompactObjectHeaders", "-XX:ObjectAlignmentInBytes");
+      Arrays.asList("--", "-XX:-UseCompressed", "-XX:ObjectAlignmentInBytes");
 
   /** The garbage collectors with which a cache can be used. */
   private static final List<String> CACHEABLE_COLLECTORS =
@@ -163,8 +171,10 @@ public final class ServerJvm {
    * @param arguments the arguments of the program
    */
   public Optional<File> cache(File jar, File javaHome, long heapBytes, String... arguments) {
+    String otherHeaders = isShortLived(arguments) ? COMPACT_HEADERS : PLAIN_HEADERS;
     for (String option : userOptions) {
       if ((isCollector(option) && !CACHEABLE_COLLECTORS.contains(option))
+          || option.equals(otherHeaders)
           || startsWithAny(option, UNCACHEABLE_OPTIONS)) {
         return Optional.empty();
       }
@@ -207,6 +217,9 @@ public final class ServerJvm {
     } else {
       if (hasOptimizingCompiler() && !hasUserOption("Inline")) {
         options.addAll(COMPILER_OPTIONS);
+      }
+      if (!hasUserOption("ObjectHeaders") && !hasUserOption("CompressedClassPointers")) {
+        options.add(COMPACT_HEADERS);
       }
       if (!hasUserOption("Pages") && TransparentHugePages.mustBeRequested(hugePagesSetting)) {
         options.add(TransparentHugePages.OPTION);

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,9 @@ class ServerJvmTest {
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
   private static final String SERIAL = "-XX:+UseSerialGC";
   private static final long HEAP = 8L << 30;
+  private static final List<String> DURABLE_OPTIONS =
+      Stream.concat(ServerJvm.COMPILER_OPTIONS.stream(), Stream.of(ServerJvm.COMPACT_HEADERS))
+          .toList();
 
   @TempDir Path folder;
 
@@ -93,7 +97,7 @@ class ServerJvmTest {
     ServerJvm jvm = jvm(List.of("-Xmx1g"), Map.of());
     assertThat(jvm.options(Optional.empty(), HEAP, "dev", "--ephemeral"))
         .startsWith(QUICK_COMPILER, SERIAL);
-    assertThat(jvm.options(Optional.empty(), HEAP, "dev")).isEqualTo(ServerJvm.COMPILER_OPTIONS);
+    assertThat(jvm.options(Optional.empty(), HEAP, "dev")).isEqualTo(DURABLE_OPTIONS);
   }
 
   @Test
@@ -116,7 +120,9 @@ class ServerJvmTest {
         .contains(SERIAL)
         .doesNotContain(QUICK_COMPILER);
     assertThat(
-            jvm(List.of(), Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxInlineLevel=15"))
+            jvm(
+                    List.of(),
+                    Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxInlineLevel=15 " + ServerJvm.PLAIN_HEADERS))
                 .options(Optional.empty(), HEAP, "server"))
         .isEmpty();
   }
@@ -174,10 +180,25 @@ class ServerJvmTest {
   void aCacheIsUsedOnceItExists() throws Exception {
     ServerJvm jvm = jvm(List.of(), Map.of());
     File cache = folder.resolve("binnacle.aot").toFile();
-    assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).isEqualTo(ServerJvm.COMPILER_OPTIONS);
+    assertThat(jvm.options(Optional.of(cache), HEAP, "dev")).isEqualTo(DURABLE_OPTIONS);
     Files.writeString(cache.toPath(), "classes");
     assertThat(jvm.options(Optional.of(cache), HEAP, "dev"))
         .contains("-XX:AOTCache=" + cache, "-XX:-AOTAdapterCaching");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-XX:+UseCompactObjectHeaders,dev,true",
+    "-XX:-UseCompactObjectHeaders,dev,false",
+    "-XX:+UseCompactObjectHeaders,--ephemeral,false",
+    "-XX:-UseCompactObjectHeaders,--ephemeral,true"
+  })
+  void aCacheFitsOnlyTheObjectHeadersOfItsTraining(String option, String argument, boolean fits)
+      throws Exception {
+    File jar = Files.writeString(folder.resolve("binnacle.jar"), "classes").toFile();
+    Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"25\"\n");
+    ServerJvm jvm = jvm(List.of(option), Map.of("XDG_CACHE_HOME", folder.toString()));
+    assertThat(jvm.cache(jar, folder.toFile(), 1, argument).isPresent()).isEqualTo(fits);
   }
 
   @ParameterizedTest

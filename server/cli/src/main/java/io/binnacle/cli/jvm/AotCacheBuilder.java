@@ -29,13 +29,16 @@ final class AotCacheBuilder {
   private final Path cache;
   private final boolean isShortLived;
   private final long heapBytes;
+  private final List<String> overrides;
   private volatile boolean isShuttingDown;
 
   /// @param heapBytes the maximum heap of the servers that will use the cache
-  AotCacheBuilder(Path cache, boolean isShortLived, long heapBytes) {
+  /// @param overrides JVM options in which these servers differ from the choice of [ServerJvm]
+  AotCacheBuilder(Path cache, boolean isShortLived, long heapBytes, List<String> overrides) {
     this.cache = cache.toAbsolutePath();
     this.isShortLived = isShortLived;
     this.heapBytes = heapBytes;
+    this.overrides = overrides;
   }
 
   /// Builds the cache, and replaces an existing one.
@@ -81,11 +84,12 @@ final class AotCacheBuilder {
     return process.command(command).start();
   }
 
-  private List<String> options(Map<String, String> environment) {
+  List<String> options(Map<String, String> environment) {
     List<String> options =
         new ArrayList<>(
             new ServerJvm(List.of(), environment)
                 .options(Optional.empty(), heapBytes, "--ephemeral=" + isShortLived));
+    options.addAll(overrides);
     // Without this option, a JVM that receives SIGTERM writes a cache of its incomplete training.
     options.add("-Xrs");
     // The heap size decides whether pointers are compressed, which must be as in the servers.

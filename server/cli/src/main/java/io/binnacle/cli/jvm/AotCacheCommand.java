@@ -20,6 +20,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 
 /// `binnacle aot-cache`: builds the AOT cache in the foreground, for CI jobs and images.
 public final class AotCacheCommand {
@@ -43,7 +44,11 @@ public final class AotCacheCommand {
     boolean hasOutput = arguments.explicitFlags().contains(OUTPUT.name());
     Path cache =
         hasOutput ? output(arguments) : cacheOfServers(isShortLived, heapBytes, environment);
-    AotCacheBuilder builder = new AotCacheBuilder(cache, isShortLived, heapBytes);
+    List<String> overrides =
+        hasOutput
+            ? headerOption(ManagementFactory.getRuntimeMXBean().getInputArguments())
+            : List.of();
+    AotCacheBuilder builder = new AotCacheBuilder(cache, isShortLived, heapBytes, overrides);
     try {
       if (hasOutput) {
         builder.build();
@@ -59,6 +64,13 @@ public final class AotCacheCommand {
     }
     environment.out().println(cache);
     return ExitStatus.CLEAN;
+  }
+
+  /// A JVM with its own cache gets no options from [ServerJvm], so that cache must have the object
+  /// headers that the user chose for this command.
+  static List<String> headerOption(List<String> userOptions) {
+    boolean isCompact = userOptions.contains(ServerJvm.COMPACT_HEADERS);
+    return List.of(isCompact ? ServerJvm.COMPACT_HEADERS : ServerJvm.PLAIN_HEADERS);
   }
 
   private static Path output(Arguments arguments) throws ConfigurationException {

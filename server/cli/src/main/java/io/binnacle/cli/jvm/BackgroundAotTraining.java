@@ -48,7 +48,8 @@ public final class BackgroundAotTraining {
       }
       try {
         directory.removeOldFiles();
-        new AotCacheBuilder(cache, Boolean.parseBoolean(arguments[1]), Long.parseLong(arguments[2]))
+        new AotCacheBuilder(
+                cache, Boolean.parseBoolean(arguments[1]), Long.parseLong(arguments[2]), List.of())
             .build();
       } catch (IOException e) {
         Thread.sleep(KILL_DELAY);
