@@ -22,6 +22,13 @@ final class TlsConnectionFactory extends SslConnectionFactory {
     if (endPoint.getLocalSocketAddress() instanceof InetSocketAddress local) {
       ServingCertificates.setLocalAddress(engine, local.getAddress());
     }
-    return super.newSslConnection(connector, endPoint, engine);
+    return new SslConnection(
+        new BufferViewPool(connector.getByteBufferPool()),
+        connector.getExecutor(),
+        getSslContextFactory(),
+        endPoint,
+        engine,
+        isDirectBuffersForEncryption(),
+        isDirectBuffersForDecryption());
   }
 }
