@@ -8,6 +8,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
@@ -39,7 +40,9 @@ final class TlsConnector extends AbstractConnector {
   private final int maxConnections;
 
   TlsConnector(Server server, SSLContext tls, int maxConnections) {
-    super(server, null, null, null, /* acceptors= */ 0, tls(tls), http());
+    // Where a connection reads and writes at once, as tunnels do, Jetty's `SslConnection` can still
+    // write a buffer that it has released. With a pool, that would be another connection's buffer.
+    super(server, null, null, ByteBufferPool.NON_POOLING, /* acceptors= */ 0, tls(tls), http());
     this.selector = new SocketSelector();
     this.maxConnections = maxConnections;
     addBean(selector);
@@ -57,6 +60,9 @@ final class TlsConnector extends AbstractConnector {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(MAX_HEADER_BYTES);
+    // Without a pool, direct buffers would pile up until the next garbage collection.
+    http.setUseInputDirectByteBuffers(false);
+    http.setUseOutputDirectByteBuffers(false);
     // No timeout during a request: a followed log can be silent for any time.
     http.setIdleTimeout(0);
     http.addCustomizer(new SecureRequestCustomizer(/* sniHostCheck= */ false));
