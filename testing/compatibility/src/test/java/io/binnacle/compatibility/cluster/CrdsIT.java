@@ -58,9 +58,13 @@ class CrdsIT {
       Server written = servers.getFirst();
       Server watched = servers.getLast();
       Workload workload = new Workload("other-", List.of(written), violations);
-      long start = written.client().list("?limit=1").revision();
+      Answer first = written.client().create("first", "first");
+      ok(first);
+      long start = first.revision();
       try (FollowingClient informer =
           FollowingClient.informer(watched.client().address(), watched.kubeconfig(), directory)) {
+        // Writes before the informer's first list would reach it as one change for each object.
+        informer.awaitChangeOf("first");
         workload.start(1, 0);
         List<Duration> delays = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
