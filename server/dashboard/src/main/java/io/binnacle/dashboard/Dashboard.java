@@ -3,7 +3,7 @@ package io.binnacle.dashboard;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.dashboard.history.ChainView;
-import io.binnacle.dashboard.lists.ListView;
+import io.binnacle.dashboard.lists.TableView;
 import io.binnacle.dashboard.objects.ObjectGraph;
 import io.binnacle.dashboard.objects.ObjectSearch;
 import io.binnacle.dashboard.objects.RemainingObjects;
@@ -73,11 +73,11 @@ public final class Dashboard {
     return new Router(routes);
   }
 
-  /// Returns a dispatcher that adds the [ObjectViews] and the [ListView] to the API.
+  /// Returns a dispatcher that adds the [ObjectViews] and the [TableView] to the API.
   public OperationDispatcher withObjectViews(OperationDispatcher next) {
     OperationDispatcher views =
         new ObjectViews(next, store, catalog, authorization, impersonation, clock);
-    return new ListView(views, next, () -> store.get().objects(), catalog, summaries, clock);
+    return new TableView(views, next, () -> store.get().objects(), catalog, summaries, clock);
   }
 
   private Route api(String name, BiFunction<UserObjects, Query, ObjectValue> view) {

@@ -5,7 +5,7 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.operation.QueryParameters;
 import java.util.Locale;
 
-/// The parameters of a [ListView], besides the selectors. An empty text selects everything.
+/// The parameters of a [TableView], besides the selectors. An empty text selects everything.
 ///
 /// @param search in lowercase
 /// @param level a level of health, such as `error`

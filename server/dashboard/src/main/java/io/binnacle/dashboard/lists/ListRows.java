@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.lists;
 
+import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.value.TextLists;

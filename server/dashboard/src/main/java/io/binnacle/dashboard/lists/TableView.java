@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.lists;
 
+import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.dashboard.objects.SummaryCache;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 ///
 /// The parameters are the selectors and those of [ListQuery]. Resources that this server does not
 /// store return their ordinary list. Thread-safe.
-public final class ListView implements OperationDispatcher {
+public final class TableView implements OperationDispatcher {
   private final OperationDispatcher others;
   private final OperationDispatcher ordinaryLists;
   private final Supplier<ObjectStore> store;
@@ -37,7 +38,7 @@ public final class ListView implements OperationDispatcher {
 
   /// @param others handles the requests that do not select this view
   /// @param ordinaryLists handles those that select it for a path without stored objects
-  public ListView(
+  public TableView(
       OperationDispatcher others,
       OperationDispatcher ordinaryLists,
       Supplier<ObjectStore> store,
@@ -87,7 +88,7 @@ public final class ListView implements OperationDispatcher {
     ResourceSnapshot snapshot =
         store.get().snapshot(resource.definition(), new ListVersion.Any(), request.deadline());
     ListRows rows = new ListRows(resource, summaries, cache, clock.instant());
-    return Response.json(new SortedList(target, rows, cache).read(snapshot))
+    return Response.json(new TableRequest(target, rows, cache).read(snapshot))
         .withAuditObject(AuditObject.BODY);
   }
 }

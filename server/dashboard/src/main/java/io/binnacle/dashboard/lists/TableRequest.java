@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.lists;
 
+import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.RequestMemory;
@@ -23,8 +24,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// One request for a [ListView]: a single pass that selects, counts and ranks the objects.
-final class SortedList {
+/// One request for a [TableView]: a single pass that selects, counts and ranks the objects.
+final class TableRequest {
   /// A [Match] with its sort key and health, whose texts belong to the caches.
   private static final int BYTES_PER_MATCH = 128;
 
@@ -48,7 +49,7 @@ final class SortedList {
   /// Identifies a cached selection.
   private record Selectors(Strategy strategy, String labels, String fields) {}
 
-  SortedList(RequestTarget target, ListRows rows, ObjectResultCache cache) {
+  TableRequest(RequestTarget target, ListRows rows, ObjectResultCache cache) {
     this.target = target;
     this.rows = rows;
     this.cache = cache;

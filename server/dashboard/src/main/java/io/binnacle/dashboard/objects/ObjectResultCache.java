@@ -1,4 +1,4 @@
-package io.binnacle.dashboard.lists;
+package io.binnacle.dashboard.objects;
 
 import io.binnacle.kernel.registry.ObjectVersion;
 import java.lang.ref.SoftReference;
@@ -9,10 +9,10 @@ import java.util.SequencedMap;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 
-/// Keeps what lists compute from object versions, such as the keys of the column that is sorted, so
+/// Keeps what views compute from object versions, such as the keys of the column that is sorted, so
 /// that a repeated request parses only what has changed. A result goes with its version, and the
 /// garbage collector may drop all of them. Thread-safe.
-final class ObjectResultCache {
+public final class ObjectResultCache {
   private static final int MAX_FUNCTIONS = 64;
 
   /// About 70 MB of sort keys.
@@ -29,7 +29,8 @@ final class ObjectResultCache {
   ///
   /// @param identity equal only for functions that have equal results
   @SuppressWarnings("unchecked")
-  <T> Function<ObjectVersion, T> cached(Object identity, Function<ObjectVersion, T> function) {
+  public <T> Function<ObjectVersion, T> cached(
+      Object identity, Function<ObjectVersion, T> function) {
     Map<ObjectVersion, Object> results = resultsOf(identity);
     return object -> {
       T result = (T) results.get(object);
@@ -49,7 +50,8 @@ final class ObjectResultCache {
       results = Collections.synchronizedMap(new WeakHashMap<>());
     }
     byFunction.putLast(identity, new SoftReference<>(results));
-    while (byFunction.size() > (countResults() > MAX_RESULTS ? MIN_FUNCTIONS : MAX_FUNCTIONS)) {
+    while (byFunction.size() > MAX_FUNCTIONS
+        || (byFunction.size() > MIN_FUNCTIONS && countResults() > MAX_RESULTS)) {
       byFunction.pollFirstEntry();
     }
     return results;
