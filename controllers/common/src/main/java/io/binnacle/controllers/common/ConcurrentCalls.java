@@ -1,5 +1,6 @@
 package io.binnacle.controllers.common;
 
+import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -39,19 +40,25 @@ public final class ConcurrentCalls {
     }
   }
 
-  /// Makes a call for each item, many of them at the same time.
+  /// Makes a call for each item, many of them at the same time. What the calls read from informers
+  /// counts against the memory of the caller's reconciliation.
   public static <T> Outcome forEach(Collection<T> items, Call<T> call) throws InterruptedException {
     List<T> indexed = List.copyOf(items);
     AtomicInteger succeeded = new AtomicInteger();
     AtomicReference<@Nullable SpiException> failure = new AtomicReference<>();
+    RequestMemory memory = RequestMemory.current();
     ParallelLoop.run(
         "controller-call",
         indexed.size(),
         MAX_THREADS,
         index -> {
           try {
-            call.run(indexed.get(index));
-            succeeded.incrementAndGet();
+            var _ =
+                memory.during(
+                    () -> {
+                      call.run(indexed.get(index));
+                      return succeeded.incrementAndGet();
+                    });
           } catch (SpiException e) {
             failure.compareAndSet(null, e);
           } catch (RuntimeException | LinkageError defect) {

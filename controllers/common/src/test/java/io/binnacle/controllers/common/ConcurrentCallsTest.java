@@ -1,5 +1,11 @@
 package io.binnacle.controllers.common;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import java.util.List;
+import java.time.Duration;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.common.ConcurrentCalls.Outcome;
@@ -28,5 +34,19 @@ class ConcurrentCallsTest {
               assertThat(failure.kind()).isEqualTo(ErrorKind.INTERNAL);
               assertThat(failure).hasMessageContaining("a defect");
             });
+  }
+
+  @Test
+  void callsShareTheMemoryOfTheirReconciliation() throws Exception {
+    Set<RequestMemory> used = ConcurrentHashMap.newKeySet();
+    try (RequestMemory memory = new MemoryBudget(1 << 20, Duration.ZERO).open("controllers", 0)) {
+      memory
+          .during(
+              () ->
+                  ConcurrentCalls.forEach(List.of(1, 2, 3), _ -> used.add(RequestMemory.current())))
+          .check();
+
+      assertThat(used).containsExactly(memory);
+    }
   }
 }
