@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
@@ -23,7 +24,9 @@ public final class UnvalidatedUpdate {
   /// Returns the action that stores a changed object, with its fields in their normal order.
   ///
   /// @param value the value of `current`
+  /// @throws ApiException 413 if the change adds too many labels
   public UpdateAction put(ObjectVersion current, ObjectValue value, ObjectValue changed) {
+    WriteSteps.requireLabelLimit(changed, value);
     known = KnownGoodObject.NONE;
     // Normalizing a deeply nested object would overflow the stack of the request's thread.
     if (resource.goType().isEmpty() || NestingDepth.mayBeDeep(current.stored().unsafeArray())) {

@@ -95,7 +95,7 @@ public final class WriteSteps {
   }
 
   /// Rejects a write that takes an object beyond the limit for labels, or further beyond it.
-  public static void requireLabelLimit(ObjectValue object, ObjectValue old) {
+  static void requireLabelLimit(ObjectValue object, ObjectValue old) {
     if (countLabels(object) > Math.max(MAX_LABELS, countLabels(old))) {
       throw ApiErrors.tooLarge("an object can have at most " + MAX_LABELS + " labels");
     }

@@ -85,7 +85,8 @@ final class BindingOperation implements Operation {
               ObjectVersion pod = current.orElseThrow(() -> ApiErrors.notFound(PODS, name));
               ObjectValue unbound = pod.value();
               ObjectValue bound = assign(pods.definition(), unbound, name, binding);
-              return options.dryRun() ? new UpdateAction.None() : update.put(pod, unbound, bound);
+              UpdateAction put = update.put(pod, unbound, bound);
+              return options.dryRun() ? new UpdateAction.None() : put;
             },
             target.request().deadline());
     written.ifPresent(version -> update.recordStored(version, keepsPodValid(binding)));
@@ -148,7 +149,6 @@ final class BindingOperation implements Operation {
         mergeMetadata(bound, PodDefaults.withoutInitContainerAnnotations(binding), "annotations");
     if (FeatureGate.POD_TOPOLOGY_LABELS_ADMISSION.isEnabledIn(features)) {
       bound = mergeMetadata(bound, binding, "labels");
-      WriteSteps.requireLabelLimit(bound, pod);
     }
     return withScheduledCondition(bound);
   }
