@@ -1,5 +1,6 @@
 package io.binnacle.kinds.quota;
 
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -45,11 +46,7 @@ final class PersistentVolumeClaimEvaluator implements Evaluator {
 
   @Override
   public ResourceList usage(ObjectValue claim) {
-    String storageClass =
-        claim
-            .text("metadata", "annotations", VolumeFields.CLASS_ANNOTATION)
-            .or(() -> claim.text("spec", "storageClassName"))
-            .orElse("");
+    String storageClass = VolumeFields.className(PersistentVolumeClaim.of(claim));
     ResourceList used =
         ResourceList.none().with(CLAIMS, Quantity.of(1)).with(COUNT, Quantity.of(1));
     if (!storageClass.isEmpty()) {
