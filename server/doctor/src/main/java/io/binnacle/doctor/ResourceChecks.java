@@ -36,17 +36,13 @@ public record ResourceChecks(
     List<Finding> findings = new ArrayList<>();
     heap.finding(now).ifPresent(findings::add);
     lag().ifPresent(findings::add);
-    Optional<StorageStatus> status = status();
-    status
+    status()
         .flatMap(known -> quota(quota.usedBytes(known), quota.bytes(), options.isStoreOnly()))
         .ifPresent(findings::add);
     if (!options.ephemeral()) {
-      // The files of a shared store are on other machines.
-      boolean isShared = storage.leadership().isPresent() && storage.membership().isEmpty();
-      long storeBytes = isShared ? 0 : status.map(StorageStatus::bytesOnDisk).orElse(0L);
       List<Path> certificates = new ArrayList<>(options.certificates().certificateFiles());
       certificates.addAll(options.kubelets().certificateFiles());
-      findings.addAll(FileChecks.of(options.dataDirectory(), storeBytes, certificates, now));
+      findings.addAll(FileChecks.of(options.dataDirectory(), certificates, now));
       findings.addAll(backupFindings(now));
     }
     return findings;

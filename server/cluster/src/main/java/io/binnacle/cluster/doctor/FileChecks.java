@@ -1,5 +1,8 @@
 package io.binnacle.cluster.doctor;
 
+import java.util.stream.Stream;
+import java.io.UncheckedIOException;
+import java.io.File;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
@@ -34,16 +37,15 @@ public final class FileChecks {
 
   /// Checks the free space, the permissions and the certificates of a data directory.
   ///
-  /// @param storeBytes the size of the store's files
   /// @param otherCertificates the configured files with certificates
-  public static List<Finding> of(
-      Path data, long storeBytes, List<Path> otherCertificates, Instant now) {
+  public static List<Finding> of(Path data, List<Path> otherCertificates, Instant now) {
     List<Finding> findings = new ArrayList<>();
     try {
       // The store may be a mount point of its own.
       Path store = Files.exists(data.resolve("store")) ? data.resolve("store") : data;
+      long largest = largestFileBytes(data.resolve("store"));
       FreeDiskSpace.of(store)
-          .ifPresent(free -> disk(store, free, storeBytes).ifPresent(findings::add));
+          .ifPresent(free -> disk(store, free, largest).ifPresent(findings::add));
       DurableDirectory.permissionsIfShared(data)
           .map(
               mode ->
@@ -70,9 +72,18 @@ public final class FileChecks {
     return findings;
   }
 
-  /// A snapshot or a defragmentation needs room for a second copy of the store.
-  static Optional<Finding> disk(Path directory, long freeBytes, long storeBytes) {
-    long wanted = Math.max(LOW_DISK_BYTES, storeBytes);
+  /// Returns 0 if the directory is missing or unreadable, which the checks of the store report.
+  static long largestFileBytes(Path directory) {
+    try (Stream<Path> files = Files.walk(directory.toRealPath())) {
+      return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).max().orElse(0);
+    } catch (IOException | UncheckedIOException unreadable) {
+      return 0;
+    }
+  }
+
+  /// A snapshot or a defragmentation writes a new version of the store's largest file.
+  static Optional<Finding> disk(Path directory, long freeBytes, long largestFileBytes) {
+    long wanted = Math.max(LOW_DISK_BYTES, largestFileBytes);
     if (freeBytes >= wanted) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.doctor;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cluster.doctor.ClockOffsets.Bounds;
@@ -144,7 +145,7 @@ class ChecksTest {
     var _ = Pki.open(data.resolve("pki"), List.of(), Clock.fixed(NOW, ZoneOffset.UTC));
     List<String> found =
         texts(
-            FileChecks.of(data, 0, List.of(), NOW.plus(Duration.ofDays(days))).stream()
+            FileChecks.of(data, List.of(), NOW.plus(Duration.ofDays(days))).stream()
                 .filter(finding -> finding.subject().orElse("").endsWith("admin.crt"))
                 .toList());
     if (expected == null) {
@@ -178,5 +179,16 @@ class ChecksTest {
     assertThat(log.update(List.of(), false)).as("while the store is down").isEqualTo(none);
     assertThat(log.update(List.of(), true).resolved()).containsExactly(full);
     assertThat(log.update(List.of(), true)).isEqualTo(none);
+  }
+
+  @Test
+  void theNextSnapshotNeedsTheSpaceOfOneSnapshot(@TempDir Path store) throws Exception {
+    Path snapshots = Files.createDirectory(store.resolve("snapshots"));
+    Files.write(snapshots.resolve("older"), new byte[200]);
+    Files.write(snapshots.resolve("newer"), new byte[300]);
+    Files.write(store.resolve("log"), new byte[100]);
+
+    assertThat(FileChecks.largestFileBytes(store)).isEqualTo(300);
+    assertThat(FileChecks.largestFileBytes(store.resolve("missing"))).isZero();
   }
 }

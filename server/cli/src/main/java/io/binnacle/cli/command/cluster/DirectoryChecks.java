@@ -19,9 +19,7 @@ import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
-import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -84,7 +82,7 @@ final class DirectoryChecks {
                 Setting.KUBELET_CLIENT_CERTIFICATE)
             .flatMap(setting -> configuration.path(setting).stream())
             .toList();
-    List<Finding> findings = new ArrayList<>(FileChecks.of(data, storeBytes(), certificates, now));
+    List<Finding> findings = new ArrayList<>(FileChecks.of(data, certificates, now));
     configuration.path(Setting.BACKUP_DIR).flatMap(this::backups).ifPresent(findings::add);
     return findings;
   }
@@ -128,14 +126,6 @@ final class DirectoryChecks {
         "the store is damaged: " + what,
         "if other members are healthy, remove this one and join it again with an empty data"
             + " directory; otherwise restore a backup");
-  }
-
-  private long storeBytes() {
-    try (Stream<Path> files = Files.walk(OfflineStore.directory(data).toRealPath())) {
-      return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
-    } catch (IOException | UncheckedIOException reportedByTheOtherChecks) {
-      return 0;
-    }
   }
 
   private Optional<Finding> backups(Path directory) {
