@@ -111,7 +111,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-cp</argument>

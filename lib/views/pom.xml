@@ -43,7 +43,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <sourceRoot>${project.build.directory}/generated-sources/views</sourceRoot>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
