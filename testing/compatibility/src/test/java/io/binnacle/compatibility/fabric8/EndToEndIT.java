@@ -99,6 +99,7 @@ class EndToEndIT {
 
   private static KubernetesClient connect(Served server) {
     Config config = Config.fromKubeconfig(server.kubeconfig().toFile());
+    config.setRequestTimeout(Fabric8Test.REQUEST_TIMEOUT_MILLIS);
     return new KubernetesClientBuilder().withConfig(config).build();
   }
 

@@ -28,6 +28,9 @@ import org.junit.jupiter.api.Timeout;
 /// Tests of fabric8's client, run once a store. Each test has a client and a namespace of its own.
 @Timeout(60)
 abstract class Fabric8Test extends EveryStoreTest {
+  /// The default of ten seconds includes loading the client's classes, which a busy machine delays.
+  static final int REQUEST_TIMEOUT_MILLIS = 60_000;
+
   KubernetesClient client;
   String namespace;
 
@@ -36,6 +39,7 @@ abstract class Fabric8Test extends EveryStoreTest {
     Config config = Config.fromKubeconfig(Files.readString(server.kubeconfig()));
     // Asking again after a 429 or a 5xx, ten times in twenty seconds, would hide what is refused.
     config.setRequestRetryBackoffLimit(0);
+    config.setRequestTimeout(REQUEST_TIMEOUT_MILLIS);
     client = new KubernetesClientBuilder().withConfig(config).build();
     namespace =
         client
