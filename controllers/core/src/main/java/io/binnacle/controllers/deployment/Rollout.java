@@ -5,6 +5,7 @@ import io.binnacle.controllers.deployment.ScalePlan.Resize;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
@@ -164,10 +165,17 @@ final class Rollout {
   }
 
   private void rollingUpdate() throws SpiException {
-    if (!scaleCurrent()) {
+    if (scaleCurrent()) {
+      return;
+    }
+    try {
       for (Resize resize : plan().scaledDownOld()) {
         resize(resize);
       }
+    } catch (ApiFailure e) {
+      // Only the step that creates a ReplicaSet starts the progress deadline; a retry does not.
+      control.writeStatus(deployment);
+      throw e;
     }
   }
 

@@ -5,9 +5,12 @@ import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kernel.request.RequestInfo;
+import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -380,5 +383,30 @@ class DeploymentControllerTest {
     change("metadata: {annotations: {deprecated.deployment.rollback.to: '0'}}");
     awaitRollout("v1", 1);
     assertThat(AnyObject.of(web()).annotation(Rollback.ANNOTATION)).isEmpty();
+  }
+
+  @Test
+  void aRolloutIsReportedEvenIfScalingDownHasAConflict() {
+    create("v1", 2, "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 2}}");
+    awaitRollout("v1", 2);
+    cluster.intercept(
+        (_, info, _, next) -> {
+          if (info instanceof RequestInfo.ResourceInfo request
+              && request.verbWord().equals("update")
+              && request.resource().equals(REPLICA_SETS)
+              && request.subresource().isEmpty()) {
+            throw ApiErrors.conflict(REPLICA_SETS, request.name(), "it has been modified");
+          }
+          return next.get();
+        });
+    try {
+      setImage("v2");
+
+      assertThat(size("v1")).contains(2L);
+      assertThat(hasReason(web(), "Progressing", "NewReplicaSetCreated")).isTrue();
+    } finally {
+      cluster.intercept(RequestInterceptor.NONE);
+    }
+    awaitRollout("v2", 2);
   }
 }
