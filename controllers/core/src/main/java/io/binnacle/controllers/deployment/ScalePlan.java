@@ -75,6 +75,7 @@ record ScalePlan(RolloutLimits limits, ReplicaSets replicaSets, int podsBefore) 
       return replicaSets
           .current()
           .or(() -> replicaSets.old().stream().max(ReplicaSets.BY_AGE))
+          .filter(_ -> limits.replicas() > 0)
           .map(newest -> List.of(new Resize(newest, limits.replicas())))
           .orElse(List.of());
     }

@@ -169,4 +169,11 @@ class ScalePlanTest {
         new ScalePlan(spec(replicas, "0", "1"), replicaSets, replicasBefore).rescaled();
     assertThat(sizes(replicaSets, plan)).isEqualTo(expected);
   }
+
+  @Test
+  void anEmptyReplicaSetIsLeftAloneWithoutReplicas() {
+    ReplicaSets empty = new ReplicaSets(Optional.of(replicaSet(CURRENT, 1, 0, 0)), List.of());
+
+    assertThat(new ScalePlan(spec(0, "1", "0"), empty, 0).rescaled()).isEmpty();
+  }
 }
