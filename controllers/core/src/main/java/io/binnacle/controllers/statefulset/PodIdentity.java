@@ -9,6 +9,7 @@ import io.binnacle.views.core.v1.PodTemplateSpec;
 import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +38,12 @@ record PodIdentity(StatefulSetRules rules, int ordinal) {
     } catch (NumberFormatException tooLarge) {
       return OptionalInt.empty();
     }
+  }
+
+  /// Returns the name of the StatefulSet that would give a pod this name.
+  static Optional<String> setNameOf(Pod pod) {
+    Matcher matcher = NAME.matcher(pod.name());
+    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
   static String revisionOf(Pod pod) {

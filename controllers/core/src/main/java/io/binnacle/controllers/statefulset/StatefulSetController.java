@@ -82,11 +82,23 @@ public final class StatefulSetController implements TypedController {
         Triggers.self(StatefulSet.TYPE),
         pacer.ofOwned(refManager.trigger(StatefulSetController::selectorOf)),
         history.trigger(StatefulSetController::selectorOf),
-        // A new pod may wait until an old claim is gone.
+        // A new pod may wait until another pod with its name, or an old claim, is gone.
+        Triggers.onChange(
+            Pod.TYPE,
+            (before, after) ->
+                after.isPresent() ? List.of() : before.map(this::blockedBy).orElse(List.of())),
         Triggers.onChange(
             PersistentVolumeClaim.TYPE,
             (before, after) ->
                 after.isPresent() ? List.of() : before.map(this::usersOf).orElse(List.of())));
+  }
+
+  private List<ObjectKey> blockedBy(Pod pod) {
+    return PodIdentity.setNameOf(pod)
+        .flatMap(name -> sets.get(pod.namespace(), name))
+        .filter(set -> !pod.isControlledBy(set))
+        .map(set -> List.of(set.key()))
+        .orElse(List.of());
   }
 
   private List<ObjectKey> usersOf(PersistentVolumeClaim claim) {

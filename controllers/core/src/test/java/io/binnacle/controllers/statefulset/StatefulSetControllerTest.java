@@ -511,4 +511,15 @@ class StatefulSetControllerTest {
     assertThat(set.text("status", "updateRevision")).contains(revision);
     assertThat(cluster.list(REVISIONS)).isEmpty();
   }
+
+  @Test
+  void createsAPodAsSoonAsItsNameIsFree() {
+    cluster.create(PODS, "{metadata: {name: db-0}, spec: {containers: [{name: c, image: other}]}}");
+    create("v1", 1, "");
+    cluster.advance(Duration.ofMinutes(3));
+
+    cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
+
+    assertThat(pods()).containsExactly("db-0 v1");
+  }
 }
