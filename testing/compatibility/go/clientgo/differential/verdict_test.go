@@ -148,6 +148,7 @@ const (
 	deletedSet  = `{kind: StatefulSet, metadata: {name: web, deletionTimestamp: now}}`
 	rollingSet  = `{kind: DaemonSet, metadata: {name: web}, status: {updatedNumberScheduled: 1, desiredNumberScheduled: 2}}`
 	placedClaim = `{kind: PersistentVolumeClaim, metadata: {name: data, annotations: {volume.kubernetes.io/selected-node: a}}}`
+	boundClaim  = `{kind: PersistentVolumeClaim, metadata: {name: data}, spec: {volumeName: one}}`
 	deployment  = `{kind: Deployment, metadata: {name: web}, spec: {replicas: 4, strategy: {rollingUpdate: {maxSurge: 50%}}}}`
 )
 
@@ -281,6 +282,11 @@ var examples = []example{
 			"no node is selected":      replace("selected-node", "storage-provisioner"),
 			"the Event is another one": replace("WaitForPodScheduled", "ExternalProvisioning"),
 		},
+	},
+	{
+		isWaitEventOfNewClaim,
+		scene{subject: list(boundClaim), reference: list(boundClaim, "PersistentVolumeClaim data WaitForPodScheduled waiting")},
+		nearMisses{"no volume is selected": replace("volumeName", "storageClassName")},
 	},
 	{
 		isOrderOfDaemonSetRollout,
