@@ -46,10 +46,11 @@ public final class ObjectResultCache {
   private synchronized Map<ObjectVersion, Object> resultsOf(Object identity) {
     SoftReference<Map<ObjectVersion, Object>> known = byFunction.get(identity);
     Map<ObjectVersion, Object> results = known == null ? null : known.get();
-    if (results == null) {
+    if (known == null || results == null) {
       results = Collections.synchronizedMap(new WeakHashMap<>());
+      known = new SoftReference<>(results);
     }
-    byFunction.putLast(identity, new SoftReference<>(results));
+    byFunction.putLast(identity, known);
     while (byFunction.size() > MAX_FUNCTIONS
         || (byFunction.size() > MIN_FUNCTIONS && countResults() > MAX_RESULTS)) {
       byFunction.pollFirstEntry();
