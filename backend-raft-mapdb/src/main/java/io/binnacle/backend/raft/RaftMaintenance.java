@@ -6,6 +6,7 @@ import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.StoppedMember;
 import io.binnacle.backend.raft.peer.log.StoreVerifier;
 import io.binnacle.backend.raft.value.OpenValueFiles;
+import io.binnacle.files.DirectorySize;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;

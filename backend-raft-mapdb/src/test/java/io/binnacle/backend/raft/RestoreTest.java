@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.files.DirectorySize;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.HistoryLimits;

@@ -1,9 +1,7 @@
 package io.binnacle.cluster.doctor;
 
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
-import java.io.File;
 import io.binnacle.apimachinery.table.HumanDuration;
+import io.binnacle.files.DirectorySize;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.FreeDiskSpace;
@@ -74,9 +72,9 @@ public final class FileChecks {
 
   /// Returns 0 if the directory is missing or unreadable, which the checks of the store report.
   static long largestFileBytes(Path directory) {
-    try (Stream<Path> files = Files.walk(directory.toRealPath())) {
-      return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).max().orElse(0);
-    } catch (IOException | UncheckedIOException unreadable) {
+    try {
+      return DirectorySize.ofLargestFile(directory.toRealPath());
+    } catch (IOException unreadable) {
       return 0;
     }
   }

@@ -1,4 +1,4 @@
-package io.binnacle.backend.raft;
+package io.binnacle.files;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -9,21 +9,33 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/// Adds up the sizes of the files below a directory, while others come and go there.
-final class DirectorySize extends SimpleFileVisitor<Path> {
+/// Measures the files below a directory, while others come and go there.
+public final class DirectorySize extends SimpleFileVisitor<Path> {
   private long bytes;
+  private long largestFileBytes;
 
   private DirectorySize() {}
 
-  static long of(Path directory) throws IOException {
+  /// Returns the bytes of all files.
+  public static long of(Path directory) throws IOException {
+    return walk(directory).bytes;
+  }
+
+  /// Returns the bytes of the largest file, or 0 without files.
+  public static long ofLargestFile(Path directory) throws IOException {
+    return walk(directory).largestFileBytes;
+  }
+
+  private static DirectorySize walk(Path directory) throws IOException {
     DirectorySize size = new DirectorySize();
     Files.walkFileTree(directory, size);
-    return size.bytes;
+    return size;
   }
 
   @Override
   public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
     bytes += attributes.size();
+    largestFileBytes = Math.max(largestFileBytes, attributes.size());
     return FileVisitResult.CONTINUE;
   }
 

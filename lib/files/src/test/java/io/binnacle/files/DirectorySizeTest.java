@@ -1,4 +1,4 @@
-package io.binnacle.backend.raft;
+package io.binnacle.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +39,7 @@ class DirectorySizeTest {
     begun.await();
     while (!writer.isDone()) {
       assertThat(DirectorySize.of(directory)).isEqualTo(1000);
+      assertThat(DirectorySize.ofLargestFile(directory)).isEqualTo(1000);
     }
     writer.join();
   }
