@@ -1,6 +1,5 @@
 package io.binnacle.controllermanager;
 
-import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -149,13 +148,11 @@ final class RecordingClient implements ControllerClient {
       throws InterruptedException {
     List<T> indexed = List.copyOf(items);
     AtomicReferenceArray<WriteResult<R>> results = new AtomicReferenceArray<>(indexed.size());
-    // What a write reads from informers counts against the caller's reconciliation.
-    RequestMemory memory = RequestMemory.current();
     ParallelLoop.run(
         "controller-write",
         indexed.size(),
         WRITES_IN_FLIGHT,
-        index -> results.set(index, memory.during(() -> write.attempt(indexed.get(index)))));
+        index -> results.set(index, write.attempt(indexed.get(index))));
     return IntStream.range(0, indexed.size()).mapToObj(results::get).toList();
   }
 

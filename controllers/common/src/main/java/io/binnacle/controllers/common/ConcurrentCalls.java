@@ -1,6 +1,5 @@
 package io.binnacle.controllers.common;
 
-import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -46,19 +45,14 @@ public final class ConcurrentCalls {
     List<T> indexed = List.copyOf(items);
     AtomicInteger succeeded = new AtomicInteger();
     AtomicReference<@Nullable SpiException> failure = new AtomicReference<>();
-    RequestMemory memory = RequestMemory.current();
     ParallelLoop.run(
         "controller-call",
         indexed.size(),
         MAX_THREADS,
         index -> {
           try {
-            var _ =
-                memory.during(
-                    () -> {
-                      call.run(indexed.get(index));
-                      return succeeded.incrementAndGet();
-                    });
+            call.run(indexed.get(index));
+            succeeded.incrementAndGet();
           } catch (SpiException e) {
             failure.compareAndSet(null, e);
           } catch (RuntimeException | LinkageError defect) {

@@ -60,6 +60,11 @@ public final class RequestMemory implements AutoCloseable {
     return ScopedValue.where(CURRENT, this).call(work);
   }
 
+  /// Returns work for which this is the [#current] memory, on whichever thread it runs.
+  public Runnable bind(Runnable work) {
+    return () -> ScopedValue.where(CURRENT, this).run(work);
+  }
+
   /// Returns the most that this request can get.
   public long limit() {
     return budget.largestReservation();
