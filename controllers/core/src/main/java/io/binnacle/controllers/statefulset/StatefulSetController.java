@@ -83,14 +83,8 @@ public final class StatefulSetController implements TypedController {
         pacer.ofOwned(refManager.trigger(StatefulSetController::selectorOf)),
         history.trigger(StatefulSetController::selectorOf),
         // A new pod may wait until another pod with its name, or an old claim, is gone.
-        Triggers.onChange(
-            Pod.TYPE,
-            (before, after) ->
-                after.isPresent() ? List.of() : before.map(this::blockedBy).orElse(List.of())),
-        Triggers.onChange(
-            PersistentVolumeClaim.TYPE,
-            (before, after) ->
-                after.isPresent() ? List.of() : before.map(this::usersOf).orElse(List.of())));
+        Triggers.onDelete(Pod.TYPE, this::blockedBy),
+        Triggers.onDelete(PersistentVolumeClaim.TYPE, this::usersOf));
   }
 
   private List<ObjectKey> blockedBy(Pod pod) {

@@ -43,4 +43,12 @@ public final class Triggers {
         type.resource(),
         (before, after) -> keys.apply(before.map(type::view), after.map(type::view)));
   }
+
+  /// Reconciles what `keys` returns for the last state of an object that is gone.
+  public static <T extends ResourceObject<T>> ChangeTrigger onDelete(
+      ResourceType<T> type, Function<T, Collection<ObjectKey>> keys) {
+    return onChange(
+        type,
+        (before, after) -> after.isPresent() ? List.of() : before.map(keys).orElse(List.of()));
+  }
 }
