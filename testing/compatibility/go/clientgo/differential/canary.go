@@ -27,6 +27,9 @@ func startCanary(box *sandbox) *canary {
 	c := &canary{box: box}
 	go func() {
 		for pod := c.awaitPod(""); ; time.Sleep(pollPeriod) {
+			if c.isAlone() {
+				continue
+			}
 			start := time.Now()
 			box.send(http.MethodDelete, box.path(pod), nil)
 			pod = c.awaitPod(pod.name)
@@ -34,6 +37,16 @@ func startCanary(box *sandbox) *canary {
 		}
 	}()
 	return c
+}
+
+// isAlone reports whether no scenario uses the cluster, which then should take no CPU time from the others.
+func (c *canary) isAlone() bool {
+	for _, box := range c.box.cluster.sandboxes.Range {
+		if box != c.box {
+			return false
+		}
+	}
+	return true
 }
 
 func (c *canary) awaitPod(deleted string) reference {

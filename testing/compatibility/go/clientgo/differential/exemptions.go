@@ -161,14 +161,13 @@ func isGenerationOfEvictedDaemonPod(o outcome, d difference) bool {
 }
 
 // isWaitEventOfNewClaim: if a pod already waits for a new PVC, the binder races with the scheduler. Neither binder reports
-// the wait if the scheduler has selected a node or a volume before its first pass.
+// the wait if the scheduler has selected a node before its first pass.
 func isWaitEventOfNewClaim(o outcome, d difference) bool {
-	isPlaced := func(claim canonicalObject) bool {
-		return get[string](claim.actual, "metadata", "annotations", "volume.kubernetes.io/selected-node") != "" ||
-			get[string](claim.actual, "spec", "volumeName") != ""
+	hasSelectedNode := func(claim canonicalObject) bool {
+		return get[string](claim.actual, "metadata", "annotations", "volume.kubernetes.io/selected-node") != ""
 	}
 	return d.isEvent("PersistentVolumeClaim", "WaitForPodScheduled") && d.subject == absent &&
-		!slices.ContainsFunc(o.previous.objects, d.isAbout) && o.subject.has(d.kind, d.name, isPlaced)
+		!slices.ContainsFunc(o.previous.objects, d.isAbout) && o.subject.has(d.kind, d.name, hasSelectedNode)
 }
 
 // aggregation is removed from the messages of Events, because it depends on how many similar ones came before.

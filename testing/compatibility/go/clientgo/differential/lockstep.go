@@ -22,21 +22,29 @@ const (
 	endlessWrites = "endless writes"
 )
 
-// pair is the two clusters.
-type pair struct {
+// testbed is the clusters.
+type testbed struct {
 	subject, reference *cluster
+	pausable           *pausable
 	runs, comparisons  atomic.Int64
 }
 
-func connectPair(subjectKubeconfig, referenceKubeconfig string) *pair {
-	p := &pair{subject: connect(subjectKubeconfig), reference: connect(referenceKubeconfig)}
-	namespace := p.newNamespace()
-	p.subject.canary, p.reference.canary = startCanary(newSandbox(p.subject, namespace)), startCanary(newSandbox(p.reference, namespace))
-	return p
+func newTestbed(subject, reference *cluster, pausable *pausable) *testbed {
+	t := &testbed{subject: subject, reference: reference, pausable: pausable}
+	for _, c := range t.all() {
+		c.canary = startCanary(newSandbox(c, t.newNamespace()))
+	}
+	return t
 }
 
-func (p *pair) close() {
-	both(p.subject.canary.box.close, p.reference.canary.box.close)
+func (t *testbed) all() []*cluster {
+	return []*cluster{t.subject, t.reference, t.pausable.cluster}
+}
+
+func (t *testbed) close() {
+	for _, c := range t.all() {
+		c.canary.box.close()
+	}
 }
 
 // subject is what Kubernetes is compared with: a sandbox in Binnacle, or the recording of one.
@@ -48,34 +56,55 @@ type subject interface {
 	resync() bool
 }
 
-// run takes both clusters through a scenario.
-func (p *pair) run(s scenario) outcome {
-	namespace := p.newNamespace()
-	ours, theirs := newSandbox(p.subject, namespace), newSandbox(p.reference, namespace)
+// run takes Binnacle and Kubernetes through a scenario.
+func (t *testbed) run(s scenario) outcome {
+	namespace := t.newNamespace()
+	ours, theirs := newSandbox(t.subject, namespace), newSandbox(t.reference, namespace)
 	defer both(ours.close, theirs.close)
-	l := &lockstep{ours: ours, theirs: theirs}
+	l := &lockstep{ours: ours, theirs: theirs, perform: atOnce}
 	l.run(s)
-	p.comparisons.Add(int64(len(l.history)))
+	t.comparisons.Add(int64(len(l.history)))
 	return l.outcome
 }
 
 // replay takes only Kubernetes through a scenario again, and compares it with what Binnacle did in an earlier run.
-func (p *pair) replay(s scenario, earlier outcome) outcome {
-	theirs := newSandbox(p.reference, p.newNamespace())
+func (t *testbed) replay(s scenario, earlier outcome) outcome {
+	return t.replayOn(t.reference, s, earlier, atOnce)
+}
+
+// replayWithPauses is a replay whose controllers are late for the action after which the earlier run differed.
+func (t *testbed) replayWithPauses(s scenario, earlier outcome) outcome {
+	remaining := len(earlier.history)
+	return t.replayOn(t.pausable.cluster, s, earlier, func(act action) int {
+		if remaining--; remaining > 0 {
+			return act()
+		}
+		return t.pausable.withPauses(act)
+	})
+}
+
+func (t *testbed) replayOn(c *cluster, s scenario, earlier outcome, perform func(action) int) outcome {
+	theirs := newSandbox(c, t.newNamespace())
 	defer theirs.close()
-	l := &lockstep{ours: &recording{remaining: earlier.history}, theirs: theirs}
+	l := &lockstep{ours: &recording{remaining: earlier.history}, theirs: theirs, perform: perform}
 	l.run(s.upTo(earlier.step))
 	return l.outcome
 }
 
-func (p *pair) newNamespace() string {
-	return fmt.Sprintf("run%d%06dx", os.Getpid(), p.runs.Add(1))
+func atOnce(act action) int {
+	return act()
+}
+
+func (t *testbed) newNamespace() string {
+	return fmt.Sprintf("run%d%06dx", os.Getpid(), t.runs.Add(1))
 }
 
 // lockstep is one run. It does one action at a time, and compares the clusters after each.
 type lockstep struct {
 	ours   subject
 	theirs *sandbox
+	// perform does each action of Kubernetes.
+	perform func(action) int
 	outcome
 }
 
@@ -86,7 +115,7 @@ func (l *lockstep) run(s scenario) {
 		for j := range min(len(ours), len(theirs)) {
 			l.step, l.cause, l.previous = i, raw, l.reference
 			var ourStatus, theirStatus int
-			both(func() { ourStatus = ours[j]() }, func() { theirStatus = theirs[j]() })
+			both(func() { ourStatus = ours[j]() }, func() { theirStatus = l.perform(theirs[j]) })
 			l.settleWithResync(cmp.Or(time.Duration(current.Quiet)*time.Second, s.Quiet))
 			// Whether a deletion returns 200 or 202 depends on how soon a controller removes a finalizer.
 			if ourStatus/100 != theirStatus/100 {

@@ -18,6 +18,8 @@ import (
 var (
 	subjectFile   = flag.String("subject", "", "kubeconfig of the cluster with Binnacle's controllers")
 	referenceFile = flag.String("reference", "", "kubeconfig of the cluster with Kubernetes' controllers")
+	pausableFile  = flag.String("pausable", "", "kubeconfig of the cluster with a process for each of Kubernetes' controllers")
+	processIDs    = flag.String("processes", "", "IDs of those processes, separated by commas")
 	firstSeed     = flag.Uint64("seed", 1, "seed of the first scenario; the next ones count up from it")
 	count         = flag.Uint64("count", 100, "number of seeds")
 	duration      = flag.Duration("duration", 24*time.Hour, "time after which no more scenarios start and shrinking stops")
@@ -35,7 +37,7 @@ func main() {
 		ignored := must(regexp.Compile(*ignore))
 		exemptions = append(exemptions, func(_ outcome, d difference) bool { return ignored.MatchString(d.String()) })
 	}
-	clusters := connectPair(*subjectFile, *referenceFile)
+	clusters := newTestbed(connect(*subjectFile), connect(*referenceFile), connectPausable(*pausableFile, *processIDs))
 	results := &report{deadline: time.Now().Add(*duration), verdicts: map[verdict]int{}, shown: map[string]bool{}}
 	grammars := loadGrammars(regexp.MustCompile("^(" + *only + ")$"))
 	if *replay != "" {
@@ -55,7 +57,7 @@ func main() {
 	}
 }
 
-func runRandom(clusters *pair, grammars []grammar, results *report) {
+func runRandom(clusters *testbed, grammars []grammar, results *report) {
 	seeds := make(chan uint64)
 	var workers sync.WaitGroup
 	for range *parallel {
@@ -81,9 +83,11 @@ type report struct {
 	shown    map[string]bool
 }
 
-func (r *report) add(clusters *pair, name string, s scenario) {
+func (r *report) add(clusters *testbed, name string, s scenario) {
 	first := clusters.run(s)
-	v := judge(first, func() outcome { return clusters.replay(s, first) })
+	v := judge(first,
+		func() outcome { return clusters.replay(s, first) },
+		func() outcome { return clusters.replayWithPauses(s, first) })
 	text := fmt.Sprintf("%s: %s\n", v, name)
 	switch v {
 	case same:
@@ -110,7 +114,7 @@ func (r *report) record(v verdict, text string) {
 }
 
 // investigate can take many minutes, so it comes after the verdict, which a stopped run would otherwise lose.
-func (r *report) investigate(clusters *pair, name string, s scenario, signature string) {
+func (r *report) investigate(clusters *testbed, name string, s scenario, signature string) {
 	if clusters.run(s).signature() != signature {
 		fmt.Printf("second run of %s: another result, so look for a race\n", name)
 	} else if *shrinking && time.Now().Before(r.deadline) && r.isNew(signature) {

@@ -16,22 +16,23 @@ const (
 	exempt           verdict = "exempt"
 	tie              verdict = "tie"
 	kubernetesVaries verdict = "Kubernetes varies"
+	variesWithPauses verdict = "Kubernetes varies with pauses"
 	different        verdict = "DIFFERENT"
 )
 
 // budgets are the percentages of the scenarios of all grammars that may have a verdict. A change that makes a known
 // difference common is a fault too.
-var budgets = map[verdict]int{same: 100, exempt: 2, tie: 4, kubernetesVaries: 4, different: 0}
+var budgets = map[verdict]float64{same: 100, exempt: 2, tie: 4, kubernetesVaries: 4, variesWithPauses: 0.25, different: 0}
 
 // allowance is added to each budget that is not zero, so that chance does not fail a short run.
 const allowance = 3
 
-// Kubernetes gets replayRounds times replaysAtOnce chances to have Binnacle's result.
+// Kubernetes gets replayRounds times replaysAtOnce chances to have Binnacle's result, and as many with pauses.
 const replayRounds, replaysAtOnce = 5, 4
 
 // judge returns the verdict for a run. If nothing explains a difference, Kubernetes must reproduce Binnacle's result in
 // a replay. Binnacle gets no second run, so a race in Binnacle fails the test the first time it shows.
-func judge(first outcome, replay func() outcome) verdict {
+func judge(first outcome, replay, replayWithPauses func() outcome) verdict {
 	switch {
 	case len(first.differences) == 0 && len(first.exempted) == 0:
 		return same
@@ -41,7 +42,16 @@ func judge(first outcome, replay func() outcome) verdict {
 		return tie
 	case first.differences[0].subject == endlessWrites:
 		return different
+	case reproduces(replay, first):
+		return kubernetesVaries
+	case reproduces(replayWithPauses, first):
+		return variesWithPauses
+	default:
+		return different
 	}
+}
+
+func reproduces(replay func() outcome, first outcome) bool {
 	var isReproduced atomic.Bool
 	for range replayRounds {
 		var replays sync.WaitGroup
@@ -53,10 +63,10 @@ func judge(first outcome, replay func() outcome) verdict {
 			})
 		}
 		if replays.Wait(); isReproduced.Load() {
-			return kubernetesVaries
+			return true
 		}
 	}
-	return different
+	return false
 }
 
 // overBudget returns a message for each verdict that too many scenarios have. A run of only some grammars may have all
@@ -70,7 +80,7 @@ func overBudget(counts map[verdict]int, factor float64) []string {
 	for _, v := range slices.Sorted(maps.Keys(counts)) {
 		limit := 0
 		if budgets[v] > 0 {
-			limit = int(float64(total*budgets[v])*factor/100) + allowance
+			limit = int(float64(total)*budgets[v]*factor/100) + allowance
 		}
 		if counts[v] > limit {
 			messages = append(messages, fmt.Sprintf("%d of %d scenarios are %q, but the budget is %d", counts[v], total, v, limit))

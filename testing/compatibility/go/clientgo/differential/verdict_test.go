@@ -148,7 +148,6 @@ const (
 	deletedSet  = `{kind: StatefulSet, metadata: {name: web, deletionTimestamp: now}}`
 	rollingSet  = `{kind: DaemonSet, metadata: {name: web}, status: {updatedNumberScheduled: 1, desiredNumberScheduled: 2}}`
 	placedClaim = `{kind: PersistentVolumeClaim, metadata: {name: data, annotations: {volume.kubernetes.io/selected-node: a}}}`
-	boundClaim  = `{kind: PersistentVolumeClaim, metadata: {name: data}, spec: {volumeName: one}}`
 	deployment  = `{kind: Deployment, metadata: {name: web}, spec: {replicas: 4, strategy: {rollingUpdate: {maxSurge: 50%}}}}`
 )
 
@@ -284,11 +283,6 @@ var examples = []example{
 		},
 	},
 	{
-		isWaitEventOfNewClaim,
-		scene{subject: list(boundClaim), reference: list(boundClaim, "PersistentVolumeClaim data WaitForPodScheduled waiting")},
-		nearMisses{"no volume is selected": replace("volumeName", "storageClassName")},
-	},
-	{
 		isOrderOfDaemonSetRollout,
 		scene{
 			subject:   list(rollingSet, daemonPod("a", "new"), daemonPod("b", "old")),
@@ -412,15 +406,22 @@ func TestVerdicts(t *testing.T) {
 		"Kubernetes always has the same result": {after(3, fault), after(3, fault), different},
 		"Binnacle never stops writing":          {after(3, difference{subject: endlessWrites}), after(3), different},
 	} {
+		unchanged := func() outcome { return c.first }
 		var replays atomic.Int32
-		got := judge(c.first, func() outcome {
-			if replays.Add(1) == replayRounds*replaysAtOnce {
+		varying := func() outcome {
+			if replays.Add(1)%(replayRounds*replaysAtOnce) == 0 {
 				return c.lastReplay
 			}
 			return c.first
-		})
-		if got != c.want {
+		}
+		if got := judge(c.first, varying, unchanged); got != c.want {
 			t.Errorf("%s: the verdict is %q, not %q", name, got, c.want)
+		}
+		if c.want == kubernetesVaries {
+			c.want = variesWithPauses
+		}
+		if got := judge(c.first, unchanged, varying); got != c.want {
+			t.Errorf("%s, with pauses: the verdict is %q, not %q", name, got, c.want)
 		}
 	}
 }

@@ -11,8 +11,10 @@ import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,9 +27,8 @@ class DifferentialIT {
   private static final int SCENARIOS = 2000;
   private static final Duration ENDS_WITHIN = Duration.ofHours(2);
 
-  private static final String CONTROLLERS =
-      String.join(
-          ",",
+  private static final List<String> CONTROLLERS =
+      List.of(
           "daemonset-controller",
           "deployment-controller",
           "disruption-controller",
@@ -46,6 +47,8 @@ class DifferentialIT {
           "statefulset-controller",
           "taint-eviction-controller");
 
+  private static final String ALL_CONTROLLERS = String.join(",", CONTROLLERS);
+
   /// The nodes of the scenarios send no heartbeats.
   private static final String GRACE_PERIOD = "24h";
 
@@ -53,19 +56,32 @@ class DifferentialIT {
       ModulePaths.GO_SOURCES.resolve("clientgo/differential/scheduler.yaml").toAbsolutePath();
 
   @TempDir Path folder;
+  private final List<UpstreamComponent> components = new ArrayList<>();
+
+  @AfterEach
+  void stopComponents() {
+    components.forEach(UpstreamComponent::close);
+  }
 
   @Test
   void randomScenariosEndAsInKubernetes() throws Exception {
     TestRun run = TestRun.current();
     try (Served subject = subject();
         Served reference = server("reference");
-        UpstreamComponent manager = manager(reference);
-        UpstreamComponent scheduler = scheduler(reference)) {
+        Served pausable = server("pausable")) {
+      startManager(reference, ALL_CONTROLLERS);
+      startScheduler(reference);
+      List<String> processIds = new ArrayList<>(List.of(startScheduler(pausable)));
+      for (String controller : CONTROLLERS) {
+        processIds.add(startManager(pausable, controller));
+      }
       List<String> command =
           List.of(
               GoProgram.DIFFERENTIAL.path().toString(),
               "-subject=" + subject.kubeconfig(),
               "-reference=" + reference.kubeconfig(),
+              "-pausable=" + pausable.kubeconfig(),
+              "-processes=" + String.join(",", processIds),
               "-seed=" + run.seed(DifferentialIT.class),
               "-count=" + SCENARIOS,
               "-duration=" + run.duration(ENDS_WITHIN, ENDS_WITHIN).toSeconds() + "s",
@@ -74,8 +90,9 @@ class DifferentialIT {
       System.out.print(result.out());
 
       assertThat(result.status()).as("see the report above; %s", result.err()).isZero();
-      assertThat(manager.complaints()).isEmpty();
-      assertThat(scheduler.complaints()).isEmpty();
+      for (UpstreamComponent component : components) {
+        assertThat(component.complaints()).isEmpty();
+      }
     }
   }
 
@@ -102,19 +119,18 @@ class DifferentialIT {
             """
                 .formatted(SCHEDULER_CONFIGURATION, GRACE_PERIOD, GRACE_PERIOD));
     return server(
-        "subject", "--config=" + configuration, "--controllers=" + CONTROLLERS, "--scheduler");
+        "subject", "--config=" + configuration, "--controllers=" + ALL_CONTROLLERS, "--scheduler");
   }
 
   private Served server(String name, String... flags) throws Exception {
     return Arrangement.alone("memory").start(Files.createDirectory(folder.resolve(name)), flags);
   }
 
-  private UpstreamComponent manager(Served server) throws Exception {
-    return UpstreamComponent.start(
+  private String startManager(Served server, String controllers) throws Exception {
+    return start(
         GoProgram.CONTROLLER_MANAGER,
         server,
-        folder.resolve("controllers.txt"),
-        "--controllers=" + CONTROLLERS,
+        "--controllers=" + controllers,
         "--leader-elect=false",
         "--kube-api-qps=5000",
         "--kube-api-burst=5000",
@@ -123,17 +139,23 @@ class DifferentialIT {
         "--pvclaimbinder-sync-period=3s");
   }
 
-  private UpstreamComponent scheduler(Served server) throws Exception {
+  private String startScheduler(Served server) throws Exception {
     Path configuration =
         Files.writeString(
-            folder.resolve("scheduler.yaml"),
+            Files.createTempFile(folder, "scheduler", ".yaml"),
             Files.readString(SCHEDULER_CONFIGURATION)
                 + """
                 clientConnection: {kubeconfig: %s, qps: 5000, burst: 5000}
                 leaderElection: {leaderElect: false}
                 """
                     .formatted(server.kubeconfig()));
-    return UpstreamComponent.start(
-        GoProgram.SCHEDULER, server, folder.resolve("scheduler.txt"), "--config=" + configuration);
+    return start(GoProgram.SCHEDULER, server, "--config=" + configuration);
+  }
+
+  /// Returns the ID of the process.
+  private String start(GoProgram program, Served server, String... flags) throws Exception {
+    Path log = Files.createTempFile(folder, "component", ".txt");
+    components.add(UpstreamComponent.start(program, server, log, flags));
+    return Long.toString(components.getLast().process().pid());
   }
 }
