@@ -226,7 +226,8 @@ public final class ProtobufReader {
 
   /// Returns the value of a map entry whose encoding omits the value because it is zero.
   private static Value omittedValue(Schema schema) {
-    return schema instanceof ScalarSchema(ScalarType type) && type == ScalarType.STRING
+    return schema instanceof ScalarSchema(ScalarType type)
+            && (type == ScalarType.STRING || type == ScalarType.BYTES)
         ? new TextValue("")
         : NullValue.NULL;
   }

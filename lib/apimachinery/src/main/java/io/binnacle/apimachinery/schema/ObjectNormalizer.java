@@ -249,7 +249,7 @@ public final class ObjectNormalizer {
       path.addLast(new MapKey(key));
       values[i] =
           member == NullValue.NULL
-              ? zeroEntry(schema)
+              ? zero(schema.value())
               : normalizeValue(
                   member, schema.value(), owner, Subtrees.memberCounterpart(object, i, known));
       path.removeLast();
@@ -268,14 +268,6 @@ public final class ObjectNormalizer {
     ObjectValue.Builder result = ObjectValue.builder(members.size());
     members.forEach(result::append);
     return result.build();
-  }
-
-  /// Returns the zero value of a map entry. Upstream's store turns a null entry of type `[]byte`
-  /// into an empty one.
-  private Value zeroEntry(MapSchema schema) throws IllTypedException {
-    return schema.value() instanceof ScalarSchema(ScalarType type) && type == ScalarType.BYTES
-        ? new TextValue("")
-        : zero(schema.value());
   }
 
   private Value normalizeScalar(Value input, ScalarType type, StructSchema owner)

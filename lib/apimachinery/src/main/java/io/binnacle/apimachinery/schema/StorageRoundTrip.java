@@ -16,14 +16,13 @@ import java.util.Set;
 
 /// Converts objects to the form in which they come back from upstream's store. Built-in kinds are
 /// stored there as protobuf, which has no empty lists and maps: where Go always writes the field,
-/// an empty one comes back as null. Thread-safe.
+/// an empty one comes back as null. Null in a map of bytes comes back empty. Thread-safe.
 public final class StorageRoundTrip {
   /// The groups whose kinds upstream stores as JSON, which keeps empty lists.
   private static final Set<String> AS_JSON =
       Set.of("apiextensions.k8s.io", "apiregistration.k8s.io");
 
-  /// The fields of each struct that come back as null if they are empty, or that contain such
-  /// fields.
+  /// The fields of each struct that may come back changed, or that contain such fields.
   private final Map<StructSchema, List<Field>> affectedFields = new HashMap<>();
 
   private final StructSchema schema;
@@ -65,11 +64,16 @@ public final class StorageRoundTrip {
       Optional<StructSchema> inner = structIn(field.schema());
       inner.ifPresent(this::findAffectedFields);
       if (field.keepsEmptyCollection()
+          || (field.schema() instanceof MapSchema map && isBytes(map.value()))
           || inner.filter(s -> !affectedFields(s).isEmpty()).isPresent()) {
         fields.add(field);
       }
     }
     affectedFields.put(struct, List.copyOf(fields));
+  }
+
+  private static boolean isBytes(Schema schema) {
+    return schema instanceof ScalarSchema(ScalarType type) && type == ScalarType.BYTES;
   }
 
   private List<Field> affectedFields(StructSchema struct) {
@@ -138,7 +142,12 @@ public final class StorageRoundTrip {
     ObjectRewriter converted = new ObjectRewriter(entries);
     for (int i = 0; i < entries.size(); i++) {
       Value counterpart = Subtrees.memberCounterpart(entries, i, known);
-      converted.append(entries.nameAt(i), convertValue(entries.valueAt(i), element, counterpart));
+      Value entry = entries.valueAt(i);
+      converted.append(
+          entries.nameAt(i),
+          entry == NullValue.NULL && isBytes(element)
+              ? Value.of("")
+              : convertValue(entry, element, counterpart));
     }
     return converted.build();
   }

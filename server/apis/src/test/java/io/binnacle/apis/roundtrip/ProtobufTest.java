@@ -122,6 +122,14 @@ class ProtobufTest {
         .isEqualTo(ProtobufWriter.message(data, secret));
   }
 
+  /// Unlike null in JSON, such an entry does not change an immutable Secret.
+  @Test
+  void nilBytesOfAGoClientAreReadAsEmpty() throws Exception {
+    byte[] entryWithoutValue = enveloped("v1", "Secret", HexFormat.of().parseHex("12030a0161"));
+
+    assertThat(read(entryWithoutValue, kind("secrets").schema()).text("data", "a")).contains("");
+  }
+
   @Test
   void bigAndNegativeNumbersAreKept() throws Exception {
     ResourceDefinition pods = kind("pods");

@@ -28,11 +28,13 @@ class StorageRoundTripTest {
             + " {'rules':[{'verbs':['get']}]}",
         "deployments.apps | {'spec':{'template':{'spec':{'containers':[]}}}} |"
             + " {'spec':{'template':{'spec':{'containers':null}}}}",
+        "secrets | {'data':{'a':null,'b':'YQ=='}} | {'data':{'a':'','b':'YQ=='}}",
+        "configmaps | {'binaryData':{'a':null}} | {'binaryData':{'a':''}}",
         "controllerrevisions.apps | {'data':{'containers':[]}} | {'data':{'containers':[]}}",
         "customresourcedefinitions.apiextensions.k8s.io | {'spec':{'versions':[]}} |"
             + " {'spec':{'versions':[]}}",
       })
-  void anEmptyListThatIsAlwaysWrittenBecomesNull(String resource, String sent, String kept) {
+  void emptyValuesComeBackAsFromProtobuf(String resource, String sent, String kept) {
     ResourceDefinition definition =
         BuiltInApis.catalog().all().stream()
             .filter(one -> one.address().qualifiedResource().equals(resource))

@@ -48,18 +48,6 @@ enum KnownDifference {
     }
   },
 
-  /// Likewise, null in the data of a Secret or ConfigMap becomes an empty value before admission.
-  NORMALIZED_DATA {
-    @Override
-    boolean explains(Difference difference, Sequence sequence) {
-      return difference
-              .signature()
-              .matches("(reviews.request.object|audit.requestObject).(data|binaryData)..+")
-          && difference.binnacle().equals("\"\"")
-          && difference.kubernetes().equals("null");
-    }
-  },
-
   /// Binnacle does not set this default of a device's taint between two mutating webhooks.
   TAINT_TIME {
     @Override

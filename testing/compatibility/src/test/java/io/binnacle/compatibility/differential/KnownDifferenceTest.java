@@ -53,14 +53,6 @@ class KnownDifferenceTest {
   }
 
   @Test
-  void nullDataMayBeEmptyOnlyBeforeItIsStored() {
-    assertThat(
-            explain(new Difference("reviews.0.request.object.data.a", "\"\"", "null"), "secrets"))
-        .contains(KnownDifference.NORMALIZED_DATA);
-    assertThat(explain(new Difference("stored.data.a", "\"\"", "null"), "secrets")).isEmpty();
-  }
-
-  @Test
   void timeOfATaintMayBeMissingOnlyAfterAnotherWebhook() {
     String time = ".request.object.spec.devices.0.taints.0.timeAdded";
 
