@@ -27,6 +27,7 @@ class DifferentialIT {
   private static final int SCENARIOS = 2000;
   private static final Duration ENDS_WITHIN = Duration.ofHours(2);
 
+  /// On the cluster whose controllers are paused, each item has a process of its own.
   private static final List<String> CONTROLLERS =
       List.of(
           "daemonset-controller",
@@ -38,14 +39,14 @@ class DifferentialIT {
           "ephemeral-volume-controller",
           "garbage-collector-controller",
           "job-controller",
-          "node-lifecycle-controller",
           "persistentvolume-binder-controller",
           "persistentvolume-protection-controller",
           "persistentvolumeclaim-protection-controller",
           "replicaset-controller",
           "replicationcontroller-controller",
           "statefulset-controller",
-          "taint-eviction-controller");
+          // The first uses an index that only the second creates.
+          "taint-eviction-controller,node-lifecycle-controller");
 
   private static final String ALL_CONTROLLERS = String.join(",", CONTROLLERS);
 

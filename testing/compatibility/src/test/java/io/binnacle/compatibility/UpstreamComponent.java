@@ -9,9 +9,15 @@ import java.util.List;
 
 /// A running kube-controller-manager or kube-scheduler.
 record UpstreamComponent(Process process, Path log) implements AutoCloseable {
-  /// What a controller logs if it cannot watch or decode what it needs.
+  /// What a controller logs if it cannot watch, decode or look up what it needs.
   private static final List<String> LOST =
-      List.of("reflector.go", "Failed to watch", "unable to decode", "is not synced", "panic");
+      List.of(
+          "reflector.go",
+          "Failed to watch",
+          "unable to decode",
+          "is not synced",
+          "Index with name",
+          "panic");
 
   static UpstreamComponent start(GoProgram program, Served server, Path log, String... flags)
       throws Exception {
