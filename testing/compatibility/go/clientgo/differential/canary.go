@@ -15,7 +15,8 @@ type canary struct {
 }
 
 // startCanary deletes the pod of a ReplicaSet again and again. Each time, it waits until the controller has replaced the
-// pod and the scheduler has found no node for it.
+// pod and the scheduler has reported that no node fits, in a condition and an Event. Every six minutes, kube-scheduler
+// holds back new Events until it has rewritten all repeated ones, one by one.
 func startCanary(box *sandbox) *canary {
 	labels := object{"app": "canary"}
 	template := object{
@@ -62,7 +63,7 @@ func (c *canary) otherPod(deleted string) (reference, bool) {
 	c.box.lock.Lock()
 	defer c.box.lock.Unlock()
 	for key, o := range c.box.objects {
-		if key.kind == "Pod" && key.name != deleted && get[any](o, "status", "conditions") != nil {
+		if key.kind == "Pod" && key.name != deleted && get[any](o, "status", "conditions") != nil && c.box.unschedulable[key.name] {
 			return key, true
 		}
 	}

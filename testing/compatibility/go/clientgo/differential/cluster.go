@@ -57,7 +57,8 @@ func (c *cluster) watch(kindName, version string) string {
 		metadata := child(event.Object, "metadata")
 		version = get[string](metadata, "resourceVersion")
 		run := runName.FindString(get[string](metadata, "namespace") + get[string](metadata, "name"))
-		if box, ok := c.sandboxes.Load(run); ok && dropNoise(kindName, event.Object) {
+		if box, ok := c.sandboxes.Load(run); ok {
+			dropNoise(event.Object)
 			box.(*sandbox).observe(kindName, event.Object, event.Type == "DELETED")
 		}
 	}

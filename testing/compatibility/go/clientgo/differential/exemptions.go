@@ -173,9 +173,9 @@ func isWaitEventOfNewClaim(o outcome, d difference) bool {
 // aggregation is removed from the messages of Events, because it depends on how many similar ones came before.
 var aggregation = regexp.MustCompile(`^\(combined from similar events\): `)
 
-// dropNoise removes what other scenarios change in an object, and reports whether anything is left to compare. The
-// message about an unschedulable pod counts the nodes of all scenarios, so it would keep a sandbox from settling.
-func dropNoise(kindName string, o object) bool {
+// dropNoise removes what other scenarios change in an object. The message about an unschedulable pod counts the nodes of
+// all scenarios, so it would keep a sandbox from settling.
+func dropNoise(o object) {
 	delete(child(o, "metadata"), "resourceVersion")
 	delete(child(o, "metadata"), "managedFields")
 	for _, item := range get[[]any](o, "status", "conditions") {
@@ -183,5 +183,4 @@ func dropNoise(kindName string, o object) bool {
 			delete(condition, "message")
 		}
 	}
-	return kindName != "Event" || o["reason"] != "FailedScheduling"
 }

@@ -18,7 +18,9 @@ type sandbox struct {
 
 	lock    sync.Mutex
 	objects map[reference]object
-	// events has every Event ever seen, without its count and times.
+	// unschedulable has the pods with a FailedScheduling Event, which is not compared: see dropNoise.
+	unschedulable map[string]bool
+	// events has every other Event ever seen, without its count and times.
 	events     map[event]bool
 	aliases    aliases
 	lastChange time.Time
@@ -30,7 +32,7 @@ type event struct{ Kind, Name, Type, Reason, Message, Component string }
 
 func newSandbox(c *cluster, namespace string) *sandbox {
 	box := &sandbox{
-		cluster: c, namespace: namespace,
+		cluster: c, namespace: namespace, unschedulable: map[string]bool{},
 		objects: map[reference]object{}, events: map[event]bool{}, aliases: aliases{namespace: placeholder},
 	}
 	c.sandboxes.Store(namespace, box)
@@ -46,6 +48,9 @@ func (b *sandbox) observe(kindName string, o object, deleted bool) {
 	defer b.lock.Unlock()
 	key := reference{kindName, get[string](o, "metadata", "name")}
 	switch {
+	case kindName == "Event" && o["reason"] == "FailedScheduling":
+		b.unschedulable[eventOf(o).Name] = true
+		return
 	case kindName == "Event":
 		e := eventOf(o)
 		if b.events[e] {
