@@ -439,8 +439,8 @@ func TestARecordingHoldsOnlyItsLastResult(t *testing.T) {
 
 func TestEachVerdictHasABudget(t *testing.T) {
 	const total = 1000
-	for _, v := range []verdict{exempt, tie, kubernetesVaries} {
-		limit := total*budgets[v]/100 + allowance
+	for _, v := range []verdict{exempt, tie, kubernetesVaries, variesWithPauses} {
+		limit := int(total*budgets[v]/100) + allowance
 		if messages := overBudget(map[verdict]int{same: total - limit, v: limit}, 1); len(messages) > 0 {
 			t.Errorf("within the budget: %v", messages)
 		}
