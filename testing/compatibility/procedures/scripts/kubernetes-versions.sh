@@ -22,7 +22,8 @@ printed 'HPAScaleToZero'
 
 run 'api/all=false' 'dev=dev --data-dir DATA'
 quietly kubectl get customresourcedefinitions,namespaces
-refuses 'have a resource type "deployments"' kubectl get deployments
+# The usual cache has the discovery documents of the earlier servers at this address.
+refuses 'have a resource type "deployments"' kubectl get deployments --cache-dir empty-cache
 stop
 
 refuses 'CBORServingAndStorage' binnacle config check --data-dir DATA --feature-gates CBORServingAndStorage=true
