@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.StorageRoundTrip;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.golden.FactTables;
@@ -35,6 +36,7 @@ class WrittenValuesTest {
         GroupVersionKind.of(
             field.text("apiVersion").orElseThrow(), field.text("kind").orElseThrow());
     StructSchema schema = BuiltInApis.catalog().ofKind(kind).orElseThrow().schema();
+    StorageRoundTrip storage = new StorageRoundTrip(kind.group(), schema);
     String[] path = field.text("at").orElseThrow().split("/", -1);
     List<DynamicTest> tests = new ArrayList<>();
     ObjectValue kept = table.object("kept").orElse(ObjectValue.empty());
@@ -45,7 +47,7 @@ class WrittenValuesTest {
               sent + " is kept as " + wanted,
               () -> {
                 ObjectValue object =
-                    ObjectNormalizer.normalize(holding(sent, path), schema).object();
+                    storage.of(ObjectNormalizer.normalize(holding(sent, path), schema).object());
                 assertThat(text(object.at(path).orElseThrow())).isEqualTo(wanted);
                 assertThat(ObjectNormalizer.normalize(object, schema).object()).isEqualTo(object);
               }));
