@@ -57,7 +57,7 @@ stop
 
 # kubectl stands in for the kubelet.
 quietly binnacle dev --data-dir DATA --authorization-mode Node,RBAC --nodes 0
-run 'kubeconfig create' NAME=far
+run 'output kubelet.kubeconfig' NAME=far
 quietly env KUBECONFIG=kubelet.kubeconfig kubectl get node far
 refuses 'Forbidden' env KUBECONFIG=kubelet.kubeconfig kubectl get secrets
 stop
