@@ -10,6 +10,7 @@ import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ class LocalClustersIT {
   void writeFiles() throws IOException {
     project = Files.createDirectory(home.resolve("my project"));
     kubeconfig = Files.writeString(home.resolve("kubeconfig"), OTHERS);
+    Files.setPosixFilePermissions(kubeconfig, PosixFilePermissions.fromString("rw-------"));
   }
 
   @AfterEach
