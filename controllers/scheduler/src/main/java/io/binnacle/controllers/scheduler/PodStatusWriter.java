@@ -29,7 +29,8 @@ record PodStatusWriter(Clock clock) {
   private static final String NOMINATED_NODE = "nominatedNodeName";
 
   /// Sets the condition `PodScheduled` to `False`. Does nothing if the status is the same already,
-  /// or if the pod has a node by now: another worker may have retried and bound it.
+  /// or if the pod has a node by now: another worker may have retried and bound it. For the same
+  /// reason, a node that was nominated after `pod` was read is not cleared.
   ///
   /// @param reason `Unschedulable` or `SchedulerError`
   /// @param nominatedNode the nominated node; empty for none
@@ -39,7 +40,9 @@ record PodStatusWriter(Clock clock) {
     var condition = Conditions.of(SCHEDULED, false, reason, message);
     Optional<PodInfo> pending = Optional.of(pod);
     for (int attempt = 0; attempt < MAX_ATTEMPTS && pending.isPresent(); attempt++) {
-      if (markIfUnchanged(pending.get(), condition, nominatedNode, client)) {
+      String stored = pending.get().nominatedNode();
+      boolean keepsStored = nominatedNode.isEmpty() && !stored.equals(pod.nominatedNode());
+      if (markIfUnchanged(pending.get(), condition, keepsStored ? stored : nominatedNode, client)) {
         return;
       }
       pending =

@@ -118,6 +118,22 @@ class SchedulerControllerTest {
   }
 
   @Test
+  void aLateReportClearsOnlyTheNominatedNodeThatItsAttemptSaw() throws Exception {
+    scheduling.createPod("other", "1", "schedulerName: another");
+    PodInfo before = PodInfo.of(Pod.of(scheduling.pod("other")));
+    PodStatusWriter writer = new PodStatusWriter(Clock.systemUTC());
+    TypedClient client = new TypedClient(cluster.client());
+    writer.nominate(before, "chosen", client);
+
+    writer.markUnscheduled(before, "Unschedulable", "no claim", "", client);
+    assertThat(scheduling.pod("other").text("status", "nominatedNodeName")).contains("chosen");
+
+    writer.markUnscheduled(
+        before.withNominatedNode("chosen"), "Unschedulable", "no room", "", client);
+    assertThat(scheduling.pod("other").text("status", "nominatedNodeName")).isEmpty();
+  }
+
+  @Test
   void honoursLabelsTaintsAndCordons() {
     scheduling.createNode("plain", "", "");
     scheduling.createNode(
