@@ -27,8 +27,9 @@ var budgets = map[verdict]float64{same: 100, exempt: 2, tie: 4, kubernetesVaries
 // allowance is added to each budget that is not zero, so that chance does not fail a short run.
 const allowance = 3
 
-// Kubernetes gets replayRounds times replaysAtOnce chances to have Binnacle's result, and as many with pauses.
-const replayRounds, replaysAtOnce = 5, 4
+// Kubernetes gets replayRounds times replaysAtOnce chances to have Binnacle's result. It gets more with pauses, which few
+// scenarios need.
+const replayRounds, replaysAtOnce, replaysWithPausesAtOnce = 5, 4, 12
 
 // judge returns the verdict for a run. If nothing explains a difference, Kubernetes must reproduce Binnacle's result in
 // a replay. Binnacle gets no second run, so a race in Binnacle fails the test the first time it shows.
@@ -42,20 +43,20 @@ func judge(first outcome, replay, replayWithPauses func() outcome) verdict {
 		return tie
 	case first.differences[0].subject == endlessWrites:
 		return different
-	case reproduces(replay, first):
+	case reproduces(first, replay, replaysAtOnce):
 		return kubernetesVaries
-	case reproduces(replayWithPauses, first):
+	case reproduces(first, replayWithPauses, replaysWithPausesAtOnce):
 		return variesWithPauses
 	default:
 		return different
 	}
 }
 
-func reproduces(replay func() outcome, first outcome) bool {
+func reproduces(first outcome, replay func() outcome, parallel int) bool {
 	var isReproduced atomic.Bool
 	for range replayRounds {
 		var replays sync.WaitGroup
-		for range replaysAtOnce {
+		for range parallel {
 			replays.Go(func() {
 				if again := replay(); len(again.history) == len(first.history) && len(again.unexplained()) == 0 {
 					isReproduced.Store(true)
