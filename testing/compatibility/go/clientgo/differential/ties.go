@@ -16,6 +16,7 @@ var ties = []explanation{
 	isRaceWithForegroundFinalizer,
 	isVictimAmongUnstartedPods,
 	isRaceOfAdoptionWithScheduler,
+	isRaceOfScalingWithRollout,
 }
 
 func (o outcome) unexplained() []difference {
@@ -147,6 +148,22 @@ func isRaceOfAdoptionWithScheduler(o outcome, d difference) bool {
 		// These count the terminating pod.
 		return d.isAt(".status.terminatingReplicas", ".status.expectedPods") && math.Abs(number(d.subject)-number(d.reference)) == 1
 	}
+}
+
+// isRaceOfScalingWithRollout: if one request changes a Deployment's replicas and template, an old ReplicaSet grows and
+// shrinks again at once. Of its new pods, those that the scheduler has bound in between are left terminating.
+func isRaceOfScalingWithRollout(o outcome, d difference) bool {
+	spec := get[object](o.cause, "with", "spec")
+	if o.cause["do"] != "patch" || o.cause["kind"] != "Deployment" || spec["replicas"] == nil || spec["template"] == nil {
+		return false
+	}
+	ours, theirs := subtract(o.subject.ofKind("Pod"), o.reference.ofKind("Pod"), func(pod canonicalObject) string { return pod.text })
+	isOtherPod := func(pod canonicalObject) bool { return !pod.isBeingDeleted() || phaseOf(pod) != "Pending" }
+	if slices.ContainsFunc(slices.Concat(ours, theirs), isOtherPod) {
+		return false
+	}
+	return d.kind == "Pod" && d.path == "object" ||
+		d.path == ".status.terminatingReplicas" && d.subject != absent && int(number(d.subject)-number(d.reference)) == len(ours)-len(theirs)
 }
 
 // activePhases counts the pods that are not being deleted, by phase.

@@ -366,6 +366,21 @@ var examples = []example{
 			"the step has created nothing": replace("do: create", "do: patch"),
 		},
 	},
+	{
+		isRaceOfScalingWithRollout,
+		scene{
+			cause:     `{do: patch, kind: Deployment, with: {spec: {replicas: 5, template: {}}}}`,
+			subject:   list(replicaSet(1), waitingA, terminatingB),
+			reference: list(replicaSet(0), waitingA),
+		},
+		nearMisses{
+			"the step only scales":       replace(", template: {}", ""),
+			"the step does not scale":    replace("replicas: 5, ", ""),
+			"the pod is not terminating": replace("b, deletionTimestamp: now", "b"),
+			"the pod has started":        replace("phase: Pending", "phase: Running"),
+			"the ReplicaSet miscounts":   replaceOurs("terminatingReplicas: 1", "terminatingReplicas: 2"),
+		},
+	},
 }
 
 func TestAnExemptDifferenceStaysExemptUntilItChanges(t *testing.T) {
