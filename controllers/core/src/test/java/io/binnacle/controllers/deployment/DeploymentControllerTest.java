@@ -244,6 +244,19 @@ class DeploymentControllerTest {
   }
 
   @Test
+  void pausingKeepsTheOldReplicaSetThatItScalesUp() {
+    var _ = create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: 0");
+    awaitRollout("v1", 1);
+    String pod = Pod.of(cluster.list(PODS).getFirst()).name();
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    setImage("v2");
+    var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: true}");
+    eventually("a replacement for the old pod", () -> cluster.list(PODS).size() == 2);
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    remains("the old ReplicaSet", () -> replicaSet("v1").isPresent());
+  }
+
+  @Test
   void keepsAsManyOldReplicaSetsAsTheHistoryMayHave() {
     var _ = create("v1", 1, "revisionHistoryLimit: 1");
     for (String image : List.of("v1", "v2", "v3")) {
