@@ -99,6 +99,7 @@
           <environmentVariables>
             <TARGET>${project.build.directory}</TARGET>
             <JAR>${binnacle.jar}</JAR>
+            <MAVEN_JAVA_HOME>${java.home}</MAVEN_JAVA_HOME>
             <VERSION>${project.version}</VERSION>
             <TIMESTAMP>${project.build.outputTimestamp}</TIMESTAMP>
             <MAINTAINER>${packaging.maintainer}</MAINTAINER>
