@@ -150,11 +150,14 @@ func isRaceOfAdoptionWithScheduler(o outcome, d difference) bool {
 	}
 }
 
-// isRaceOfScalingWithRollout: if one request changes a Deployment's replicas and template, an old ReplicaSet grows and
+// isRaceOfScalingWithRollout: if one request scales a Deployment up and changes its template, an old ReplicaSet grows and
 // shrinks again at once. Of its new pods, those that the scheduler has bound in between are left terminating.
 func isRaceOfScalingWithRollout(o outcome, d difference) bool {
 	spec := get[object](o.cause, "with", "spec")
-	if o.cause["do"] != "patch" || o.cause["kind"] != "Deployment" || spec["replicas"] == nil || spec["template"] == nil {
+	scalesUp := slices.ContainsFunc(o.previous.ofKind("Deployment"), func(deployment canonicalObject) bool {
+		return get[float64](deployment.actual, "spec", "replicas") < number(toJSON(spec["replicas"]))
+	})
+	if o.cause["do"] != "patch" || o.cause["kind"] != "Deployment" || !scalesUp || spec["template"] == nil {
 		return false
 	}
 	ours, theirs := subtract(o.subject.ofKind("Pod"), o.reference.ofKind("Pod"), func(pod canonicalObject) string { return pod.text })

@@ -370,11 +370,13 @@ var examples = []example{
 		isRaceOfScalingWithRollout,
 		scene{
 			cause:     `{do: patch, kind: Deployment, with: {spec: {replicas: 5, template: {}}}}`,
+			previous:  list(deployment),
 			subject:   list(replicaSet(1), waitingA, terminatingB),
 			reference: list(replicaSet(0), waitingA),
 		},
 		nearMisses{
 			"the step only scales":       replace(", template: {}", ""),
+			"the step scales down":       replace("replicas: 5", "replicas: 3"),
 			"the step does not scale":    replace("replicas: 5, ", ""),
 			"the pod is not terminating": replace("b, deletionTimestamp: now", "b"),
 			"the pod has started":        replace("phase: Pending", "phase: Running"),
@@ -422,20 +424,22 @@ func TestVerdicts(t *testing.T) {
 		"Binnacle never stops writing":          {after(3, difference{subject: endlessWrites}), after(3), different},
 	} {
 		unchanged := func() outcome { return c.first }
-		var replays atomic.Int32
-		varying := func() outcome {
-			if replays.Add(1)%(replayRounds*replaysAtOnce) == 0 {
-				return c.lastReplay
+		varying := func(parallel int32) func() outcome {
+			var replays atomic.Int32
+			return func() outcome {
+				if replays.Add(1) == replayRounds*parallel {
+					return c.lastReplay
+				}
+				return c.first
 			}
-			return c.first
 		}
-		if got := judge(c.first, varying, unchanged); got != c.want {
+		if got := judge(c.first, varying(replaysAtOnce), unchanged); got != c.want {
 			t.Errorf("%s: the verdict is %q, not %q", name, got, c.want)
 		}
 		if c.want == kubernetesVaries {
 			c.want = variesWithPauses
 		}
-		if got := judge(c.first, unchanged, varying); got != c.want {
+		if got := judge(c.first, unchanged, varying(replaysWithPausesAtOnce)); got != c.want {
 			t.Errorf("%s, with pauses: the verdict is %q, not %q", name, got, c.want)
 		}
 	}
