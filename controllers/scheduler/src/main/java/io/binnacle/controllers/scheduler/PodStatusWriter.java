@@ -15,6 +15,7 @@ import io.binnacle.views.meta.v1.Condition;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Writes the results of scheduling to the status of pods.
 record PodStatusWriter(Clock clock) {
@@ -30,12 +31,19 @@ record PodStatusWriter(Clock clock) {
 
   /// Sets the condition `PodScheduled` to `False`. Does nothing if the status is the same already,
   /// or if the pod has a node by now: another worker may have retried and bound it. For the same
-  /// reason, a node that was nominated after `pod` was read is not cleared.
+  /// reason, a node that was nominated after `pod` was read is not cleared, and the condition of a
+  /// later attempt is not replaced.
   ///
   /// @param reason `Unschedulable` or `SchedulerError`
   /// @param nominatedNode the nominated node; empty for none
+  /// @param isRetried whether a later attempt for the pod has started
   void markUnscheduled(
-      PodInfo pod, String reason, String message, String nominatedNode, TypedClient client)
+      PodInfo pod,
+      String reason,
+      String message,
+      String nominatedNode,
+      BooleanSupplier isRetried,
+      TypedClient client)
       throws SpiException {
     var condition = Conditions.of(SCHEDULED, false, reason, message);
     Optional<PodInfo> pending = Optional.of(pod);
@@ -49,8 +57,13 @@ record PodStatusWriter(Clock clock) {
           client
               .fetch(Pod.TYPE, pod.key())
               .filter(now -> now.uid().equals(pod.uid()) && now.spec().nodeName().isEmpty())
+              .filter(now -> haveSameCondition(pod.object(), now) || !isRetried.getAsBoolean())
               .map(PodInfo::of);
     }
+  }
+
+  private static boolean haveSameCondition(Pod before, Pod after) {
+    return Conditions.find(before, SCHEDULED).equals(Conditions.find(after, SCHEDULED));
   }
 
   private boolean markIfUnchanged(

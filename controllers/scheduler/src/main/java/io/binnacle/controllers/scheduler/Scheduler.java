@@ -354,6 +354,18 @@ final class Scheduler {
     }
   }
 
+  /// Whether a pod that waits or is being bound has had a later attempt than this one.
+  boolean isRetried(QueuedPod attempt) {
+    String uid = attempt.pod().uid();
+    lock.lock();
+    try {
+      QueuedPod latest = queue.find(uid).orElse(binding.getOrDefault(uid, attempt));
+      return !latest.lastAttempt().equals(attempt.lastAttempt());
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// See [PendingChanges#dependencyChanges].
   long dependencyChanges() {
     return changes.dependencyChanges();

@@ -28,9 +28,9 @@ record StepExecution(
       throws SpiException, InterruptedException {
     switch (step) {
       case Step.Bind bind -> bind(bind, scheduler, client);
-      case Step.ReportUnschedulable report -> reportUnschedulable(report, client);
+      case Step.ReportUnschedulable report -> reportUnschedulable(report, scheduler, client);
       case Step.ReportError(QueuedPod queued, String message) ->
-          reportFailure(queued.pod(), "SchedulerError", message, "", client);
+          reportFailure(queued, "SchedulerError", message, "", scheduler, client);
       case Step.Preempt preempt -> preempt(preempt, scheduler, client);
       case Step.EndNomination(QueuedPod queued) -> statuses.nominate(queued.pod(), "", client);
       case Step.ReportGroup report -> reportGroup(report, scheduler, client);
@@ -39,10 +39,10 @@ record StepExecution(
     }
   }
 
-  private void reportUnschedulable(Step.ReportUnschedulable step, TypedClient client)
-      throws SpiException {
-    PodInfo pod = step.queued().pod();
-    reportFailure(pod, "Unschedulable", step.message(), step.nominatedNode(), client);
+  private void reportUnschedulable(
+      Step.ReportUnschedulable step, Scheduler scheduler, TypedClient client) throws SpiException {
+    reportFailure(
+        step.queued(), "Unschedulable", step.message(), step.nominatedNode(), scheduler, client);
     for (ApiWrite write : step.writes()) {
       write.run(client);
     }
@@ -76,7 +76,8 @@ record StepExecution(
           && scheduler.requeueAfterFailedBinding(step)) {
         // Before the work of PreBind plugins, the node was written to `nominatedNodeName`.
         PodInfo nominated = isAnnounced(step) ? pod.withNominatedNode(step.node()) : pod;
-        reportFailure(nominated, "SchedulerError", message, "", client);
+        reportFailure(
+            step.queued().with(nominated), "SchedulerError", message, "", scheduler, client);
       }
     }
   }
@@ -143,17 +144,23 @@ record StepExecution(
 
   /// Records why a pod has no node, as an Event and in its status.
   private void reportFailure(
-      PodInfo pod, String reason, String message, String nominatedNode, TypedClient client)
+      QueuedPod attempt,
+      String reason,
+      String message,
+      String nominatedNode,
+      Scheduler scheduler,
+      TypedClient client)
       throws SpiException {
-    client.untyped().recordEvent(SchedulerEvents.failedScheduling(pod, message));
-    statuses.markUnscheduled(pod, reason, message, nominatedNode, client);
+    client.untyped().recordEvent(SchedulerEvents.failedScheduling(attempt.pod(), message));
+    statuses.markUnscheduled(
+        attempt.pod(), reason, message, nominatedNode, () -> scheduler.isRetried(attempt), client);
   }
 
   private void preempt(Step.Preempt step, Scheduler scheduler, TypedClient client)
       throws SpiException, InterruptedException {
     boolean isComplete = false;
     try {
-      reportFailure(step.queued().pod(), "Unschedulable", step.message(), step.node(), client);
+      reportFailure(step.queued(), "Unschedulable", step.message(), step.node(), scheduler, client);
       new Evictions(statuses, client).run(step);
       isComplete = true;
     } finally {
@@ -165,7 +172,8 @@ record StepExecution(
       throws SpiException, InterruptedException {
     boolean isComplete = false;
     try {
-      ConcurrentCalls.forEach(step.pods(), pod -> reportUnschedulable(pod, client)).check();
+      ConcurrentCalls.forEach(step.pods(), pod -> reportUnschedulable(pod, scheduler, client))
+          .check();
       new Evictions(statuses, client).run(step);
       if (step.message().isPresent()) {
         groupStatuses.markUnscheduled(step.group(), "Unschedulable", step.message().get(), client);

@@ -100,7 +100,12 @@ class SchedulerControllerTest {
 
     new PodStatusWriter(Clock.systemUTC())
         .markUnscheduled(
-            pending, "Unschedulable", "outdated", "", new TypedClient(cluster.client()));
+            pending,
+            "Unschedulable",
+            "outdated",
+            "",
+            () -> true,
+            new TypedClient(cluster.client()));
 
     assertThat(Conditions.isTrue(Pod.of(scheduling.pod("early")), "PodScheduled")).isTrue();
   }
@@ -112,7 +117,8 @@ class SchedulerControllerTest {
     var _ = cluster.patch(Pod.TYPE.resource(), "other", "", "metadata: {labels: {changed: a}}");
 
     new PodStatusWriter(Clock.systemUTC())
-        .markUnscheduled(before, "Unschedulable", "no room", "", new TypedClient(cluster.client()));
+        .markUnscheduled(
+            before, "Unschedulable", "no room", "", () -> false, new TypedClient(cluster.client()));
 
     scheduling.awaitMessage("other", "no room");
   }
@@ -125,11 +131,12 @@ class SchedulerControllerTest {
     TypedClient client = new TypedClient(cluster.client());
     writer.nominate(before, "chosen", client);
 
-    writer.markUnscheduled(before, "Unschedulable", "no claim", "", client);
+    writer.markUnscheduled(before, "Unschedulable", "no claim", "", () -> true, client);
     assertThat(scheduling.pod("other").text("status", "nominatedNodeName")).contains("chosen");
+    scheduling.awaitMessage("other", "no claim");
 
     writer.markUnscheduled(
-        before.withNominatedNode("chosen"), "Unschedulable", "no room", "", client);
+        before.withNominatedNode("chosen"), "Unschedulable", "no room", "", () -> false, client);
     assertThat(scheduling.pod("other").text("status", "nominatedNodeName")).isEmpty();
   }
 

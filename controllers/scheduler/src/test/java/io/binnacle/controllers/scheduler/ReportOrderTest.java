@@ -1,0 +1,75 @@
+package io.binnacle.controllers.scheduler;
+
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.controllers.scheduler.framework.Extenders;
+import io.binnacle.controllers.scheduler.framework.Profile;
+import io.binnacle.controllers.scheduler.plugins.NodeUnschedulable;
+import io.binnacle.controllers.scheduler.queue.PodBackoff;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ResourceType;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.core.v1.Pod;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Workers write the reports of a pod's attempts in any order.
+class ReportOrderTest {
+  private final Clock clock = Clock.systemUTC();
+  private final Profile profile =
+      new Profile(
+          "manual",
+          List.of(new NodeUnschedulable()),
+          List.of(),
+          List.of(),
+          new Extenders(List.of()),
+          0);
+  private final Scheduler scheduler =
+      new Scheduler(
+          Map.of(profile.schedulerName(), profile),
+          PodBackoff.DEFAULT,
+          KubernetesRelease.DEFAULT.defaults(),
+          clock,
+          new Random(1),
+          new SchedulerStartTest.NoWorkers());
+  private final StepExecution execution =
+      new StepExecution(
+          new PodStatusWriter(clock), new PodGroupStatusWriter(clock), /* announcesNode= */ true);
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theConditionHasTheMessageOfTheLastAttempt(boolean isReversed, @TempDir Path directory)
+      throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, "scheduler")) {
+      SchedulingCluster scheduling = new SchedulingCluster(cluster);
+      scheduling.createPod("web", "1", "schedulerName: manual");
+      ObjectValue cordoned =
+          TestCluster.parse("{metadata: {name: a}, spec: {unschedulable: true}}");
+      List<Step> reports =
+          List.of(
+              attemptAfterAdding(Pod.TYPE, scheduling.pod("web")),
+              attemptAfterAdding(Node.TYPE, cordoned));
+
+      for (Step report : isReversed ? reports.reversed() : reports) {
+        execution.run(report, scheduler, new TypedClient(cluster.client()));
+      }
+
+      scheduling.awaitMessage("web", "0/1 nodes are available: 1 node(s) were unschedulable.");
+    }
+  }
+
+  private Step attemptAfterAdding(ResourceType<?> type, ObjectValue object)
+      throws InterruptedException {
+    var change = new ObjectChange(type.resource(), Optional.empty(), Optional.of(object));
+    var _ = scheduler.addChange(change, /* isLarge= */ false);
+    return scheduler.next().orElseThrow();
+  }
+}
