@@ -68,11 +68,13 @@ final class Rollout {
     recordPause();
     updateCurrent();
     if (isPaused || isScaled()) {
+      // As in Kubernetes, the history limit also applies to a ReplicaSet that this step scales up.
+      List<ReplicaSet> oldBeforeScaling = replicaSets.old();
       for (Resize resize : plan().rescaled()) {
         resize(resize);
       }
       if (isPaused) {
-        control.deleteOldReplicaSets(replicaSets.old());
+        control.deleteOldReplicaSets(oldBeforeScaling);
       }
       control.writeStatus(new RolloutStatus(replicaSets, features, now).withCounts(deployment));
       return Optional.empty();

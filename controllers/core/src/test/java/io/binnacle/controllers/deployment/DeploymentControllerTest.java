@@ -244,16 +244,34 @@ class DeploymentControllerTest {
   }
 
   @Test
-  void pausingKeepsTheOldReplicaSetThatItScalesUp() {
-    var _ = create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: 0");
+  void pausingRecreateScalesTheOldReplicaSetUpAgain() {
+    String pod = pauseRecreateWhileAPodTerminates(1);
+    eventually("a replacement for the old pod", () -> cluster.list(PODS).size() == 2);
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    remains("the old ReplicaSet", () -> replicaSet("v1").isPresent());
+  }
+
+  @Test
+  void pausingRecreateWithoutHistoryDeletesTheOldReplicaSet() {
+    String pod = pauseRecreateWhileAPodTerminates(0);
+    eventually("the old ReplicaSet is deleted", () -> replicaSet("v1").isEmpty());
+    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: false}");
+    eventually("the rollout continues", () -> replicaSet("v2").isPresent());
+  }
+
+  /// Returns the name of the pod, which a finalizer keeps.
+  private String pauseRecreateWhileAPodTerminates(int historyLimit) {
+    var _ = create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: " + historyLimit);
     awaitRollout("v1", 1);
     String pod = Pod.of(cluster.list(PODS).getFirst()).name();
     var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     setImage("v2");
+    eventually(
+        "the Deployment counts no pods",
+        () -> cluster.list(DEPLOYMENTS).getFirst().integer("status", "replicas").isEmpty());
     var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: true}");
-    eventually("a replacement for the old pod", () -> cluster.list(PODS).size() == 2);
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
-    remains("the old ReplicaSet", () -> replicaSet("v1").isPresent());
+    return pod;
   }
 
   @Test
