@@ -268,8 +268,7 @@ class DeploymentControllerTest {
     var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     setImage("v2");
     eventually(
-        "the Deployment counts no pods",
-        () -> cluster.list(DEPLOYMENTS).getFirst().integer("status", "replicas").isEmpty());
+        "the Deployment counts no pods", () -> web().integer("status", "replicas").isEmpty());
     var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: true}");
     return pod;
   }

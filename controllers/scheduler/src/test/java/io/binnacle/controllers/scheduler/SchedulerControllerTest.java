@@ -104,7 +104,7 @@ class SchedulerControllerTest {
             "Unschedulable",
             "outdated",
             "",
-            () -> true,
+            () -> false,
             new TypedClient(cluster.client()));
 
     assertThat(Conditions.isTrue(Pod.of(scheduling.pod("early")), "PodScheduled")).isTrue();
