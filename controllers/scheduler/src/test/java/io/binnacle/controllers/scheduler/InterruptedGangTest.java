@@ -1,28 +1,21 @@
 package io.binnacle.controllers.scheduler;
 
+import static io.binnacle.controllers.scheduler.ManualScheduling.add;
+import static io.binnacle.controllers.scheduler.ManualScheduling.newScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
-import io.binnacle.controllers.scheduler.framework.Extenders;
-import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.plugins.NodePorts;
-import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.kinds.pod.PodGroup;
-import io.binnacle.views.ResourceType;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,14 +25,6 @@ import org.junit.jupiter.api.Timeout;
 class InterruptedGangTest {
   private final Set<String> gated = new HashSet<>();
   private Instant now = Instant.EPOCH;
-  private final Profile profile =
-      new Profile(
-          "default-scheduler",
-          List.of(new NodePorts(), new Gate()),
-          List.of(),
-          List.of(),
-          new Extenders(List.of()),
-          0);
 
   @Test
   void aNewLeaderFinishesItBeforeOlderPods() throws InterruptedException {
@@ -133,13 +118,12 @@ class InterruptedGangTest {
 
   private Scheduler schedulerWithGang(boolean isGateEnabled) {
     Scheduler scheduler =
-        new Scheduler(
-            Map.of(profile.schedulerName(), profile),
-            PodBackoff.DEFAULT,
+        newScheduler(
+            "default-scheduler",
             KubernetesRelease.of("1.37").with(FeatureGate.GENERIC_WORKLOAD, isGateEnabled),
             ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
-            new Random(1),
-            new SchedulerStartTest.NoWorkers());
+            new NodePorts(),
+            new Gate());
     add(scheduler, Node.TYPE, "metadata: {name: a}");
     add(scheduler, Node.TYPE, "metadata: {name: b}");
     add(
@@ -158,14 +142,6 @@ class InterruptedGangTest {
         spec: {containers: [{ports: [{hostPort: 80}]}], %s}
         """
             .formatted(name, name, spec));
-  }
-
-  private static void add(Scheduler scheduler, ResourceType<?> type, String yaml) {
-    var _ =
-        scheduler.addChange(
-            new ObjectChange(
-                type.resource(), Optional.empty(), Optional.of(TestCluster.parse(yaml))),
-            /* isLarge= */ false);
   }
 
   private final class Gate implements SchedulingPlugin {

@@ -1,11 +1,11 @@
 package io.binnacle.controllers.scheduler;
 
+import static io.binnacle.controllers.scheduler.ManualScheduling.add;
+import static io.binnacle.controllers.scheduler.ManualScheduling.newScheduler;
+
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.scheduler.framework.Extenders;
-import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.plugins.NodeUnschedulable;
-import io.binnacle.controllers.scheduler.queue.PodBackoff;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ResourceType;
 import io.binnacle.views.client.TypedClient;
@@ -14,9 +14,6 @@ import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,22 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Workers write the reports of a pod's attempts in any order.
 class ReportOrderTest {
   private final Clock clock = Clock.systemUTC();
-  private final Profile profile =
-      new Profile(
-          "manual",
-          List.of(new NodeUnschedulable()),
-          List.of(),
-          List.of(),
-          new Extenders(List.of()),
-          0);
   private final Scheduler scheduler =
-      new Scheduler(
-          Map.of(profile.schedulerName(), profile),
-          PodBackoff.DEFAULT,
-          KubernetesRelease.DEFAULT.defaults(),
-          clock,
-          new Random(1),
-          new SchedulerStartTest.NoWorkers());
+      newScheduler("manual", KubernetesRelease.DEFAULT.defaults(), clock, new NodeUnschedulable());
   private final StepExecution execution =
       new StepExecution(
           new PodStatusWriter(clock), new PodGroupStatusWriter(clock), /* announcesNode= */ true);
@@ -68,8 +51,7 @@ class ReportOrderTest {
 
   private Step attemptAfterAdding(ResourceType<?> type, ObjectValue object)
       throws InterruptedException {
-    var change = new ObjectChange(type.resource(), Optional.empty(), Optional.of(object));
-    var _ = scheduler.addChange(change, /* isLarge= */ false);
+    add(scheduler, type, object);
     return scheduler.next().orElseThrow();
   }
 }
