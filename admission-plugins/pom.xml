@@ -46,5 +46,10 @@
       <artifactId>apimachinery</artifactId>
       <type>test-jar</type>
     </dependency>
+    <!-- For HangWatchdog. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -22,5 +22,10 @@
       <artifactId>spi-tck</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For HangWatchdog. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>
