@@ -29,8 +29,10 @@ public final class HangWatchdog implements TestExecutionListener {
   /** With empty caches, a class of the full tier may first have to compile its clients. */
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
+  /** Shared, because some tests run launchers of their own and then look for leaked threads. */
+  private static final Timer TIMER = new Timer("hang-watchdog", /* isDaemon= */ true);
+
   private final Duration limit;
-  private final Timer timer = new Timer("hang-watchdog", /* isDaemon= */ true);
   private final Map<TestIdentifier, TimerTask> running = new ConcurrentHashMap<>();
 
   /** Called by JUnit, which finds this class as a service. */
@@ -55,7 +57,7 @@ public final class HangWatchdog implements TestExecutionListener {
             }
           };
       running.put(test, task);
-      timer.schedule(task, limit.toMillis());
+      TIMER.schedule(task, limit.toMillis());
     }
   }
 
