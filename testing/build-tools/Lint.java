@@ -30,16 +30,8 @@ void main(String[] args) throws IOException {
   for (String module : args[0].equals("all") ? allModules() : List.of(args[0])) {
     sourceSets.addAll(sourceSets(Path.of(module), includes));
   }
-  // The largest ones go first, so that no thread is left with one at the end.
-  sourceSets.sort(Comparator.comparingInt(set -> -set.files().size()));
-  List<String> findings;
-  try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-    var runs =
-        sourceSets.stream()
-            .map(set -> CompletableFuture.supplyAsync(() -> lint(set), threads))
-            .toList();
-    findings = runs.stream().flatMap(run -> run.join().stream()).toList();
-  }
+  // On one thread: NullAway has static maps that are not thread-safe, and can loop in them forever.
+  List<String> findings = sourceSets.stream().flatMap(set -> lint(set).stream()).toList();
   findings.forEach(IO::println);
   System.exit(findings.isEmpty() ? 0 : 1);
 }
