@@ -87,7 +87,10 @@ public final class HangWatchdog implements TestExecutionListener {
     }
   }
 
-  /** Uses jcmd, because this module's Java release has no API that lists virtual threads. */
+  /**
+   * Uses jcmd, because this module's Java release has no API that lists virtual threads. Avoids
+   * {@link ProcessResult}: a deadlock in class loading can block every class that is in a jar.
+   */
   private static Path dumpThreads() throws IOException, InterruptedException {
     Path dump = Files.createTempFile("binnacle-hung-test-", ".txt");
     Process jcmd =
