@@ -81,7 +81,7 @@ public final class ObjectStore implements AutoCloseable {
             metrics,
             cache::cacheOf,
             resources);
-    this.writer = new ObjectStoreWriter(store, cache, committer, outdatedValues, metrics);
+    this.writer = new ObjectStoreWriter(store, cache, pending, committer, outdatedValues, metrics);
     metrics.showCaches(cache::states);
     this.unfollow = time.follow(cache);
   }
@@ -252,6 +252,12 @@ public final class ObjectStore implements AutoCloseable {
       throw new StorageException(StorageException.Code.CLOSED, "the server is stopping");
     }
     return true;
+  }
+
+  /// Waits for a few seconds until the watch cache has received a revision. Objects that a webhook
+  /// converts may arrive later. Needs no quorum.
+  public void awaitCached(long revision, Deadline deadline) throws StorageException {
+    cache.await(revision, StoreTimeouts.forVersion(deadline));
   }
 
   /// Returns the objects of a resource that are in memory, without waiting; empty if it is not

@@ -39,6 +39,7 @@ import java.util.function.Function;
 final class ObjectStoreWriter {
   private final Store store;
   private final WatchCache cache;
+  private final PendingWrites pending;
   private final ObjectCommitter committer;
   private final StaleStoredValues outdatedValues;
   private final StorageMetrics metrics;
@@ -47,11 +48,13 @@ final class ObjectStoreWriter {
   ObjectStoreWriter(
       Store store,
       WatchCache cache,
+      PendingWrites pending,
       ObjectCommitter committer,
       StaleStoredValues outdatedValues,
       StorageMetrics metrics) {
     this.store = store;
     this.cache = cache;
+    this.pending = pending;
     this.committer = committer;
     this.outdatedValues = outdatedValues;
     this.metrics = metrics;
@@ -98,10 +101,12 @@ final class ObjectStoreWriter {
       ObjectKey key,
       Function<Optional<ObjectVersion>, UpdateAction> change,
       Deadline deadline) {
+    // In this order, because a write is no longer pending once the cache has it.
+    long written = pending.committedRevision(StorageKeys.key(resource, key));
     Optional<ObjectVersion> current = cache.cacheOf(resource).get(key);
-    // The cache may not have a new object yet. Treating it as missing would send a second CREATE to
-    // admission webhooks, which can have side effects.
-    boolean isNewest = current.isEmpty();
+    // The cache may lack a new object, or this server's last write. An attempt from that state
+    // would conflict, but only after admission, whose warnings and webhook calls remain.
+    boolean isNewest = current.isEmpty() || revision(current) < written;
     if (isNewest) {
       current = readNewest(resource, key, deadline);
     }

@@ -3,6 +3,7 @@ package io.binnacle.kernel.registry;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,9 +21,10 @@ final class PendingWrites {
   private final Map<Bytes, Write> writes = new ConcurrentHashMap<>();
 
   /// The writes that returned before the cache had them, by their revisions. Guarded by `this`,
-  /// like the next two fields.
+  /// like the next three fields.
   private final TreeMap<Long, Committed> committed = new TreeMap<>();
 
+  private final Map<Bytes, Long> newestCommitted = new HashMap<>();
   private long committedBytes;
   private long cachedRevision;
 
@@ -66,14 +68,22 @@ final class PendingWrites {
         && committedBytes + write.stored.length() <= MAX_COMMITTED_BYTES
         && committed.putIfAbsent(revision, new Committed(storageKey, write)) == null) {
       committedBytes += write.stored.length();
+      newestCommitted.merge(storageKey, revision, Math::max);
     }
+  }
+
+  /// Returns the revision of the newest write of a key that is kept here, or else 0.
+  synchronized long committedRevision(Bytes storageKey) {
+    return newestCommitted.getOrDefault(storageKey, 0L);
   }
 
   /// Called when the cache has all changes up to a revision.
   synchronized void forgetUpTo(long revision) {
     cachedRevision = Math.max(cachedRevision, revision);
     while (!committed.isEmpty() && committed.firstKey() <= revision) {
-      committedBytes -= committed.pollFirstEntry().getValue().write().stored.length();
+      Map.Entry<Long, Committed> oldest = committed.pollFirstEntry();
+      committedBytes -= oldest.getValue().write().stored.length();
+      newestCommitted.remove(oldest.getValue().storageKey(), oldest.getKey());
     }
   }
 

@@ -9,11 +9,13 @@ import static io.binnacle.kernel.registry.RegistryFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.time.ShortTimeout;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -76,6 +78,12 @@ class ObjectStoreUpdateTest {
     long revision = fixture.create("a/x", text).revision();
     assertThat(stored()).isEqualTo(text);
     return revision;
+  }
+
+  private long putThroughAnotherServer(long expectedRevision, String text) throws StorageException {
+    Bytes json = Bytes.wrap(JsonWriter.write(gizmo("a/x", true, text)));
+    Commit commit = Commit.replace(StorageKeys.key(GIZMOS, key("a/x")), expectedRevision, json);
+    return ((CommitResult.Committed) fixture.backend.commit(commit)).revision();
   }
 
   private String stored() {
@@ -232,7 +240,7 @@ class ObjectStoreUpdateTest {
   void aRefusalOfAnOldStateIsTriedAgainOnTheNewest() throws Exception {
     long old = create("0");
     fixture.backend.holdFeed();
-    long newest = fixture.put("a/x", true, "1").revision();
+    long newest = putThroughAnotherServer(old, "1");
     List<Long> seen = new ArrayList<>();
     update(
         current -> {
@@ -243,7 +251,11 @@ class ObjectStoreUpdateTest {
           return append(current, "+mine");
         });
     assertThat(seen).containsExactly(old, newest);
+    fixture.backend.releaseFeed();
+    assertThat(stored()).isEqualTo("1+mine");
 
+    fixture.backend.holdFeed();
+    putThroughAnotherServer(newest + 1, "2");
     AtomicInteger calls = new AtomicInteger();
     Status refused =
         failure(
@@ -260,7 +272,22 @@ class ObjectStoreUpdateTest {
                 + " please apply your changes to the latest version and try again");
     assertThat(calls).hasValue(2);
     fixture.backend.releaseFeed();
-    assertThat(stored()).isEqualTo("1+mine");
+    assertThat(stored()).isEqualTo("2");
+  }
+
+  @Test
+  void anUpdateStartsFromTheLastWriteOfThisServerWhileTheCacheLags() {
+    create("0");
+    fixture.backend.holdFeed();
+    fixture.put("a/x", true, "1");
+    List<String> seen = new ArrayList<>();
+    update(
+        current -> {
+          seen.add(text(current.orElseThrow()));
+          return append(current, "+mine");
+        });
+    fixture.backend.releaseFeed();
+    assertThat(seen).containsExactly("1");
   }
 
   @Test
@@ -279,10 +306,10 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void thatNothingIsToBeDoneMustBeTrueOfTheNewestState() {
-    create("same");
+  void thatNothingIsToBeDoneMustBeTrueOfTheNewestState() throws Exception {
+    long old = create("same");
     fixture.backend.holdFeed();
-    fixture.put("a/x", true, "different");
+    putThroughAnotherServer(old, "different");
     Optional<ObjectVersion> written =
         update(
             current ->

@@ -127,6 +127,8 @@ class WatchTest {
       fixture.put("a/x", false, i + "x".repeat(10_000));
     }
     long selected = fixture.put("a/x", true, "selected").revision();
+    // Until the cache has these writes, the watch needs no history.
+    assertThat(fixture.list(new ListVersion.Latest(), "a")).containsExactly("a/x=selected");
     MemoryBudget budget = new MemoryBudget(1 << 20, Duration.ZERO);
 
     try (RequestMemory memory = budget.open("client", 0)) {

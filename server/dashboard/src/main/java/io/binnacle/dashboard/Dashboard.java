@@ -77,7 +77,7 @@ public final class Dashboard {
   public OperationDispatcher withObjectViews(OperationDispatcher next) {
     OperationDispatcher views =
         new ObjectViews(next, store, catalog, authorization, impersonation, clock);
-    return new TableView(views, next, () -> store.get().objects(), catalog, summaries, clock);
+    return new TableView(views, next, () -> store.get().writes(), catalog, summaries, clock);
   }
 
   private Route api(String name, BiFunction<UserObjects, Query, ObjectValue> view) {
@@ -92,7 +92,10 @@ public final class Dashboard {
   }
 
   private UserObjects objectsOf(UserInfo user) {
-    return new UserObjects(user, authorization, catalog.get(), store.get().objects(), summaries);
+    DashboardStore open = store.get();
+    open.writes().await();
+    return new UserObjects(
+        user, authorization, catalog.get(), open.objects(), open.writes(), summaries);
   }
 
   private ObjectValue search(UserObjects objects, Query query) {

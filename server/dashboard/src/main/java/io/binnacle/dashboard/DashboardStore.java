@@ -2,7 +2,7 @@ package io.binnacle.dashboard;
 
 import io.binnacle.dashboard.history.RetainedChanges;
 import io.binnacle.dashboard.history.RevisionTimes;
-import io.binnacle.kernel.registry.ListVersion;
+import io.binnacle.dashboard.objects.ReadYourWrites;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.storage.Deadline;
@@ -11,13 +11,14 @@ import io.binnacle.spi.storage.StorageException;
 import java.time.Clock;
 
 /// What the dashboard reads from an open store.
-public record DashboardStore(ObjectStore objects, RetainedChanges changes) {
+public record DashboardStore(ObjectStore objects, ReadYourWrites writes, RetainedChanges changes) {
 
   /// @param storage the store of `objects`, which returns decrypted values
   public static DashboardStore of(ObjectStore objects, StorageBackend storage, Clock clock) {
     RevisionTimes times = new RevisionTimes(clock, () -> compactedRevision(storage));
     objects.onCommit(times::add);
-    return new DashboardStore(objects, new RetainedChanges(storage, times));
+    return new DashboardStore(
+        objects, new ReadYourWrites(objects), new RetainedChanges(storage, times));
   }
 
   private static long compactedRevision(StorageBackend storage) {
@@ -30,6 +31,6 @@ public record DashboardStore(ObjectStore objects, RetainedChanges changes) {
 
   /// Returns the revision that the cache of a resource has reached.
   long revision(ResourceDefinition resource) {
-    return objects.snapshot(resource, new ListVersion.Any(), Deadline.usual()).revision();
+    return writes.snapshot(resource, Deadline.usual()).revision();
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.lists;
 
 import io.binnacle.dashboard.objects.ObjectResultCache;
+import io.binnacle.dashboard.objects.ReadYourWrites;
 import io.binnacle.dashboard.objects.SummaryCache;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -13,8 +14,6 @@ import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.operation.ResourceHandlers;
 import io.binnacle.kernel.operation.Verb;
-import io.binnacle.kernel.registry.ListVersion;
-import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Clock;
@@ -30,7 +29,7 @@ import java.util.function.Supplier;
 public final class TableView implements OperationDispatcher {
   private final OperationDispatcher others;
   private final OperationDispatcher ordinaryLists;
-  private final Supplier<ObjectStore> store;
+  private final Supplier<ReadYourWrites> writes;
   private final Supplier<ResourceCatalog> catalog;
   private final SummaryCache summaries;
   private final Clock clock;
@@ -41,13 +40,13 @@ public final class TableView implements OperationDispatcher {
   public TableView(
       OperationDispatcher others,
       OperationDispatcher ordinaryLists,
-      Supplier<ObjectStore> store,
+      Supplier<ReadYourWrites> writes,
       Supplier<ResourceCatalog> catalog,
       SummaryCache summaries,
       Clock clock) {
     this.others = others;
     this.ordinaryLists = ordinaryLists;
-    this.store = store;
+    this.writes = writes;
     this.catalog = catalog;
     this.summaries = summaries;
     this.clock = clock;
@@ -84,9 +83,7 @@ public final class TableView implements OperationDispatcher {
             ResourceHandlers.generic(resource),
             new ObjectKey(request.namespace(), ""),
             new ObjectView.WholeObject(resource));
-    // From the cache, so that lists stay available without a quorum.
-    ResourceSnapshot snapshot =
-        store.get().snapshot(resource.definition(), new ListVersion.Any(), request.deadline());
+    ResourceSnapshot snapshot = writes.get().snapshot(resource.definition(), request.deadline());
     ListRows rows = new ListRows(resource, summaries, cache, clock.instant());
     return Response.json(new TableRequest(target, rows, cache).read(snapshot))
         .withAuditObject(AuditObject.BODY);

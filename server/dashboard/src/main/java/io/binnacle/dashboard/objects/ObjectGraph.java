@@ -1,6 +1,5 @@
 package io.binnacle.dashboard.objects;
 
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
@@ -45,11 +44,7 @@ public final class ObjectGraph {
   /// @throws ApiException 403 or 404 as for a `get` of the object
   public static ObjectValue of(
       UserObjects objects, ResourceDefinition resource, ObjectKey key, Instant now) {
-    objects.require("get", resource, key);
-    ObjectSummary root =
-        objects
-            .get(resource, key)
-            .orElseThrow(() -> ApiErrors.notFound(resource.address(), key.name()));
+    ObjectSummary root = objects.getOrThrow(resource, key);
     ObjectGraph graph = new ObjectGraph(objects, now);
     graph.add(root, 0);
     graph.addOwners(root, -1);

@@ -18,6 +18,7 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,6 +45,7 @@ public final class UserObjects {
   private final AuthorizationChain authorization;
   private final ResourceCatalog catalog;
   private final ObjectStore store;
+  private final ReadYourWrites writes;
   private final SummaryCache summaries;
   private final Map<AccessRequest, Boolean> decisions = new HashMap<>();
   private final Map<Scope, List<ObjectSummary>> lists = new HashMap<>();
@@ -56,11 +58,13 @@ public final class UserObjects {
       AuthorizationChain authorization,
       ResourceCatalog catalog,
       ObjectStore store,
+      ReadYourWrites writes,
       SummaryCache summaries) {
     this.user = user;
     this.authorization = authorization;
     this.catalog = catalog;
     this.store = store;
+    this.writes = writes;
     this.summaries = summaries;
   }
 
@@ -156,6 +160,15 @@ public final class UserObjects {
         .cached(resource)
         .flatMap(snapshot -> snapshot.get(key))
         .map(object -> summaries.get(resource, object));
+  }
+
+  /// Returns the object that a view is about.
+  ///
+  /// @throws ApiException 403 or 404 as for a `get` of the object
+  public ObjectSummary getOrThrow(ResourceDefinition resource, ObjectKey key) {
+    require("get", resource, key);
+    writes.await(resource, Deadline.usual());
+    return get(resource, key).orElseThrow(() -> ApiErrors.notFound(resource.address(), key.name()));
   }
 
   /// As [#list], but reads no values, so it is cheap for a caller that needs only the keys.

@@ -1,6 +1,5 @@
 package io.binnacle.dashboard.pods;
 
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.dashboard.objects.Dependents;
@@ -38,11 +37,7 @@ public record RelatedPods(
 
   /// @throws ApiException 403 or 404 as for a `get` of the object
   public static RelatedPods of(UserObjects objects, ResourceDefinition resource, ObjectKey key) {
-    objects.require("get", resource, key);
-    ObjectSummary root =
-        objects
-            .get(resource, key)
-            .orElseThrow(() -> ApiErrors.notFound(resource.address(), key.name()));
+    ObjectSummary root = objects.getOrThrow(resource, key);
     List<ObjectSummary> found =
         switch (resourceOf(root)) {
           case PODS -> List.of(root);

@@ -1,6 +1,7 @@
 package io.binnacle.servertests.audit;
 
 import io.binnacle.embeddedserver.EmbeddedSettings;
+import io.binnacle.options.ServerEnvironment;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.testing.TestHttp;
 import java.io.IOException;
@@ -27,6 +28,10 @@ final class AuditedServer implements AutoCloseable {
   /// @param folder for the data and the file with the token
   /// @param flags the flags of the audit log
   AuditedServer(Path folder, String... flags) throws Exception {
+    this(folder, ServerEnvironment.ofProcess(), flags);
+  }
+
+  AuditedServer(Path folder, ServerEnvironment environment, String... flags) throws Exception {
     Path tokens =
         Files.writeString(
             folder.resolve("tokens.csv"),
@@ -35,7 +40,7 @@ final class AuditedServer implements AutoCloseable {
     all.addAll(List.of("--token-auth-file", tokens.toString(), "--controllers", "-*"));
     Path data = Files.createDirectories(folder.resolve("data"));
     settings = EmbeddedSettings.of(all, folder, data);
-    server = BinnacleServer.start(settings.options(), settings.plugins());
+    server = BinnacleServer.start(settings.options(), settings.plugins(), environment);
     client = TestHttp.client(data.resolve("pki/ca.crt"));
   }
 
