@@ -184,13 +184,12 @@ class DevModeIT {
   }
 
   @Test
-  void sigtermEndsWatchesAndTheProcessWithinTenSeconds() throws Exception {
+  void sigtermEndsWatchesAndTheProcess() throws Exception {
     try (JarProcess server = JarProcess.ready(folder);
         AdminClient admin = server.admin();
         Stream<String> watch = admin.lines(CONFIG_MAPS + "?watch=true").body()) {
-      long began = System.nanoTime();
+      // A shutdown that exceeds its time limit exits with 1.
       assertThat(server.stop()).isZero();
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));
       assertThat(watch.toList()).isEmpty();
     }
   }

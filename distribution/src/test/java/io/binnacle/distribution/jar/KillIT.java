@@ -55,6 +55,9 @@ class KillIT {
   /// The resource version of the last check's list.
   private long checked;
 
+  private int checkedWatches;
+  private int expiredWatches;
+
   @ParameterizedTest(allowZeroInvocations = true)
   @Arrangements(
       usual = {"raft-mapdb", "h2"},
@@ -100,6 +103,8 @@ class KillIT {
           AdminClient admin = server.admin()) {
         check(admin, "the end, seed " + tally.seed());
         assertThat(acknowledged).hasSize(WRITERS);
+        // A long run reaches the limits of the history now and then.
+        assertThat(checkedWatches).as("watches that resumed").isGreaterThan(expiredWatches);
       }
     }
   }
@@ -159,6 +164,7 @@ class KillIT {
         String event = events.next();
         if (watch.statusCode() != 200 || event.contains("\"type\":\"ERROR\"")) {
           assertThat(event).as(when).contains("\"code\":410");
+          expiredWatches++;
           return;
         }
         told.add(revision(event));
@@ -171,6 +177,7 @@ class KillIT {
         .isSorted()
         .doesNotHaveDuplicates()
         .allMatch(revision -> revision > checked);
+    checkedWatches++;
   }
 
   /// Counts up in one object until the server is gone.

@@ -8,14 +8,13 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Allocations;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class RulesSpeedTest {
   private static final int OBJECT_BYTES = 4096;
-  private static final long MAX_NANOS = 100_000;
-  private static final long DEADLINE_SECONDS = 30;
+  private static final long MAX_ALLOCATED_BYTES = 50_000;
 
   private static final String PROPERTIES =
       """
@@ -87,7 +86,7 @@ class RulesSpeedTest {
   }
 
   @Test
-  void twentyRulesForAnObjectOf4KiBTakeAtMost100Microseconds() throws Exception {
+  void twentyCompiledRulesAllocateLittle() throws Exception {
     List<Value> rules =
         RULES.stream().<Value>map(rule -> ObjectValue.of("rule", Value.of(rule))).toList();
     ObjectValue spec =
@@ -102,14 +101,10 @@ class RulesSpeedTest {
             false);
     ObjectValue object = ObjectValue.of("spec", yaml(SPEC));
     int missing = OBJECT_BYTES - JsonWriter.text(object).length();
-    object = object.withAt(Value.of("word ".repeat(missing / 5)), "spec", "description");
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
-    long fastest = Long.MAX_VALUE;
-    while (fastest > MAX_NANOS && System.nanoTime() < deadline) {
-      long start = System.nanoTime();
-      assertThat(schema.validate(object)).isEmpty();
-      fastest = Math.min(fastest, System.nanoTime() - start);
-    }
-    assertThat(fastest).isLessThan(MAX_NANOS);
+    ObjectValue padded =
+        object.withAt(Value.of("word ".repeat(missing / 5)), "spec", "description");
+
+    assertThat(schema.validate(padded)).isEmpty();
+    assertThat(Allocations.of(() -> schema.validate(padded))).isLessThan(MAX_ALLOCATED_BYTES);
   }
 }

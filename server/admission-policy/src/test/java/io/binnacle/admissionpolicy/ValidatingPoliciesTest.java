@@ -20,12 +20,12 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Allocations;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +38,8 @@ class ValidatingPoliciesTest {
   private static final GroupVersionResource BINDINGS =
       new GroupVersionResource(GROUP, "v1", "validatingadmissionpolicybindings");
   private static final ResourceCatalog RESOURCES = BuiltInApis.catalog();
-  private static final long MAX_NANOS_OF_FIVE_EXPRESSIONS = 50_000;
-  private static final long MAX_NANOS_WITHOUT_MATCH = 5_000;
-  private static final long DEADLINE_SECONDS = 30;
+  private static final long MAX_BYTES_OF_FIVE_EXPRESSIONS = 20_000;
+  private static final long MAX_BYTES_WITHOUT_MATCH = 10_000;
 
   private final FakeContext context = new FakeContext();
   private final Map<String, String> annotations = new HashMap<>();
@@ -257,8 +256,8 @@ class ValidatingPoliciesTest {
                 + "error_type=\"invalid_error\",policy=\"one\",policy_binding=\"one\"} 2.0");
   }
 
-  /// Returns the shortest time in which a pod was validated, as soon as that is short enough.
-  private long fastest(long mostNanos) throws Exception {
+  /// Returns the bytes that validating a pod allocates once the expressions are compiled.
+  private long allocatedByValidation() throws Exception {
     ObjectValue pod =
         yaml(
             """
@@ -268,18 +267,12 @@ class ValidatingPoliciesTest {
               - {name: web, image: registry.example.com/web:1, resources: {limits: {cpu: 100m}}}
               - {name: log, image: registry.example.com/log:1, resources: {limits: {cpu: 10m}}}
             """);
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
-    long fastest = Long.MAX_VALUE;
-    while (fastest > mostNanos && System.nanoTime() < deadline) {
-      long start = System.nanoTime();
-      validate(pod);
-      fastest = Math.min(fastest, System.nanoTime() - start);
-    }
-    return fastest;
+    validate(pod);
+    return Allocations.of(() -> validate(pod));
   }
 
   @Test
-  void fiveExpressionsTakeAtMost50Microseconds() throws Exception {
+  void fiveCompiledExpressionsAllocateLittle() throws Exception {
     putPolicy(
         "one",
         "pods",
@@ -291,7 +284,7 @@ class ValidatingPoliciesTest {
         {expression: "!has(object.spec.hostNetwork) || !object.spec.hostNetwork"}
         """);
     bind("one");
-    assertThat(fastest(MAX_NANOS_OF_FIVE_EXPRESSIONS)).isLessThan(MAX_NANOS_OF_FIVE_EXPRESSIONS);
+    assertThat(allocatedByValidation()).isLessThan(MAX_BYTES_OF_FIVE_EXPRESSIONS);
   }
 
   @Test
@@ -300,6 +293,6 @@ class ValidatingPoliciesTest {
       putPolicy("policy" + i, "services", "{expression: \"true\"}");
       bind("policy" + i);
     }
-    assertThat(fastest(MAX_NANOS_WITHOUT_MATCH)).isLessThan(MAX_NANOS_WITHOUT_MATCH);
+    assertThat(allocatedByValidation()).isLessThan(MAX_BYTES_WITHOUT_MATCH);
   }
 }

@@ -15,6 +15,9 @@ import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -41,6 +44,10 @@ final class CrdFixture implements AutoCloseable {
           new CustomResourceConverterFactory(
               new WebhookClient(new EndpointServiceResolver(objects, new Random(7)))));
   volatile boolean leads = true;
+
+  /// Without resyncs, the controllers only react to changes.
+  volatile boolean resyncs = true;
+
   volatile Runnable beforeStatusWrite = () -> {};
   private final List<Thread> threads = new ArrayList<>();
 
@@ -88,7 +95,28 @@ final class CrdFixture implements AutoCloseable {
         () ->
             new ServerControllerRunner(
                     new WorkQueueMetrics(new MetricRegistry()), ServerTime.system())
-                .run(name, controller));
+                .run(name, withOptionalResyncs(controller)));
+  }
+
+  private ServerController withOptionalResyncs(ServerController controller) {
+    return new ServerController() {
+      @Override
+      public void subscribe(ReconcileQueue queue) throws SpiException {
+        controller.subscribe(queue);
+        // A test may have written before this thread started.
+        var _ = controller.resync(queue);
+      }
+
+      @Override
+      public Duration resync(ReconcileQueue queue) {
+        return resyncs ? controller.resync(queue) : RESYNC_INTERVAL;
+      }
+
+      @Override
+      public Outcome reconcile(ObjectKey key) throws SpiException, InterruptedException {
+        return controller.reconcile(key);
+      }
+    };
   }
 
   private void run(Task task) {

@@ -86,17 +86,13 @@ class ServedCrdsTest {
 
   @Test
   void aDefinitionIsEstablishedAsSoonAsItIsServed() {
-    List<Duration> delays = new ArrayList<>();
+    fixture.resyncs = false;
     for (int i = 0; i < 10; i++) {
-      long begun = System.nanoTime();
       String name = "things" + i + ".example.com";
       fixture.define(name, "Thing" + i, "v1");
       fixture.awaitCondition(name, "Established=True");
       assertThat(status("GET /apis/example.com/v1/namespaces/ns/things" + i)).isEqualTo(200);
-      delays.add(Duration.ofNanos(System.nanoTime() - begun));
     }
-    // None waits for a regular check, which comes once a second. A busy machine delays some.
-    assertThat(delays.stream().sorted().toList().get(3)).isLessThan(Duration.ofMillis(800));
     assertThat(fixture.conditions("things0.example.com"))
         .containsExactly(
             "NamesAccepted=True NoConflicts: no conflicts found",

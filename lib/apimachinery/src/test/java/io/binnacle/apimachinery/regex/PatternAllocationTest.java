@@ -2,8 +2,7 @@ package io.binnacle.apimachinery.regex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
-import java.lang.management.ManagementFactory;
+import io.binnacle.testing.Allocations;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -14,7 +13,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Compiling a pattern allocates memory in proportion to its length. The patterns are too long for
 /// the cache, and each repeats a construct for which RE2/J copied or expanded data at every step.
 class PatternAllocationTest {
-  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int MAX_BYTES_PER_CHAR = 1000;
 
   record Case(String name, String pattern, boolean valid) {
@@ -71,9 +69,7 @@ class PatternAllocationTest {
     // The first compilation also loads classes and tables.
     assertThat(GoPattern.error(tested.pattern()).isEmpty()).isEqualTo(tested.valid());
 
-    long before = THREADS.getCurrentThreadAllocatedBytes();
-    GoPattern.matchString(tested.pattern(), "abc");
-    long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+    long allocated = Allocations.of(() -> GoPattern.matchString(tested.pattern(), "abc"));
 
     assertThat(allocated).isBetween(1L, (long) MAX_BYTES_PER_CHAR * tested.pattern().length());
   }

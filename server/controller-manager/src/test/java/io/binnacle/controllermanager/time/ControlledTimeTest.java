@@ -102,9 +102,8 @@ class ControlledTimeTest {
                     Thread.currentThread().interrupt();
                   }
                 }));
-    long start = System.nanoTime();
+    assertThat(time.awaitIdle(PATIENCE)).as("an advance need not wait for the task").isTrue();
     time.advance(Duration.ofHours(2));
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
     assertThat(done.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(time.awaitQuiescence(PATIENCE)).isTrue();
   }

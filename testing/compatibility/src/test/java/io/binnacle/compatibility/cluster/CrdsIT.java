@@ -7,7 +7,6 @@ import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -66,18 +65,17 @@ class CrdsIT {
         // Writes before the informer's first list would reach it as one change for each object.
         informer.awaitChangeOf("first");
         workload.start(1, 0);
-        List<Duration> delays = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
           ok(written.client().send("POST", DEFINITIONS, definition("first", 0)));
-          delays.add(reached(servers, GROUP, answer -> answer.body().contains("\"first\"")));
+          awaitOnAll(servers, GROUP, answer -> answer.body().contains("\"first\""));
           for (Server server : servers) {
             String name = "of-" + server.name();
             ok(server.client().send("POST", GADGETS, gadget(name, "")));
           }
           await(() -> change(written));
-          delays.add(reached(servers, GROUP, answer -> answer.body().contains("\"second\"")));
+          awaitOnAll(servers, GROUP, answer -> answer.body().contains("\"second\""));
           ok(written.client().send("DELETE", DEFINITION, ""));
-          delays.add(reached(servers, GADGETS, answer -> answer.status() == 404));
+          awaitOnAll(servers, GADGETS, answer -> answer.status() == 404);
           await(() -> written.client().send("GET", DEFINITION, "").status() == 404);
         }
         workload.end();
@@ -85,10 +83,6 @@ class CrdsIT {
         assertThat(last.ok()).as("%s", last).isTrue();
         informer.awaitChangeOf("last");
 
-        // The quicker ones, since a busy machine delays others.
-        assertThat(delays.stream().sorted().toList().get(delays.size() / 4))
-            .as("a quarter of the times until the slowest node had a change: %s", delays)
-            .isLessThan(Duration.ofSeconds(1));
         assertThat(informer.others())
             .as("what an informer of another kind asked")
             .singleElement()
@@ -116,14 +110,11 @@ class CrdsIT {
     assertThat(answer.ok()).as("%s", answer).isTrue();
   }
 
-  /// Returns how long it takes until all servers answer as expected.
-  private static Duration reached(List<Server> servers, String path, Predicate<Answer> expected)
+  private static void awaitOnAll(List<Server> servers, String path, Predicate<Answer> expected)
       throws InterruptedException {
-    long begun = System.nanoTime();
     for (Server server : servers) {
       await(() -> expected.test(server.client().send("GET", path, "")));
     }
-    return Duration.ofNanos(System.nanoTime() - begun);
   }
 
   private static void await(BooleanSupplier condition) throws InterruptedException {

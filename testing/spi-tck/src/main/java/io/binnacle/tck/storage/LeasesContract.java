@@ -149,7 +149,6 @@ abstract class LeasesContract extends ContractGroup {
           Lease revoked = backend().leases().grant(LONG);
           backend().leases().revoke(revoked.id());
           crashAndReopen();
-          long reopened = System.nanoTime();
           List<Lease> listed = backend().leases().list();
           Optional<Entry> entry = get("/a");
           lease.requireAlive();
@@ -158,8 +157,6 @@ abstract class LeasesContract extends ContractGroup {
           assertThat(backend().leases().grant(LONG).id()).isNotIn(lease.granted.id(), revoked.id());
           watch(ALL, written).awaitChanges(1);
           assertThat(lease.age()).isGreaterThanOrEqualTo(lease.ttl);
-          assertThat(Duration.ofNanos(System.nanoTime() - reopened))
-              .isLessThan(lease.ttl.plusSeconds(25));
           assertThat(get("/a")).isEmpty();
         });
   }

@@ -3,6 +3,7 @@ package io.binnacle.tck.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.storage.ChangeBatch;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.StorageException;
@@ -224,16 +225,16 @@ abstract class WatchesContract extends ContractGroup {
   @Test
   void aCommitIsSeenWithoutDelay() throws StorageException {
     RecordingWatch watch = watch(ALL, 1);
-    List<Duration> delays = new ArrayList<>();
-    for (int i = 1; i <= 20; i++) {
-      long began = System.nanoTime();
+    // A store that polls ten times a second never gets there. A busy machine only takes longer.
+    Deadline deadline = Deadline.after(Duration.ofMinutes(1));
+    int promptInARow = 0;
+    for (int i = 1; promptInARow < 5; i++) {
+      assertThat(deadline.passed()).as("the store delays its changes").isFalse();
+      Deadline prompt = Deadline.after(Duration.ofMillis(90));
       put("/a", "v" + i);
       watch.awaitChanges(i);
-      delays.add(Duration.ofNanos(System.nanoTime() - began));
+      promptInARow = prompt.passed() ? 0 : promptInARow + 1;
     }
-    // With ten polls a second every commit but the first is seen after a tenth. A busy machine
-    // delays some.
-    assertThat(delays.stream().sorted().toList().get(5)).isLessThan(Duration.ofMillis(90));
   }
 
   static String text(Event event) {
