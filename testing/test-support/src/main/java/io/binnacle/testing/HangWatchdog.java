@@ -8,72 +8,95 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestTag;
-import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Ends the JVM with a thread dump if a test class hangs. The long tier has no limit. Thread-safe.
+ * Ends the JVM with a thread dump if a test class hangs: if none of its tests starts or ends for a
+ * long time. The long tier has no limit. Thread-safe.
  *
  * <p>JUnit's {@code @Timeout} is not enough: it does not cover dynamic tests, and its interrupt
  * does not end a deadlock.
  */
 public final class HangWatchdog implements TestExecutionListener {
+  /** Leaves time for the dump within five minutes. */
+  private static final Duration DEFAULT_TIER_LIMIT = Duration.ofSeconds(280);
+
   /** With empty caches, a class of the full tier may first have to compile its clients. */
-  private static final Duration LIMIT = Duration.ofMinutes(30);
+  private static final Duration FULL_TIER_LIMIT = Duration.ofMinutes(30);
+
+  /** In the ID of a test, the top-level class follows the engine. */
+  private static final int CLASS_SEGMENT = 1;
 
   /** Shared, because some tests run launchers of their own and then look for leaked threads. */
   private static final Timer TIMER = new Timer("hang-watchdog", /* isDaemon= */ true);
 
-  private final Duration limit;
-  private final Map<TestIdentifier, TimerTask> running = new ConcurrentHashMap<>();
+  private final Duration defaultTierLimit;
+  private final Map<String, TimerTask> alarmsByClass = new HashMap<>();
 
   /** Called by JUnit, which finds this class as a service. */
   public HangWatchdog() {
-    this(LIMIT);
+    this(DEFAULT_TIER_LIMIT);
   }
 
-  HangWatchdog(Duration limit) {
-    this.limit = limit;
+  HangWatchdog(Duration defaultTierLimit) {
+    this.defaultTierLimit = defaultTierLimit;
   }
 
   @Override
   public void executionStarted(TestIdentifier test) {
-    boolean isLong =
-        TestRun.current().isLong() || test.getTags().contains(TestTag.create(Tier.LONG));
-    if (!isLong && test.getSource().orElse(null) instanceof ClassSource source) {
-      TimerTask task =
-          new TimerTask() {
-            @Override
-            public void run() {
-              dumpThreadsAndHalt(source.getClassName());
-            }
-          };
-      running.put(test, task);
-      TIMER.schedule(task, limit.toMillis());
-    }
+    resetAlarm(test, limitOf(test));
   }
 
   @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-    TimerTask task = running.remove(test);
-    if (task != null) {
-      task.cancel();
+    boolean isClass = test.getUniqueIdObject().getSegments().size() == CLASS_SEGMENT + 1;
+    resetAlarm(test, isClass ? Optional.empty() : limitOf(test));
+  }
+
+  private Optional<Duration> limitOf(TestIdentifier test) {
+    if (TestRun.current().isLong() || test.getTags().contains(TestTag.create(Tier.LONG))) {
+      return Optional.empty();
+    }
+    boolean isFull = test.getTags().contains(TestTag.create(Tier.FULL));
+    return Optional.of(isFull ? FULL_TIER_LIMIT : defaultTierLimit);
+  }
+
+  private synchronized void resetAlarm(TestIdentifier test, Optional<Duration> limit) {
+    List<UniqueId.Segment> segments = test.getUniqueIdObject().getSegments();
+    if (segments.size() <= CLASS_SEGMENT) {
+      return;
+    }
+    String testClass = segments.get(CLASS_SEGMENT).getValue();
+    Optional.ofNullable(alarmsByClass.remove(testClass)).ifPresent(TimerTask::cancel);
+    if (limit.isPresent()) {
+      TimerTask alarm =
+          new TimerTask() {
+            @Override
+            public void run() {
+              dumpThreadsAndHalt(testClass, limit.get());
+            }
+          };
+      alarmsByClass.put(testClass, alarm);
+      TIMER.schedule(alarm, limit.get().toMillis());
     }
   }
 
-  private void dumpThreadsAndHalt(String testClass) {
+  private static void dumpThreadsAndHalt(String testClass, Duration limit) {
     // A thread that hangs may hold the lock of System.err.
     PrintStream err =
         new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
-    err.println(testClass + " has not finished after " + limit.toSeconds() + " s");
+    err.println(testClass + " has made no progress for " + limit.toSeconds() + " s");
     try {
       Path dump = dumpThreads();
       Files.copy(dump, err);

@@ -57,7 +57,7 @@ class HangWatchdogTest {
 
     assertThat(run.err())
         .contains(
-            "HangWatchdogTest has not finished after 3 s",
+            "HangWatchdogTest has made no progress for 3 s",
             "HangingRun.main",
             "stuck-virtual-thread");
     assertThat(run.status()).isEqualTo(1);
