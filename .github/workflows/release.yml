@@ -3,6 +3,8 @@ name: Release
 on:
   push:
     tags: ['v*']
+  # A dry run: tests and builds everything, also of a snapshot, and publishes nothing.
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -12,11 +14,17 @@ jobs:
     name: Check the tag and the changelog
     runs-on: ubuntu-24.04
     timeout-minutes: 5
+    outputs:
+      version: ${{ steps.version.outputs.version }}
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: testing/build-tools/release-assets notes "$GITHUB_REF_NAME"
+      - if: github.event_name == 'push'
+        run: testing/build-tools/release-assets check "$GITHUB_REF_NAME"
+      - run: testing/build-tools/release-assets notes
+      - id: version
+        run: echo "version=$(testing/build-tools/release-assets version)" >> "$GITHUB_OUTPUT"
 
   test:
     name: Test
@@ -56,8 +64,8 @@ jobs:
       - run: mvn --batch-mode --no-transfer-progress -Ppackages -DskipTests package
       - name: Collect the assets
         run: |
-          testing/build-tools/release-assets collect "$GITHUB_REF_NAME" target/release/assets
-          testing/build-tools/release-assets notes "$GITHUB_REF_NAME" > target/release/notes.md
+          testing/build-tools/release-assets collect target/release/assets
+          testing/build-tools/release-assets notes > target/release/notes.md
       - uses: actions/upload-artifact@v6
         with:
           name: release
@@ -69,11 +77,17 @@ jobs:
 
   archive:
     name: Build the archive
-    needs: build
+    needs: [check, build]
     strategy:
+      fail-fast: false
       matrix:
         # The runtime and the AOT caches are for the machine that builds them.
-        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15-intel, macos-15]
+        include:
+          - {runner: ubuntu-24.04, architecture: x64}
+          - {runner: ubuntu-24.04-arm, architecture: aarch64}
+          - {runner: macos-15, architecture: aarch64}
+          # With Rosetta, because GitHub retires its Intel Macs in August 2027.
+          - {runner: macos-15, architecture: x64, emulator: arch -x86_64}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
@@ -84,18 +98,22 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
+          architecture: ${{ matrix.architecture }}
       - uses: actions/download-artifact@v7
         with:
           name: release
       - name: Build the archive from the released jar
+        env:
+          VERSION: ${{ needs.check.outputs.version }}
         run: |
-          name=assets/binnacle-${GITHUB_REF_NAME#v}
-          distribution/archive/build "$JAVA_HOME" "$name.jar" target/archive "$name-THIRD-PARTY.txt" "$name.cdx.json"
+          name=assets/binnacle-$VERSION
+          ${{ matrix.emulator }} sh distribution/archive/build "$JAVA_HOME" "$name.jar" target/archive \
+            "$name-THIRD-PARTY.txt" "$name.cdx.json"
           mkdir -p target/release/assets
           mv target/archive/binnacle-*.tar.gz target/release/assets
       - uses: actions/upload-artifact@v6
         with:
-          name: release-${{ matrix.runner }}
+          name: release-${{ matrix.runner }}-${{ matrix.architecture }}
           path: target/release
           if-no-files-found: error
           compression-level: 0
@@ -120,6 +138,7 @@ jobs:
           checksums=$(sha256sum -- *)
           tee SHA256SUMS <<< "$checksums"
       - name: Create the release
+        if: github.event_name == 'push'
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

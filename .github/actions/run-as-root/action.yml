@@ -33,6 +33,10 @@ runs:
           ~/.cache/binnacle-tools
           ~/.cargo/registry
         key: tools-${{ runner.os }}-${{ hashFiles('testing/build-tools/linters/*', 'testing/compatibility/page/*.json', 'testing/compatibility/page/eslint.config.js', 'testing/compatibility/rust/Cargo.lock') }}
+    # In a user namespace, even root cannot enter the private directory of another user.
+    - name: Let isolated servers reach the checkout
+      shell: bash
+      run: chmod o+x "$HOME"
     # The fault tests need root for network namespaces and mounts. Root uses the runner's home directory, which
     # has the caches and the runner's Rust toolchain. Maven ignores HOME, so it gets the repository's path.
     - shell: bash
