@@ -28,7 +28,10 @@ class ApiModel {
       try {
         return Optional.of(
             new ApiModel(
-                Class.forName("io.kubernetes.client.openapi.models." + prefix + type.name())));
+                Class.forName(
+                    "io.kubernetes.client.openapi.models." + prefix + type.name(),
+                    /* initialize= */ false,
+                    ApiModel.class.getClassLoader())));
       } catch (ClassNotFoundException tryTheNext) {
         continue;
       }

@@ -23,6 +23,7 @@ class ProtoComments {
           "/\\*\\*\\s*\\n\\s*\\* <pre>\\n((?:(?!</pre>).)*?)\\s*\\* </pre>\\s*\\n\\s*\\*\\s*\\n\\s*\\* <code>"
               + "(?:optional |repeated |required )?(?:map&lt;.*?&gt;|[\\w.]+) (\\w+) = \\d+",
           Pattern.DOTALL);
+  private static final String TYPE_MARK = "* Protobuf type {@code";
   private static final Pattern TYPE =
       Pattern.compile(
           "/\\*\\*\\s*\\n\\s*\\* <pre>\\n((?:(?!</pre>).)*?)\\s*\\* </pre>\\s*\\n\\s*\\*\\s*\\n\\s*\\* Protobuf type \\{@code ([\\w.]+)\\}",
@@ -135,8 +136,11 @@ class ProtoComments {
       }
     }
     Matcher type = TYPE.matcher(source);
-    while (type.find()) {
-      comments.putIfAbsent(type.group(2), comment(type.group(1)));
+    // Trying the pattern on the comment of every accessor would take seconds.
+    for (int at = source.indexOf(TYPE_MARK); at >= 0; at = source.indexOf(TYPE_MARK, at + 1)) {
+      if (type.region(source.lastIndexOf("/**", at), source.length()).lookingAt()) {
+        comments.putIfAbsent(type.group(2), comment(type.group(1)));
+      }
     }
   }
 

@@ -47,8 +47,10 @@ class ConfigTest {
 
   private static ConnectionSource withKey(Path file, String label, String algorithm)
       throws Exception {
-    byte[] key =
-        KeyPairGenerator.getInstance(algorithm).generateKeyPair().getPrivate().getEncoded();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    // An RSA key of the default size takes seconds to generate.
+    generator.initialize(algorithm.equals("RSA") ? 1024 : 384);
+    byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
     Files.writeString(
         file,
         "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"

@@ -2,9 +2,11 @@ package io.binnacle.kernel.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.spi.Plugin;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +80,8 @@ final class PluginJar {
     Path work = Files.createTempDirectory("plugin-jar");
     List<String> arguments =
         new ArrayList<>(List.of("-proc:none", "-d", work.resolve("out").toString()));
-    List<String> path = new ArrayList<>(List.of(System.getProperty("java.class.path")));
+    String spi = Plugin.class.getProtectionDomain().getCodeSource().getLocation().toString();
+    List<String> path = new ArrayList<>(List.of(Path.of(URI.create(spi)).toString()));
     classPath.forEach(library -> path.add(library.toString()));
     arguments.addAll(List.of("-cp", String.join(File.pathSeparator, path)));
     for (Map.Entry<String, String> source : sources.entrySet()) {

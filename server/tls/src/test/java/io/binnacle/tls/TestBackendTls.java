@@ -5,12 +5,23 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// TLS towards backends by a CA that nobody knows.
 public final class TestBackendTls {
+  private static @Nullable OutboundTls shared;
+
   private TestBackendTls() {}
 
-  public static OutboundTls create() throws Exception {
+  /// Returns the same instance to all tests, because creating a PKI is slow.
+  public static synchronized OutboundTls get() throws Exception {
+    if (shared == null) {
+      shared = create();
+    }
+    return shared;
+  }
+
+  private static OutboundTls create() throws Exception {
     Path directory = Files.createTempDirectory("backend-tls");
     try {
       return OutboundTls.open(

@@ -46,6 +46,8 @@ public final class TestListener implements AutoCloseable {
     try {
       while (true) {
         Socket client = server.accept();
+        // Otherwise each small write after the first waits 40 ms for a delayed ACK.
+        client.setTcpNoDelay(true);
         connections.incrementAndGet();
         open.add(client);
         Thread.ofVirtual().start(() -> serve(client));

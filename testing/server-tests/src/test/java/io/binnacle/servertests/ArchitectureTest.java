@@ -13,12 +13,16 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static io.binnacle.servertests.LibraryRules.fence;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -82,7 +86,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule modulesAreFreeOfCycles =
       slices()
-          .matching("io.binnacle.(*)..")
+          .assignedFrom(packagesMatching("io.binnacle.(*).."))
           .should()
           .beFreeOfCycles()
           .because("a module that can be understood alone can be changed alone");
@@ -90,7 +94,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule packagesAreFreeOfCycles =
       slices()
-          .matching("io.binnacle.(**)")
+          .assignedFrom(packagesMatching("io.binnacle.(**)"))
           .that(
               describe(
                   "are in the kernel, a library, the server or the Raft store",
@@ -364,6 +368,25 @@ class ArchitectureTest {
               "io.binnacle.backend.raft.snapshot..",
               "io.binnacle.backend.raft.codec..")
           .because("it is the same function of its entries on every member");
+
+  /// Like `slices().matching`, which compiles its pattern again for every dependency.
+  private static SliceAssignment packagesMatching(String pattern) {
+    PackageMatcher matcher = PackageMatcher.of(pattern);
+    return new SliceAssignment() {
+      @Override
+      public SliceIdentifier getIdentifierOf(JavaClass type) {
+        return matcher
+            .match(type.getPackageName())
+            .map(match -> SliceIdentifier.of(match.getGroup(1)))
+            .orElse(SliceIdentifier.ignore());
+      }
+
+      @Override
+      public String getDescription() {
+        return pattern;
+      }
+    };
+  }
 
   static String[] with(String[] packages, String... more) {
     return Stream.concat(Stream.of(packages), Stream.of(more)).toArray(String[]::new);

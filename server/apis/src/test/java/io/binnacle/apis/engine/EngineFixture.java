@@ -121,7 +121,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                     clock,
                     random),
                 new ProxySettings(
-                    new Proxy(new OutboundClient(TestBackendTls.create())),
+                    new Proxy(new OutboundClient(TestBackendTls.get())),
                     ProxySettings.USUAL_ADDRESS_TYPES,
                     _ -> connectRefusal,
                     (_, _) -> false),

@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+// Generating an RSA key takes seconds.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IssuerDiscoveryTest {
   private final KeyPair rsa;
   private final KeyPair elliptic;

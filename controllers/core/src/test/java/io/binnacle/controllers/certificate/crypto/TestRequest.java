@@ -36,7 +36,10 @@ public final class TestRequest {
   private TestRequest() {}
 
   private static KeyPair keyPair(String algorithm) throws Exception {
-    return KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    // An RSA key of the default size takes seconds to generate.
+    generator.initialize(algorithm.equals("RSA") ? 1024 : 384);
+    return generator.generateKeyPair();
   }
 
   /// Returns a request.
