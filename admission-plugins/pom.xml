@@ -11,6 +11,10 @@
   <artifactId>admission-plugins</artifactId>
   <description>Mutating and validating admission</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

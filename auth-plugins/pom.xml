@@ -11,6 +11,10 @@
   <artifactId>auth-plugins</artifactId>
   <description>Authenticators and authorizers</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

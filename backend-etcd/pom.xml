@@ -11,6 +11,10 @@
   <artifactId>backend-etcd</artifactId>
   <description>The store on an etcd cluster, which several servers can share</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

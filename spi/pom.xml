@@ -13,6 +13,7 @@
 
   <properties>
     <module.name>io.binnacle.spi</module.name>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

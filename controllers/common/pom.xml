@@ -12,6 +12,10 @@
   <artifactId>controllers-common</artifactId>
   <description>What the controllers, the scheduler and hollow nodes share</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -35,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>spi-tck</artifactId>
+      <artifactId>mvcc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -58,18 +62,4 @@
       <artifactId>test-support</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-fixtures</id>
-            <phase>package</phase>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

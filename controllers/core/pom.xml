@@ -12,6 +12,10 @@
   <artifactId>controllers</artifactId>
   <description>The controllers of kube-controller-manager, and those for real nodes</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -60,7 +64,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>spi-tck</artifactId>
+      <artifactId>mvcc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -12,6 +12,10 @@
   <artifactId>hollow-nodes</artifactId>
   <description>Simulated nodes, with their pods, kubelet API, metrics and ingress</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -64,7 +68,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>spi-tck</artifactId>
+      <artifactId>mvcc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

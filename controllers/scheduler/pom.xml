@@ -12,6 +12,10 @@
   <artifactId>scheduler</artifactId>
   <description>The scheduler</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -53,7 +57,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>spi-tck</artifactId>
+      <artifactId>mvcc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

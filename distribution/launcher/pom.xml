@@ -16,6 +16,7 @@
     <module.name>io.binnacle.launcher</module.name>
     <maven.compiler.release>8</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
   <properties>
     <module.name>io.binnacle.apimachinery</module.name>
     <kubernetes.client.version>27.0.0</kubernetes.client.version>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>
@@ -45,21 +45,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-fixtures</id>
-            <phase>package</phase>
-            <configuration>
-              <includes>
-                <include>**/FakePluginContext.class</include>
-                <include>**/JacksonReader*.class</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -113,6 +98,7 @@
             <configuration>
               <executable>${java.executable}</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-cp</argument>
                 <argument>${project.build.directory}/generator/*</argument>

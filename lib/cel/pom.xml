@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.binnacle.cel</module.name>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <!-- The tests that use it may run on Java 17, and start the server as a process there. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

@@ -12,6 +12,10 @@
   <artifactId>mvcc</artifactId>
   <description>The multi-version state that stores keep in memory, and the memory store</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -13,7 +13,7 @@
   <description>Validating and mutating admission policies</description>
 
   <properties>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

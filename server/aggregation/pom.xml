@@ -13,7 +13,7 @@
   <description>The aggregation layer for APIServices</description>
 
   <properties>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

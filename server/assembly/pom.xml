@@ -12,6 +12,10 @@
   <artifactId>assembly</artifactId>
   <description>Wires the modules into a server, and starts and stops it</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -12,6 +12,10 @@
   <artifactId>cluster</artifactId>
   <description>Cluster management: joins, backups, maintenance, CA rotation, import and export</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -13,7 +13,7 @@
   <description>Runs controllers: leader election, informers and work queues</description>
 
   <properties>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

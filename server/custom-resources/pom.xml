@@ -13,7 +13,7 @@
   <description>Serves the resources that CRDs define</description>
 
   <properties>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

@@ -13,13 +13,13 @@
   <description>The dashboard, and the history of objects</description>
 
   <properties>
-    <forkCount>1</forkCount>
     <!-- testing/compatibility/page/package.json pins the same versions, for their types. -->
     <!-- Preact 10.26.5 to 10.28.0, the newest WebJar, render forged JSON as elements. -->
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
     <uplot.version>1.6.30</uplot.version>
     <jsdiff.version>5.1.0</jsdiff.version>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

@@ -12,6 +12,10 @@
   <artifactId>doctor</artifactId>
   <description>The checks of one server for binnacle doctor, and the settings that servers compare</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

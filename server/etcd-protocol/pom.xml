@@ -12,6 +12,10 @@
   <artifactId>etcd-protocol</artifactId>
   <description>etcd's gRPC API and its snapshot files, on any store of the SPI</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

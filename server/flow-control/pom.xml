@@ -13,7 +13,7 @@
   <description>API Priority and Fairness</description>
 
   <properties>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

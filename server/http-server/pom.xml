@@ -12,6 +12,10 @@
   <artifactId>http-server</artifactId>
   <description>The HTTPS server, and the routes of Binnacle's own endpoints</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -64,18 +68,4 @@
       <type>test-jar</type>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-fixtures</id>
-            <phase>package</phase>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -12,6 +12,10 @@
   <artifactId>manifests</artifactId>
   <description>Reads and checks manifests and cluster dumps, and loads them into a starting server</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -13,7 +13,7 @@
   <description>Trace export</description>
 
   <properties>
-    <forkCount>1</forkCount>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

@@ -12,6 +12,10 @@
   <artifactId>options</artifactId>
   <description>The options of a server, and the configuration files that they name</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

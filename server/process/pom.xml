@@ -12,6 +12,10 @@
   <artifactId>process</artifactId>
   <description>The process of a server: logging, heap monitoring and fatal errors</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -12,6 +12,10 @@
   <artifactId>settings</artifactId>
   <description>Flags, environment variables and the configuration file, and the options of a server that they yield</description>
 
+  <properties>
+    <skipTests>${unit-tests.in-build}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

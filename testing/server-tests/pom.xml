@@ -12,6 +12,11 @@
   <artifactId>server-tests</artifactId>
   <description>Tests of a whole server in the JVM of the test</description>
 
+  <properties>
+    <!-- A heap that has to grow around ArchUnit's class graph spends many seconds in full collections. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:InitialRAMPercentage=10</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.binnacle.tck</module.name>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

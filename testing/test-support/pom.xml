@@ -16,6 +16,7 @@
     <!-- The tests of binnacle-test also run on Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

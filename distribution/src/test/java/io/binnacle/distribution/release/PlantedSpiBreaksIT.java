@@ -82,7 +82,7 @@ class PlantedSpiBreaksIT {
   @Test
   void theBuildNamesEachBreak() throws Exception {
     Files.copy(Checkout.resolve("pom.xml"), work.resolve("pom.xml"));
-    for (String module : List.of("testing/test-support", "spi")) {
+    for (String module : List.of("testing/shared-javac", "testing/test-support", "spi")) {
       ExampleBuild.copy(Checkout.resolve(module), Files.createDirectories(work.resolve(module)));
     }
     Files.writeString(
@@ -94,7 +94,11 @@ class PlantedSpiBreaksIT {
           <artifactId>planted</artifactId>
           <version>1</version>
           <packaging>pom</packaging>
-          <modules><module>testing/test-support</module><module>spi</module></modules>
+          <modules>
+            <module>testing/shared-javac</module>
+            <module>testing/test-support</module>
+            <module>spi</module>
+          </modules>
         </project>
         """);
     for (Break planted : BREAKS) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Plugin;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.SpiVersion;
 import io.binnacle.spi.admission.AdmissionPlugin;
@@ -26,6 +27,9 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.tck.storage.MemoryPlugin;
+import io.binnacle.testing.ServiceProviders;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +68,12 @@ class PluginRegistryTest {
           + " + Thread.currentThread().getContextClassLoader().getName());";
 
   @TempDir Path folder;
+  private ClassLoader server;
+
+  @BeforeEach
+  void offerOneBuiltInPlugin(@TempDir Path scratch) throws IOException {
+    server = ServiceProviders.only(Plugin.class, List.of(MemoryPlugin.class), scratch);
+  }
 
   private static PluginJar acme(String plugin, String extension, String behaviour) {
     return PluginJar.named(plugin)
@@ -73,7 +84,7 @@ class PluginRegistryTest {
   }
 
   private PluginRegistry load() {
-    return PluginRegistry.load(getClass().getClassLoader(), Optional.of(folder));
+    return PluginRegistry.load(server, Optional.of(folder));
   }
 
   private static ExtensionChoice choice(String name) {

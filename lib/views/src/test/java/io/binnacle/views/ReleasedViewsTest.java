@@ -2,6 +2,7 @@ package io.binnacle.views;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Checkout;
 import io.binnacle.testing.ReleasedApi;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -15,18 +16,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReleasedViewsTest {
-  private static final Path ACCESSORS = Path.of("released/accessors.txt");
+  private static final Path ACCESSORS = Checkout.resolve("lib/views/released/accessors.txt");
 
   @Test
   void patternsSwitchesAndLambdasOfUsersStillCompile() throws Exception {
-    assertThat(ReleasedApi.breaks()).as("breaking changes; see spi/released/README.md").isEmpty();
+    assertThat(ReleasedApi.breaks("lib/views"))
+        .as("breaking changes; see spi/released/README.md")
+        .isEmpty();
   }
 
   /// Also covers the accessors that were added since the last release.
   @Test
   void keepsEveryAccessorAndItsType() throws Exception {
     List<String> lines = describeViews();
-    Files.write(Path.of("target/accessors.txt"), lines);
+    Files.write(Checkout.resolve("lib/views/target/accessors.txt"), lines);
     Set<String> current = accessors(lines);
     Set<String> published = accessors(Files.readAllLines(ACCESSORS));
 
@@ -51,7 +54,7 @@ class ReleasedViewsTest {
 
   /// Returns a line for each generated view: its name, and `getter:Type` for each field.
   private static List<String> describeViews() throws IOException, ClassNotFoundException {
-    Path root = Path.of("target/classes/io/binnacle/views");
+    Path root = Checkout.resolve("lib/views/target/classes/io/binnacle/views");
     List<String> lines = new ArrayList<>();
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.map(root::relativize).sorted().toList()) {

@@ -34,12 +34,9 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.ServiceProviders;
 import java.io.IOException;
-import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,11 +128,9 @@ public final class SharedStorePlugin implements Plugin {
   }
 
   static PluginRegistry registry(Path scratch) throws IOException {
-    Path services = scratch.resolve("services");
-    Files.write(
-        services,
-        List.of(SharedStorePlugin.class.getName(), AdmissionPolicyPlugin.class.getName()));
-    return PluginRegistry.load(new Services(services), Optional.empty());
+    List<Class<?>> plugins = List.of(SharedStorePlugin.class, AdmissionPolicyPlugin.class);
+    return PluginRegistry.load(
+        ServiceProviders.only(Plugin.class, plugins, scratch), Optional.empty());
   }
 
   @Override
@@ -219,23 +214,6 @@ public final class SharedStorePlugin implements Plugin {
               credentials.bearerToken().isPresent()
                   ? UserInfo.of("admin", UserInfo.MASTERS)
                   : UserInfo.of("system:anonymous", "system:unauthenticated"));
-    }
-  }
-
-  /// Sees these providers of plugins, whatever lies on the class path.
-  private static final class Services extends ClassLoader {
-    private final Path services;
-
-    Services(Path services) {
-      super(SharedStorePlugin.class.getClassLoader());
-      this.services = services;
-    }
-
-    @Override
-    public Enumeration<URL> getResources(String name) throws IOException {
-      return name.equals("META-INF/services/" + Plugin.class.getName())
-          ? Collections.enumeration(List.of(services.toUri().toURL()))
-          : super.getResources(name);
     }
   }
 }

@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 class ReleasedTestApiTest {
   @Test
   void patternsSwitchesAndLambdasOfUsersStillCompile() throws Exception {
-    assertThat(ReleasedApi.breaks()).as("breaking changes; see spi/released/README.md").isEmpty();
+    assertThat(ReleasedApi.breaks("testing/binnacle-test"))
+        .as("breaking changes; see spi/released/README.md")
+        .isEmpty();
   }
 }

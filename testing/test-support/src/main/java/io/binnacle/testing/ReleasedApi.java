@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 public final class ReleasedApi {
   private ReleasedApi() {}
 
-  /** Returns the breaking changes of the module whose tests are running. */
-  public static List<String> breaks() throws IOException, ClassNotFoundException {
-    Path released = releasedJar();
+  /** Returns the breaking changes of the module in this directory of the checkout. */
+  public static List<String> breaks(String module) throws IOException, ClassNotFoundException {
+    Path released = releasedJar(module);
     List<String> names = classNames(released);
     List<String> breaks = new ArrayList<>();
     try (URLClassLoader loader = new ReleaseLoader(released, names)) {
@@ -41,8 +41,8 @@ public final class ReleasedApi {
     return breaks;
   }
 
-  private static Path releasedJar() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("released"))) {
+  private static Path releasedJar(String module) throws IOException {
+    try (Stream<Path> files = Files.list(Checkout.resolve(module + "/released"))) {
       List<Path> jars = files.filter(file -> file.toString().endsWith(".jar")).toList();
       if (jars.size() != 1) {
         throw new IOException("expected the jar of one release, found " + jars);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,6 +82,30 @@ class TierRulesTest {
       assertThat(known).contains(name);
       assertThat(read("testing/README.md")).contains("\n| `" + name + "` |");
     }
+  }
+
+  @Test
+  void unitTestsRunsExactlyTheModulesThatLeaveTheirTestsToIt() throws IOException {
+    List<String> skipping = new ArrayList<>();
+    for (String module : matches("<module>(.*)</module>", read("pom.xml"))) {
+      String pom = read(module + "/pom.xml");
+      if (pom.contains("<skipTests>")) {
+        skipping.addAll(matches("</parent>\\s*<artifactId>(.*)<", pom));
+      }
+    }
+    String testJar = "<artifactId>(.*)<.*\\s*<version>.*\\s*<type>test-jar";
+
+    assertThat(matches(testJar, read("testing/unit-tests/pom.xml")))
+        .containsExactlyInAnyOrderElementsOf(skipping);
+  }
+
+  /// On the shared class path, one class would hide the other, and its tests would never run.
+  @Test
+  void noTwoModulesHaveATestClassOfTheSameName() {
+    assertThat(SOURCES.keySet())
+        .filteredOn(file -> !file.endsWith("package-info.java"))
+        .map(file -> file.toString().replaceFirst(".*/src/test/java/", ""))
+        .doesNotHaveDuplicates();
   }
 
   private static List<Path> sourcesWith(String regex) {

@@ -33,16 +33,12 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.io.IOException;
-import java.net.URL;
+import io.binnacle.testing.ServiceProviders;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,9 +68,16 @@ public final class TestCluster implements AutoCloseable {
   private volatile RequestInterceptor interceptor = RequestInterceptor.NONE;
 
   private TestCluster(
-      Path directory, KubernetesFeatures features, List<ExtensionChoice> controllers)
+      Path directory,
+      KubernetesFeatures features,
+      List<ExtensionChoice> controllers,
+      Class<?>... testPlugins)
       throws Exception {
-    plugins = PluginRegistry.load(new TestPlugins(directory), Optional.empty());
+    List<Class<?>> added = new ArrayList<>(List.of(testPlugins));
+    added.add(Administrators.class);
+    plugins =
+        PluginRegistry.load(
+            ServiceProviders.adding(Plugin.class, added, directory), Optional.empty());
     server =
         BinnacleServer.start(
             new ServerOptions(
@@ -135,20 +138,25 @@ public final class TestCluster implements AutoCloseable {
   /// Starts a server that runs controllers with settings.
   ///
   /// @param controllers the settings by the names of the controllers
-  public static TestCluster start(Path directory, Map<String, ObjectValue> controllers)
+  /// @param testPlugins implementations of [Plugin] to load with the built-in ones
+  public static TestCluster start(
+      Path directory, Map<String, ObjectValue> controllers, Class<?>... testPlugins)
       throws Exception {
-    return start(directory, KubernetesRelease.DEFAULT.defaults(), controllers);
+    return start(directory, KubernetesRelease.DEFAULT.defaults(), controllers, testPlugins);
   }
 
   /// Starts a server with a Kubernetes version and feature gates, and controllers with settings.
   public static TestCluster start(
-      Path directory, KubernetesFeatures features, Map<String, ObjectValue> controllers)
+      Path directory,
+      KubernetesFeatures features,
+      Map<String, ObjectValue> controllers,
+      Class<?>... testPlugins)
       throws Exception {
     List<ExtensionChoice> choices = new ArrayList<>();
     controllers.forEach(
         (name, settings) ->
             choices.add(new ExtensionChoice(name, settings, "controllers." + name, "test")));
-    return new TestCluster(directory, features, choices);
+    return new TestCluster(directory, features, choices, testPlugins);
   }
 
   /// Sends requests as an administrator. Its reads are `fetch` and `fetchAll` alone.
@@ -393,25 +401,6 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public Following follow(GroupVersionResource resource, Observer observer) throws SpiException {
       throw new SpiException(ErrorKind.CALLER, "TEST", "the client of a test cannot watch");
-    }
-  }
-
-  /// Adds [Administrators] to the plugins of the class path.
-  private static final class TestPlugins extends ClassLoader {
-    private final Path services;
-
-    TestPlugins(Path directory) throws IOException {
-      super(TestCluster.class.getClassLoader());
-      services = Files.writeString(directory.resolve("services"), Administrators.class.getName());
-    }
-
-    @Override
-    public Enumeration<URL> getResources(String name) throws IOException {
-      List<URL> all = new ArrayList<>(Collections.list(super.getResources(name)));
-      if (name.equals("META-INF/services/" + Plugin.class.getName())) {
-        all.add(services.toUri().toURL());
-      }
-      return Collections.enumeration(all);
     }
   }
 }

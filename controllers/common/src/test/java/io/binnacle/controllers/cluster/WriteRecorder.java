@@ -1,5 +1,6 @@
 package io.binnacle.controllers.cluster;
 
+import io.binnacle.apimachinery.storage.DelegatingStore;
 import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.storage.Change;
@@ -8,8 +9,8 @@ import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.tck.storage.ForwardingStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -31,10 +32,15 @@ final class WriteRecorder {
   StorageBackend observe(StorageBackend backend) {
     return new WrappedBackend(
         backend,
-        new ForwardingStore(backend.store()) {
+        new DelegatingStore() {
+          @Override
+          public Store delegate() {
+            return backend.store();
+          }
+
           @Override
           public CommitResult commit(Commit commit) throws StorageException {
-            CommitResult result = super.commit(commit);
+            CommitResult result = delegate().commit(commit);
             if (result instanceof CommitResult.Committed committed && isOfController(commit)) {
               for (int i = 0; i < commit.changes().size(); i++) {
                 record(commit.changes().get(i), committed.previous().get(i));

@@ -56,7 +56,8 @@ class ExtensionsTest {
     cluster =
         TestCluster.start(
             Files.createDirectory(directory.resolve("data")),
-            Map.of("scheduler", ObjectValue.of("config", Value.of(file.toString()))));
+            Map.of("scheduler", ObjectValue.of("config", Value.of(file.toString()))),
+            ExclusiveAppPlugin.class);
     scheduling = new SchedulingCluster(cluster);
     var _ =
         cluster.create(

@@ -9,8 +9,8 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.TestResources;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,8 +36,8 @@ class ApplyScriptTest {
 
   @TestFactory
   Stream<DynamicContainer> everyScriptComesOutAsTold() throws Exception {
-    URI folder = ApplyScriptTest.class.getResource("leaves.yaml").toURI();
-    try (Stream<Path> files = Files.list(Path.of(folder).resolveSibling("."))) {
+    Path folder = TestResources.path(ApplyScriptTest.class, "leaves.yaml").getParent();
+    try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> file.toString().endsWith(".yaml"))
           .sorted()

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.TestResources;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
@@ -38,8 +38,7 @@ class GoYamlTest {
   }
 
   static Stream<ObjectValue> documents() throws Exception {
-    Path file =
-        Path.of(Objects.requireNonNull(GoYamlTest.class.getResource("go-yaml.jsonl")).toURI());
+    Path file = TestResources.path(GoYamlTest.class, "go-yaml.jsonl");
     return Files.readAllLines(file).stream()
         .map(line -> JsonReader.readStored(line.getBytes(StandardCharsets.UTF_8)));
   }

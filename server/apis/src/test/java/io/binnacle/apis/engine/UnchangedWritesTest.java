@@ -16,8 +16,8 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.TestResources;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.TestFactory;
 class UnchangedWritesTest {
   @TestFactory
   Stream<DynamicTest> whatIsSentBackChangesNothing() throws Exception {
-    URI tables = Defaulter.class.getResource("pods.yaml").toURI();
-    try (Stream<Path> files = Files.list(Path.of(tables).resolveSibling("."))) {
+    Path tables = TestResources.path(Defaulter.class, "pods.yaml").getParent();
+    try (Stream<Path> files = Files.list(tables)) {
       return files
           .filter(file -> file.toString().endsWith(".yaml"))
           .sorted()

@@ -9,8 +9,8 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.testing.TestResources;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,9 +33,8 @@ public final class FactTables {
   /// @param one the name of one of them
   /// @param rows makes the tests of a table
   public static Stream<DynamicContainer> of(
-      Class<?> test, String one, Function<ObjectValue, List<DynamicTest>> rows)
-      throws IOException, URISyntaxException {
-    Path folder = Path.of(test.getResource(one).toURI()).getParent();
+      Class<?> test, String one, Function<ObjectValue, List<DynamicTest>> rows) throws IOException {
+    Path folder = TestResources.path(test, one).getParent();
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> file.toString().endsWith(".yaml"))

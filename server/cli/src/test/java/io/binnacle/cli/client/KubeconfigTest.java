@@ -11,6 +11,7 @@ import io.binnacle.httpserver.HttpTimeouts;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.SpiException;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.tls.Pki;
 import io.binnacle.tls.ServingCertificates;
 import java.io.IOException;
@@ -27,9 +28,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -44,8 +47,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Kubeconfigs as people have them, against a server that tells who asked.
 @Timeout(60)
 class KubeconfigTest {
-  private static final String TRUSTED = "javax.net.ssl.trustStore";
-  private static final String PASSWORD = "javax.net.ssl.trustStorePassword";
   private static final String CA = "certificate-authority: pki/ca.crt";
   private static final String NOBODY = "nobody null null null";
 
@@ -67,18 +68,6 @@ class KubeconfigTest {
                 HttpSettings.LARGEST_BODY,
                 HttpTimeouts.defaults()),
             KubeconfigTest::answer);
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    try (InputStream ca = Files.newInputStream(keys.resolve("ca.crt"))) {
-      trusted.setCertificateEntry(
-          "test", CertificateFactory.getInstance("X.509").generateCertificate(ca));
-    }
-    Path store = directory.resolve("trusted.p12");
-    try (OutputStream to = Files.newOutputStream(store)) {
-      trusted.store(to, "changeit".toCharArray());
-    }
-    System.setProperty(TRUSTED, store.toString());
-    System.setProperty(PASSWORD, "changeit");
     Files.writeString(directory.resolve("token"), "from-a-file\n");
     plugin("plugin", "\"token\":\"%s\"", "$TOKEN");
     plugin(
@@ -94,8 +83,6 @@ class KubeconfigTest {
 
   @AfterAll
   static void stop() throws IOException {
-    System.clearProperty(TRUSTED);
-    System.clearProperty(PASSWORD);
     proxy.close();
     server.close();
   }
@@ -212,7 +199,6 @@ class KubeconfigTest {
   static List<Row> rows() throws IOException {
     String admin = "CN=kubernetes-admin,O=system:masters null null null";
     return List.of(
-        cluster("an authority of the Java runtime", NOBODY),
         cluster("an authority in a file", NOBODY, CA),
         cluster(
             "an authority in place, before a file",
@@ -342,6 +328,44 @@ class KubeconfigTest {
     Path file = directory.resolve("kubeconfig");
     Files.writeString(file, written(row.cluster(), row.user()));
     assertThat(asked(file)).contains(row.says());
+  }
+
+  /// Prints the response to a request with the kubeconfig in the argument.
+  static final class Client {
+    private Client() {}
+
+    static void main(String[] arguments) {
+      IO.println(asked(Path.of(arguments[0])));
+    }
+  }
+
+  /// In another JVM, because each reads its trust store only once.
+  @Test
+  void withoutACaTheTrustStoreOfJavaApplies() throws Exception {
+    KeyStore trusted = KeyStore.getInstance("PKCS12");
+    trusted.load(null, null);
+    try (InputStream ca = Files.newInputStream(directory.resolve("pki/ca.crt"))) {
+      trusted.setCertificateEntry(
+          "test", CertificateFactory.getInstance("X.509").generateCertificate(ca));
+    }
+    Path store = directory.resolve("trusted.p12");
+    try (OutputStream to = Files.newOutputStream(store)) {
+      trusted.store(to, "changeit".toCharArray());
+    }
+    Path file = Files.writeString(directory.resolve("kubeconfig"), written(List.of(), List.of()));
+    List<String> command =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-Djavax.net.ssl.trustStore=" + store,
+            "-Djavax.net.ssl.trustStorePassword=changeit",
+            "--class-path=" + System.getProperty("java.class.path"),
+            Client.class.getName(),
+            file.toString());
+
+    ProcessResult run = ProcessResult.of(command, directory, Map.of(), "", Duration.ofMinutes(1));
+
+    assertThat(run.out()).as(run.err()).contains(NOBODY);
   }
 
   /// Of entries with the same name the first counts, and what is not there is passed over.

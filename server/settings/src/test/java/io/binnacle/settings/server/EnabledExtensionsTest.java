@@ -11,14 +11,13 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.value.ObjectValue;
-import java.net.URL;
+import io.binnacle.testing.TestResources;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -66,9 +65,8 @@ class EnabledExtensionsTest {
   ///
   /// @param defaults what follows the name: `on`, `off` or either
   private static List<String> upstreamPlugins(String defaults) throws Exception {
-    String list = "admission-plugins.txt";
-    URL file = Objects.requireNonNull(EnabledExtensionsTest.class.getResource(list), list);
-    return Files.readAllLines(Path.of(file.toURI())).stream()
+    Path file = TestResources.path(EnabledExtensionsTest.class, "admission-plugins.txt");
+    return Files.readAllLines(file).stream()
         .map(line -> line.split(" ", -1))
         .filter(words -> !words[0].equals("#") && words[1].matches(defaults))
         .map(words -> EnabledExtensions.kebabCase(words[0]))

@@ -10,13 +10,9 @@ import io.binnacle.spi.authorization.AuthorizerFactory;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.testing.ServiceProviders;
 import java.io.IOException;
-import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,9 +34,7 @@ public final class FuzzPlugin implements Plugin {
 
   /// Sees this plugin beside those that the jar brings.
   static ClassLoader loader(Path scratch) throws IOException {
-    Path services = scratch.resolve("services");
-    Files.writeString(services, FuzzPlugin.class.getName());
-    return new OneMore(services);
+    return ServiceProviders.adding(Plugin.class, List.of(FuzzPlugin.class), scratch);
   }
 
   @Override
@@ -106,24 +100,6 @@ public final class FuzzPlugin implements Plugin {
     @Override
     public Authorizer create(Config config, PluginContext context) {
       return new RecordingAuthorizer();
-    }
-  }
-
-  private static final class OneMore extends ClassLoader {
-    private final Path services;
-
-    OneMore(Path services) {
-      super(FuzzPlugin.class.getClassLoader());
-      this.services = services;
-    }
-
-    @Override
-    public Enumeration<URL> getResources(String name) throws IOException {
-      List<URL> all = new ArrayList<>(Collections.list(super.getResources(name)));
-      if (name.equals("META-INF/services/" + Plugin.class.getName())) {
-        all.add(services.toUri().toURL());
-      }
-      return Collections.enumeration(all);
     }
   }
 }

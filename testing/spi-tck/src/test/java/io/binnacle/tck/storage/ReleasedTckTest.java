@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 class ReleasedTckTest {
   @Test
   void patternsSwitchesAndLambdasOfUsersStillCompile() throws Exception {
-    assertThat(ReleasedApi.breaks()).as("breaking changes; see spi/released/README.md").isEmpty();
+    assertThat(ReleasedApi.breaks("testing/spi-tck"))
+        .as("breaking changes; see spi/released/README.md")
+        .isEmpty();
   }
 }

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.TestResources;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,8 +24,7 @@ class ManifestsTest {
   @TempDir Path folder;
 
   private static Path dump() throws Exception {
-    return Path.of(
-        Objects.requireNonNull(ManifestsTest.class.getResource("cluster-dump.yaml")).toURI());
+    return TestResources.path(ManifestsTest.class, "cluster-dump.yaml");
   }
 
   private static List<ObjectValue> exported(String kind) throws Exception {
@@ -56,7 +55,8 @@ class ManifestsTest {
         exported("Pod").stream()
             .filter(pod -> pod.hasTextAt("shop", "metadata", "namespace"))
             .toList();
-    try (ServerHere server = start(dump())) {
+    Path dump = Files.copy(dump(), folder.resolve("dump.yaml"));
+    try (ServerHere server = start(dump)) {
       ObjectValue deployment = get(server, APPS + "deployments/web");
       assertThat(deployment.withoutAt("metadata", "resourceVersion").get("metadata"))
           .isEqualTo(
@@ -94,7 +94,7 @@ class ManifestsTest {
       assertThat(container.text("state", "waiting", "reason")).contains("ImagePullBackOff");
       assertThat(server.admin().delete(SHOP).succeeded()).isTrue();
     }
-    try (ServerHere server = start(dump())) {
+    try (ServerHere server = start(dump)) {
       assertThat(get(server, APPS + "deployments/web").integer("spec", "replicas")).contains(4L);
       assertThat(server.admin().get(SHOP).status()).isEqualTo(404);
     }
