@@ -47,7 +47,7 @@ jobs:
         with:
           command: |
             testing/build-tools/install-tools long
-            mvn --batch-mode --no-transfer-progress verify -Plong -Dsuite="$SUITE" -Dkubernetes="$KUBERNETES"
+            mvn --batch-mode --no-transfer-progress --threads=1C verify -Plong -Dsuite="$SUITE" -Dkubernetes="$KUBERNETES"
       - name: Upload test reports
         if: failure()
         uses: actions/upload-artifact@v6

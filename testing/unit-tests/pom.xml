@@ -17,6 +17,8 @@
     <in-build>true</in-build>
     <!-- Each JVM has to warm up, but the tests wait much of the time. -->
     <forkCount>3</forkCount>
+    <!-- The other modules skip their tests, so finding none here must not pass. -->
+    <failIfNoTests>true</failIfNoTests>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
@@ -384,7 +386,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <dependenciesToScan>io.binnacle:*:test-jar:tests</dependenciesToScan>
-          <failIfNoTests>${unit-tests.required}</failIfNoTests>
         </configuration>
       </plugin>
       <plugin>
@@ -395,4 +396,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- The selected tests may all be in other modules. -->
+  <profiles>
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <failIfNoTests>false</failIfNoTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>suite</name>
+        </property>
+      </activation>
+      <properties>
+        <failIfNoTests>false</failIfNoTests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

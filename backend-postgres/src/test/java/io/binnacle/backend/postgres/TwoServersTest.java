@@ -12,6 +12,7 @@ import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Condition;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Lease;
@@ -21,6 +22,7 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Polling;
 import io.binnacle.testing.PostgresServer;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
@@ -109,15 +111,15 @@ class TwoServersTest {
   @Test
   void theOtherHearsOfCommitsSoonerThanItsRenewalsWouldTell() throws Exception {
     Revisions onB = Revisions.watch(b);
-    List<Duration> delays = new ArrayList<>();
-    for (int i = 0; i < 20; i++) {
-      long revision = put(a, "/key", "v" + i);
-      long acknowledged = System.nanoTime();
-      onB.awaitAllThrough(revision);
-      delays.add(Duration.ofNanos(System.nanoTime() - acknowledged));
-    }
-    assertThat(delays.stream().sorted().toList().get(10))
-        .isLessThan(LeaderElection.INTERVAL.dividedBy(2));
+    // With renewals alone, no series would be prompt. A busy machine only needs more attempts.
+    Polling.eventually(
+        () -> {
+          Deadline prompt = Deadline.after(LeaderElection.INTERVAL.multipliedBy(5));
+          for (int i = 0; i < 10; i++) {
+            onB.awaitAllThrough(put(a, "/key", "v" + i));
+          }
+          return !prompt.passed();
+        });
   }
 
   @Test

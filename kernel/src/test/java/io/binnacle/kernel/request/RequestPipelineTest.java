@@ -291,9 +291,11 @@ class RequestPipelineTest {
     "timeout=2h,60",
   })
   void theTimeOutParameterIsTheOperationsDeadline(String query, double seconds) {
+    long began = System.nanoTime();
     pipeline().handle(request("/api/v1/gizmos?" + query));
     double left = done.getFirst().deadline().remaining().toNanos() / 1e9;
-    assertThat(left).isBetween(Math.max(0, seconds - 5), seconds);
+    double elapsed = (System.nanoTime() - began) / 1e9;
+    assertThat(left).isBetween(Math.max(0, seconds - elapsed), seconds);
   }
 
   @Test

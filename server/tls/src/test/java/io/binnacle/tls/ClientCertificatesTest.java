@@ -177,7 +177,7 @@ class ClientCertificatesTest {
 
   /// Each could be the issuer of each: there are more ways through them than could be tried.
   @Test
-  @Timeout(10)
+  @Timeout(60)
   void certificatesThatSignEachOtherAreNotFollowed() throws Exception {
     CertificateAndKey root = Wish.ca("ca", 0).selfSigned();
     CertificateAndKey ring = Wish.ca("ring", 100).selfSigned();

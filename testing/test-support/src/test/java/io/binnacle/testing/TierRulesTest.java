@@ -87,16 +87,19 @@ class TierRulesTest {
   @Test
   void unitTestsRunsExactlyTheModulesThatLeaveTheirTestsToIt() throws IOException {
     List<String> skipping = new ArrayList<>();
+    List<Path> settings = new ArrayList<>();
     for (String module : matches("<module>(.*)</module>", read("pom.xml"))) {
       String pom = read(module + "/pom.xml");
       if (pom.contains("<skipTests>")) {
         skipping.addAll(matches("</parent>\\s*<artifactId>(.*)<", pom));
+        settings.add(Checkout.resolve(module + "/src/test/resources/junit-platform.properties"));
       }
     }
     String testJar = "<artifactId>(.*)<.*\\s*<version>.*\\s*<type>test-jar";
 
     assertThat(matches(testJar, read("testing/unit-tests/pom.xml")))
         .containsExactlyInAnyOrderElementsOf(skipping);
+    assertThat(settings).as("JUnit reads only the first").filteredOn(Files::exists).hasSize(1);
   }
 
   /// On the shared class path, one class would hide the other, and its tests would never run.

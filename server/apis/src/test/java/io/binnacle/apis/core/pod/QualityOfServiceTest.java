@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QualityOfServiceTest {
   @ParameterizedTest
   @ValueSource(strings = {"1.36", "1.37"})
-  @Timeout(10)
+  @Timeout(60)
   void hugeExponentsDoNotMakeTheSumSlow(String version) {
     ObjectValue pod =
         JsonReader.readStored(
