@@ -48,6 +48,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
   private final List<Thread> tasks = new CopyOnWriteArrayList<>();
   private volatile @Nullable Session session;
   private volatile boolean closed;
+  private volatile boolean isStalled;
 
   EtcdBackend(EtcdPlugin.Config config, PluginContext context) {
     this.config = config;
@@ -133,9 +134,17 @@ final class EtcdBackend implements StorageBackend, Checkable {
       throw new StorageException(Code.CLOSED, "the store is closed");
     }
     session = opened;
-    repeat("renew the lease of this server", opened.election()::renew);
+    repeat("renew the lease of this server", () -> renewUnlessStalled(opened.election()));
     repeat("measure the size of the store", () -> opened.usage().follow(opened.store()));
     compaction.start();
+  }
+
+  private void renewUnlessStalled(LeaderElection election) throws StorageException {
+    if (isStalled) {
+      election.leave();
+    } else {
+      election.renew();
+    }
   }
 
   @FunctionalInterface
@@ -144,7 +153,8 @@ final class EtcdBackend implements StorageBackend, Checkable {
   }
 
   private void repeat(String what, Task task) {
-    tasks.add(Thread.ofVirtual().name("etcd-store: " + what).start(() -> run(what, task)));
+    tasks.add(
+        Thread.ofPlatform().daemon().name("etcd-store: " + what).start(() -> run(what, task)));
   }
 
   private void run(String what, Task task) {
@@ -242,6 +252,11 @@ final class EtcdBackend implements StorageBackend, Checkable {
         current == null
             ? new Leadership("", "", Optional.empty(), List.of())
             : current.election().leadership());
+  }
+
+  @Override
+  public void setStalled(boolean isStalled) {
+    this.isStalled = isStalled;
   }
 
   @Override

@@ -218,7 +218,7 @@ final class LeaderElection {
     return queue;
   }
 
-  /// Revokes this server's lease, so that the next server leads at once. Call after the last
+  /// Revokes this server's lease, so that the next server leads at once. Must not overlap with a
   /// renewal.
   void leave() {
     boolean wasRunning = !renewal.expiry().passed();

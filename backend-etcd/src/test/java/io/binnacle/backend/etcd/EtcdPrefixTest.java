@@ -135,6 +135,19 @@ class EtcdPrefixTest {
   }
 
   @Test
+  void aStalledLeaderGoesToTheEndOfTheQueue() throws Exception {
+    EtcdBackend a = started("a", "/test");
+    EtcdBackend b = started("b", "/test");
+
+    a.setStalled(true);
+    Polling.eventually(() -> b.leadership().orElseThrow().isLeader());
+    assertThat(a.leadership().orElseThrow().isLeader()).isFalse();
+
+    a.setStalled(false);
+    Polling.eventually(() -> a.leadership().orElseThrow().servers().equals(List.of("b", "a")));
+  }
+
+  @Test
   void aRestartedLeaderGoesToTheEndOfTheQueue() throws Exception {
     EtcdBackend a = started("a", "/test");
     EtcdBackend b = started("b", "/test");

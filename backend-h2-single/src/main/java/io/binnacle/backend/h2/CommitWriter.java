@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ final class CommitWriter {
   private final PendingWrite<Boolean> wakeUp = new PendingWrite<>(batch -> true);
 
   private final Thread thread;
+  private volatile CountDownLatch batchEnded = new CountDownLatch(0);
   private volatile Optional<StorageException> stopCause = Optional.empty();
   private volatile Consumer<List<StoreRevision>> whenDurable = revisions -> {};
 
@@ -90,6 +92,11 @@ final class CommitWriter {
     return write.await(deadline);
   }
 
+  /// Waits for the end of the batch that is being written, if there is one.
+  void awaitProgress() throws InterruptedException {
+    batchEnded.await();
+  }
+
   /// Throws the reason if the writer has stopped.
   void checkServing() throws StorageException {
     Optional<StorageException> cause = stopCause;
@@ -133,7 +140,12 @@ final class CommitWriter {
       while (stopCause.isEmpty()) {
         writes.add(waiting.take());
         waiting.drainTo(writes, MAX_BATCH_WRITES - 1);
-        writeBatch(writes);
+        batchEnded = new CountDownLatch(1);
+        try {
+          writeBatch(writes);
+        } finally {
+          batchEnded.countDown();
+        }
         writes.clear();
       }
     } catch (IOException | InterruptedException | RuntimeException e) {

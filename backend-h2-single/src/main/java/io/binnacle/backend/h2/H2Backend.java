@@ -113,6 +113,14 @@ final class H2Backend implements StorageBackend {
   }
 
   @Override
+  public void awaitProgress() throws InterruptedException {
+    Optional<Engine> engine = running.get();
+    if (engine.isPresent()) {
+      engine.get().writer().awaitProgress();
+    }
+  }
+
+  @Override
   public StorageHealth health() {
     Optional<Engine> engine = running.get();
     if (engine.isEmpty()) {

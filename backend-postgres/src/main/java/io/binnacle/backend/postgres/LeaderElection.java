@@ -125,8 +125,8 @@ final class LeaderElection {
         "SELECT name FROM binnacle_servers ORDER BY arrival", row -> row.getString(1));
   }
 
-  /// Gives up this server's row, so that no other has to wait until it expires. Renewals have
-  /// ended.
+  /// Gives up this server's row, so that no other has to wait until it expires. Must not overlap
+  /// with a renewal.
   void leave() {
     ServerIdentity identity = self;
     Renewal last = renewal;

@@ -8,6 +8,7 @@ import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
@@ -39,6 +40,7 @@ final class PostgresBackend implements StorageBackend, Checkable {
   private final PostgresLeases leases;
   private final PostgresMaintenance maintenance;
   private volatile boolean hasStarted;
+  private volatile boolean isStalled;
 
   /// @param name the name of this server; empty for the name of its machine
   /// @param hasJoined whether this server got its keys from another one
@@ -102,11 +104,20 @@ final class PostgresBackend implements StorageBackend, Checkable {
     }
     rollbacks.save();
     hasStarted = true;
-    background.repeat("renew the row of this server", LeaderElection.INTERVAL, election::renew);
+    background.repeat(
+        "renew the row of this server", LeaderElection.INTERVAL, this::renewUnlessStalled);
     background.repeat("record the highest revision", Duration.ofSeconds(1), rollbacks::save);
     background.repeat("check the database", DatabaseChecks.INTERVAL, checks::run);
     background.repeat("expire leases", Duration.ofMillis(250), leases::expire);
     background.repeat("compact the history", config.compactionInterval(), maintenance::compactOld);
+  }
+
+  private void renewUnlessStalled() throws StorageException {
+    if (isStalled) {
+      election.leave();
+    } else {
+      election.renew();
+    }
   }
 
   @Override
@@ -152,6 +163,11 @@ final class PostgresBackend implements StorageBackend, Checkable {
   @Override
   public Optional<Leadership> leadership() {
     return Optional.of(election.leadership());
+  }
+
+  @Override
+  public void setStalled(boolean isStalled) {
+    this.isStalled = isStalled;
   }
 
   @Override

@@ -149,6 +149,16 @@ class TwoServersTest {
   }
 
   @Test
+  void aStalledLeaderGoesToTheEndOfTheQueue() throws Exception {
+    a.setStalled(true);
+    eventually(() -> leadership(b).isLeader());
+    assertThat(leadership(a).isLeader()).isFalse();
+
+    a.setStalled(false);
+    eventually(() -> leadership(a).servers().equals(List.of("b", "a")) && a.health().writable());
+  }
+
+  @Test
   void aLeaderThatCannotRenewStopsLeadingBeforeTheOtherBegins() throws Exception {
     TestDatabase.execute(config, "ALTER TABLE binnacle_servers ADD CHECK (name <> 'a') NOT VALID");
     eventually(() -> leadership(b).isLeader());

@@ -189,6 +189,19 @@ final class RaftBackend implements StorageBackend {
   }
 
   @Override
+  public void awaitProgress() throws InterruptedException {
+    Optional<RaftMember> member = running.get();
+    if (member.isPresent()) {
+      member.get().awaitProgress();
+    }
+  }
+
+  @Override
+  public void setStalled(boolean isStalled) {
+    running.get().ifPresent(member -> member.setStalled(isStalled));
+  }
+
+  @Override
   public StorageHealth health() {
     Optional<RaftMember> runningMember = running.get();
     if (runningMember.isEmpty()) {

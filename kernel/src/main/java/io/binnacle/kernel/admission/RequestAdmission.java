@@ -4,8 +4,8 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
 import io.binnacle.kernel.metrics.MetricRegistry;
@@ -36,6 +36,7 @@ final class RequestAdmission {
   private final AdmissionMetrics metrics;
   private final boolean validating;
   private final Map<String, Object> states = new ConcurrentHashMap<>();
+  private final RequestContext requestContext = RequestContext.current();
   private final RequestTrace trace = RequestTrace.current();
   private volatile boolean reinvocation;
   private volatile boolean reinvocationRequested;
@@ -182,7 +183,7 @@ final class RequestAdmission {
 
     @Override
     public <T> T withinRequest(Supplier<T> work) {
-      return trace.during(() -> AuditAnnotations.during(scope.auditAnnotations(), work));
+      return requestContext.call(work::get);
     }
 
     @Override

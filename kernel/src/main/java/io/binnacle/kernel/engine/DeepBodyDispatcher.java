@@ -1,10 +1,10 @@
 package io.binnacle.kernel.engine;
 
 import io.binnacle.apimachinery.codec.DeepDocumentException;
+import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
-import io.binnacle.kernel.operation.LargeStackRunner;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.trace.RequestTrace;
@@ -26,7 +26,7 @@ final class DeepBodyDispatcher implements OperationDispatcher {
       return dispatcher.dispatch(request.withBody(new LimitedBody(request.body())));
     } catch (DeepDocumentException deep) {
       // Nothing was done yet: an operation reads the body before it reads or writes objects.
-      return LargeStackRunner.run(() -> dispatcher.dispatch(request.withBody(deep::document)));
+      return LargeStackThread.run(() -> dispatcher.dispatch(request.withBody(deep::document)));
     }
   }
 

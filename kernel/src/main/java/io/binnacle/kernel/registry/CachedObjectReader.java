@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
@@ -408,7 +407,6 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
         } else {
           part.forEach(this::notifyObserver);
         }
-        CooperativeYield.giveWayAt(from + part.size() - 1);
       }
       if (isEnded()) {
         return;

@@ -1,6 +1,5 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.AbstractList;
@@ -38,7 +37,6 @@ public interface ObjectHandle {
 
     @Override
     public ObjectValue get(int index) {
-      CooperativeYield.giveWayAt(index);
       return objects.get(index).value();
     }
 

@@ -149,6 +149,11 @@ public final class ObjectStore implements AutoCloseable {
     cache.endWatches();
   }
 
+  /// Waits while the watch cache applies one change, but never for the store.
+  public void awaitProgress() throws InterruptedException {
+    cache.awaitProgress();
+  }
+
   @Override
   public void close() {
     cache.close();

@@ -362,6 +362,13 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     }
   }
 
+  void awaitProgress() throws InterruptedException {
+    long before = applied.get();
+    while (applying.isLocked() && applied.get() == before && !closed) {
+      applied.await(before + 1, PROGRESS_REQUEST_NANOS);
+    }
+  }
+
   /// Requests a progress notification: revisions that changed no object are reported only on
   /// request.
   private void requestProgress() {

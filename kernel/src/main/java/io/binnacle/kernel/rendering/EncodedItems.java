@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.registry.ObjectVersion;
-import io.binnacle.kernel.time.CooperativeYield;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -59,7 +58,6 @@ final class EncodedItems implements ContentBody {
   }
 
   private List<byte[]> encode(int position) {
-    CooperativeYield.giveWayAt(position);
     return encoder.apply(objects.get(position));
   }
 

@@ -35,7 +35,7 @@ record BudgetedRequests(MemoryBudget budget) {
   }
 
   /// A user who can edit a namespace can create any number of ServiceAccounts in it.
-  private static String clientOf(UserInfo user) {
+  static String clientOf(UserInfo user) {
     String name = user.name();
     return name.startsWith(SERVICE_ACCOUNT) ? name.substring(0, name.lastIndexOf(':')) : name;
   }

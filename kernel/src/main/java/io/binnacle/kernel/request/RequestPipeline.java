@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
@@ -73,6 +74,7 @@ public final class RequestPipeline {
   private final ErrorResponses errorResponses;
   private final LimitedRequests limited;
   private final BudgetedRequests budgeted;
+  private final ThreadLimitedRequests threads = new ThreadLimitedRequests(new ClientThreadLimit());
   private final RequestInterceptor interceptor;
   private final RequestTracer tracer;
   private final ServerTime time;
@@ -281,7 +283,10 @@ public final class RequestPipeline {
               request.raw(),
               () -> {
                 try {
-                  return answer(impersonated, auditId, handlers, notes, beforeDelegation);
+                  return withThreadLimit(
+                      impersonated,
+                      handlers,
+                      () -> answer(impersonated, auditId, handlers, notes, beforeDelegation));
                 } catch (RuntimeException | Error failure) {
                   return errorResponses.of(failure, request.raw(), auditId, notes.audit());
                 }
@@ -297,6 +302,24 @@ public final class RequestPipeline {
         : budgeted.handle(user, withoutCredentials, isLongRunning(request.info()), inTurn);
   }
 
+  private Response withThreadLimit(
+      AuthenticatedRequest request, NetworkHandlers handlers, Supplier<Response> handler) {
+    if (handlers.forServer() || isUnlimited(request.info())) {
+      return handler.get();
+    }
+    String client = BudgetedRequests.clientOf(request.requester());
+    return threads.handle(client, request.raw(), allowedTime(request), handler);
+  }
+
+  /// Whether a client's request has far outlasted its timeout, which cannot interrupt a plugin.
+  public boolean hasOverdueRequest() {
+    return threads.limit().hasRequestOlderThan(LONGEST_TIMEOUT.multipliedBy(2));
+  }
+
+  private static Duration allowedTime(AuthenticatedRequest request) {
+    return isLongRunning(request.info()) ? LONGEST_TIMEOUT : timeout(request.raw());
+  }
+
   /// Streams to pods and the like may last for hours, and cost little.
   private static boolean isUnlimited(RequestInfo info) {
     return info instanceof ResourceInfo resource
@@ -306,12 +329,10 @@ public final class RequestPipeline {
 
   /// A request may spend a quarter of its time waiting for its turn.
   private static Arrival arrivalOf(AuthenticatedRequest request, NetworkHandlers handlers) {
-    boolean isWatch = isLongRunning(request.info());
-    Duration allowed = isWatch ? LONGEST_TIMEOUT : timeout(request.raw());
     return new Arrival(
         accessOf(request.user(), request.info()),
         request.raw().query(),
-        Duration.ofNanos(allowed.toNanos() / 4),
+        Duration.ofNanos(allowedTime(request).toNanos() / 4),
         handlers.forServer(),
         request.raw().client()::hasLeft);
   }

@@ -1,9 +1,11 @@
 package io.binnacle.kernel.trace;
 
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.kernel.exchange.Header;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
 /// The steps of one request, and the time that it spent outside of the server. What handles a
 /// request on its thread reports steps by [#completed], wherever it is. Thread-safe.
 public final class RequestTrace {
-  private static final ScopedValue<RequestTrace> CURRENT = ScopedValue.newInstance();
+  private static final RequestContext.Key<RequestTrace> CURRENT = new RequestContext.Key<>();
 
   /// A request that updates very many objects does not keep a step for each.
   private static final int MAX_STEPS = 100;
@@ -36,20 +38,21 @@ public final class RequestTrace {
 
   /// Handles a request, of which this is the trace.
   public <T> T during(Supplier<T> handling) {
-    return ScopedValue.where(CURRENT, this).call(handling::get);
+    return CURRENT.with(this).call(handling::get);
   }
 
   /// Reports the end of a step of the request that this thread handles, if it handles one.
   public static void completed(String step) {
-    if (CURRENT.isBound()) {
-      CURRENT.get().add(step);
+    RequestTrace trace = CURRENT.get();
+    if (trace != null) {
+      trace.add(step);
     }
   }
 
   /// Returns the trace of the request that this thread handles, for what continues on other
   /// threads; outside of requests one that nobody reads.
   public static RequestTrace current() {
-    return CURRENT.isBound() ? CURRENT.get() : new RequestTrace();
+    return Objects.requireNonNullElseGet(CURRENT.get(), RequestTrace::new);
   }
 
   private synchronized void add(String step) {
@@ -63,18 +66,19 @@ public final class RequestTrace {
   ///
   /// @param began on the clock of `System.nanoTime`
   public static void spent(Latency part, long began) {
-    if (CURRENT.isBound()) {
-      CURRENT.get().addLatency(part, System.nanoTime() - began);
+    RequestTrace trace = CURRENT.get();
+    if (trace != null) {
+      trace.addLatency(part, System.nanoTime() - began);
     }
   }
 
   /// Does some work, and counts it as a part of the request that this thread handles, if it handles
   /// one. What is measured within the work counts for its own part alone.
   public static <T> T measure(Latency part, Supplier<T> work) {
-    if (!CURRENT.isBound()) {
+    RequestTrace trace = CURRENT.get();
+    if (trace == null) {
       return work.get();
     }
-    RequestTrace trace = CURRENT.get();
     long began = trace.unmeasuredTime();
     try {
       return work.get();
@@ -135,10 +139,10 @@ public final class RequestTrace {
   /// Returns the headers by which another server continues the trace of the request that this
   /// thread handles; none if there is no such request or no trace.
   public static List<Header> outgoingHeaders() {
-    if (!CURRENT.isBound()) {
+    RequestTrace trace = CURRENT.get();
+    if (trace == null) {
       return List.of();
     }
-    RequestTrace trace = CURRENT.get();
     List<Header> span = trace.context.map(TraceContext::headers).orElse(List.of());
     return Stream.concat(span.stream(), trace.baggage.stream()).toList();
   }

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
+import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
@@ -9,7 +10,6 @@ import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.operation.EngineOption;
-import io.binnacle.kernel.operation.LargeStackRunner;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.PreconditionErrors;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -235,7 +235,7 @@ public final class ObjectWriter {
       return current
               .filter(object -> NestingDepth.mayBeDeep(object.stored().unsafeArray()))
               .isPresent()
-          ? LargeStackRunner.run(() -> attempt(current))
+          ? LargeStackThread.run(() -> attempt(current))
           : attempt(current);
     }
 

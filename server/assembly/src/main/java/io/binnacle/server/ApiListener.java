@@ -31,8 +31,8 @@ final class ApiListener implements AutoCloseable {
   /// Guarded by this.
   private boolean closed;
 
-  /// Guarded by this.
-  private @Nullable HttpServer http;
+  /// Set with the monitor of this.
+  private volatile @Nullable HttpServer http;
 
   private volatile URI address;
 
@@ -71,6 +71,13 @@ final class ApiListener implements AutoCloseable {
           HttpServer.start(
               settings, compressesWatchLists ? new WatchListCompression(handler) : handler);
       address = names.url(http.address().getPort());
+    }
+  }
+
+  void awaitProgress() throws InterruptedException {
+    HttpServer listening = http;
+    if (listening != null) {
+      listening.awaitProgress();
     }
   }
 

@@ -7,7 +7,9 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.server.lifecycle.ServerLifecycle;
 import io.binnacle.server.lifecycle.ShutdownStage;
+import io.binnacle.server.lifecycle.StallWatchdog;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.runtime.HostProcess;
 import io.binnacle.server.runtime.ServerRuntime;
@@ -279,6 +281,13 @@ public final class BinnacleServer implements AutoCloseable {
     }
   }
 
+  /// Watches a ready server for stalls until it stops.
+  ///
+  /// @param exit ends the process with a reason, if a stall lasts
+  public void startWatchdog(Consumer<String> exit) {
+    parts.lifecycle().closeAt(ShutdownStage.BACKGROUND_TASKS, StallWatchdog.start(parts, exit));
+  }
+
   /// Waits until the server has stopped.
   ///
   /// @return true after [#close], false after a failure
@@ -292,11 +301,16 @@ public final class BinnacleServer implements AutoCloseable {
   }
 
   /// Stops the server: refuses new requests, ends watches and finishes writes.
+  ///
+  /// @throws IllegalStateException if a part has not stopped after [ServerLifecycle#STOP_TIMEOUT]
   @Override
   public void close() {
     synchronized (this) {
       closed = true;
     }
-    parts.lifecycle().stop();
+    if (!parts.lifecycle().stop()) {
+      throw new IllegalStateException(
+          "the server did not stop in time; see the thread dump in its log");
+    }
   }
 }

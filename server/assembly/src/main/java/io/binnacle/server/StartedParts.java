@@ -2,6 +2,7 @@ package io.binnacle.server;
 
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.ServerLifecycle;
+import io.binnacle.server.lifecycle.StallWatchdog;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.OpenStore;
@@ -18,9 +19,30 @@ record StartedParts(
     ServerKeys keys,
     StorageComponents store,
     Frontend frontend,
-    Supplier<Optional<OpenStore>> openStore) {
+    Supplier<Optional<OpenStore>> openStore)
+    implements StallWatchdog.Target {
 
   ServerLifecycle lifecycle() {
     return runtime.lifecycle();
+  }
+
+  @Override
+  public void awaitProgress() throws InterruptedException {
+    frontend.listener().awaitProgress();
+    store.backend().awaitProgress();
+    Optional<OpenStore> open = openStore.get();
+    if (open.isPresent()) {
+      open.get().objects().awaitProgress();
+    }
+  }
+
+  @Override
+  public void setStalled(boolean isStalled) {
+    store.backend().setStalled(isStalled);
+  }
+
+  @Override
+  public boolean hasOverdueRequest() {
+    return frontend.api().filter(api -> api.pipeline().hasOverdueRequest()).isPresent();
   }
 }

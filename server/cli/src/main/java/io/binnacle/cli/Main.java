@@ -7,16 +7,19 @@ import io.binnacle.cli.jvm.JvmReplacement;
 import io.binnacle.embedded.process.ControlPlaneProcess;
 import io.binnacle.launcher.ServerJvm;
 import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.EmergencyExit;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.HeapMonitor;
 import io.binnacle.process.JarLocation;
 import io.binnacle.process.ServerPreload;
+import io.binnacle.process.SystemdNotifier;
 import io.binnacle.process.UncaughtErrorHandler;
 import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.process.logging.LogLevelHandler;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.runtime.HostProcess;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Optional;
@@ -54,7 +57,7 @@ public final class Main {
                   heap.includeDataSize(server::dataBytes);
                   return server;
                 },
-                _ -> CacheTraining.startIfNeeded(Clock.systemUTC(), arguments)));
+                server -> onReady(server, arguments)));
     int status = ExitStatus.FAILURE;
     try {
       // The cause of a failure is the last line, even if a thread has outlived the server.
@@ -64,5 +67,19 @@ public final class Main {
       errorHandler.uncaughtException(Thread.currentThread(), e);
     }
     System.exit(status);
+  }
+
+  private static void onReady(BinnacleServer server, String[] arguments) {
+    if (!hasDebugger()) {
+      server.startWatchdog(EmergencyExit::end);
+    }
+    SystemdNotifier.reportReady(System.getenv());
+    CacheTraining.startIfNeeded(Clock.systemUTC(), arguments);
+  }
+
+  /// A thread at a breakpoint would look like a stall.
+  private static boolean hasDebugger() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .anyMatch(option -> option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp"));
   }
 }

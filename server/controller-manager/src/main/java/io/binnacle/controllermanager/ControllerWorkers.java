@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.kernel.plugin.PluginFailureLog;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.ErrorKind;
@@ -34,9 +33,6 @@ final class ControllerWorkers {
   /// number doubles.
   private static final int FAILURES_TO_LOG = 8;
 
-  /// How long the workers may reconcile the backlog before they let other threads run.
-  private static final long BACKLOG_TURN_NANOS = 2_000_000;
-
   private final EnabledController enabled;
   private final Controller controller;
   private final WorkQueue queue;
@@ -45,7 +41,6 @@ final class ControllerWorkers {
   private final Term term;
   private final MemoryBudget memory;
   private final OnDemandThreads threads;
-  private volatile long turnStart = System.nanoTime();
 
   ControllerWorkers(
       EnabledController enabled,
@@ -104,18 +99,8 @@ final class ControllerWorkers {
     }
   }
 
-  /// Most keys of the backlog need no write, so their workers never block. They would keep the
-  /// carrier threads from requests and from changes until the backlog has ended.
-  private void giveWayIfInBacklog(ObjectKey key) {
-    if (System.nanoTime() - turnStart >= BACKLOG_TURN_NANOS && queue.isFromBacklog(key)) {
-      CooperativeYield.giveWay();
-      turnStart = System.nanoTime();
-    }
-  }
-
   private void reconcileOrRetry(ObjectKey key) {
     try {
-      giveWayIfInBacklog(key);
       reconcile(key);
     } catch (SpiException
         | RuntimeException

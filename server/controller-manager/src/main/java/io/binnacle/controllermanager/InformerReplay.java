@@ -3,7 +3,6 @@ package io.binnacle.controllermanager;
 import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.controllermanager.InformerListener.ParsedObject;
 import io.binnacle.kernel.registry.ObjectHandle;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -58,7 +57,6 @@ final class InformerReplay {
         passOn(chunk);
         chunk.clear();
         bytes = 0;
-        CooperativeYield.giveWay();
       }
     }
     if (!chunk.isEmpty()) {

@@ -86,11 +86,6 @@ final class ReadyKeys {
     return Optional.ofNullable(changed.pollFirstEntry());
   }
 
-  /// Whether a worker has this key, and got it from the backlog.
-  boolean isTakenFromBacklog(ObjectKey key) {
-    return takenFromBacklog.contains(key);
-  }
-
   /// Notes that a worker has given a key back.
   void release(ObjectKey key) {
     takenFromBacklog.remove(key);

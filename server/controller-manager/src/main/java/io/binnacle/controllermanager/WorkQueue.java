@@ -197,16 +197,6 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     }
   }
 
-  /// Whether a key that a worker has came from the backlog.
-  boolean isFromBacklog(ObjectKey key) {
-    lock.lock();
-    try {
-      return ready.isTakenFromBacklog(key);
-    } finally {
-      lock.unlock();
-    }
-  }
-
   @Override
   public OptionalLong nextDue() {
     lock.lock();

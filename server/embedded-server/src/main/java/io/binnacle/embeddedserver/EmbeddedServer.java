@@ -217,9 +217,12 @@ final class EmbeddedServer implements EmbeddedControlPlane {
         SeparateThread.call(
             () -> {
               requests.close();
-              server.close();
-              settings.release();
-              SharedHeap.ofProcess().noteStopped();
+              try {
+                server.close();
+              } finally {
+                settings.release();
+                SharedHeap.ofProcess().noteStopped();
+              }
               return true;
             });
       } finally {

@@ -1,15 +1,23 @@
 package io.binnacle.embeddedserver;
 
 import io.binnacle.embedded.ControlPlaneException;
+import io.binnacle.server.lifecycle.ServerLifecycle;
+import io.binnacle.server.lifecycle.ThreadDump;
 import io.binnacle.spi.SpiException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /// Calls the server on a new thread for each call. On a thread of the program, libraries would
 /// leave thread-local values that keep the server's classes in memory.
 final class SeparateThread {
+  /// How long an interrupted call may take to stop what it has started.
+  private static final Duration GRACE_PERIOD = ServerLifecycle.STOP_TIMEOUT.plusSeconds(5);
+
   private SeparateThread() {}
 
   /// Returns at once. The supplier waits for the result, and fails as [#call] does.
@@ -29,7 +37,8 @@ final class SeparateThread {
   }
 
   private static Thread start(FutureTask<?> task, boolean isInterrupted) {
-    return Thread.ofVirtual()
+    return Thread.ofPlatform()
+        .daemon()
         .name("control-plane")
         .start(
             () -> {
@@ -48,7 +57,9 @@ final class SeparateThread {
     try {
       while (true) {
         try {
-          return result.get();
+          return interrupted
+              ? result.get(GRACE_PERIOD.toNanos(), TimeUnit.NANOSECONDS)
+              : result.get();
         } catch (InterruptedException e) {
           interrupted = true;
           thread.interrupt();
@@ -56,6 +67,10 @@ final class SeparateThread {
       }
     } catch (ExecutionException e) {
       throw unchecked(e.getCause() == null ? e : e.getCause());
+    } catch (TimeoutException e) {
+      ThreadDump.log();
+      throw new ControlPlaneException(
+          "interrupted while the control plane was stuck; see the thread dump in the log", e);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package io.binnacle.embeddedserver;
 
 import io.binnacle.apimachinery.storage.WrappedBackend;
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
@@ -34,7 +35,7 @@ final class TestInstrumentation implements RequestInterceptor {
   private static final Bytes EVENTS = Bytes.utf8("/registry/events/");
 
   /// The origin of the changes that this thread makes.
-  private static final ScopedValue<ChangeOrigin> ORIGIN = ScopedValue.newInstance();
+  private static final RequestContext.Key<ChangeOrigin> ORIGIN = new RequestContext.Key<>();
 
   private final ControlledTime time;
   private final FaultRules faults = new FaultRules();
@@ -88,7 +89,8 @@ final class TestInstrumentation implements RequestInterceptor {
     Subject subject = Subject.of(user.name(), info);
     Optional<Effect> effect = faults.isEmpty() ? Optional.empty() : faults.match(subject);
     Response response =
-        ScopedValue.where(ORIGIN, ChangeOrigin.of(user.name(), info, request))
+        ORIGIN
+            .with(ChangeOrigin.of(user.name(), info, request))
             .call(() -> respond(effect, subject, info, request, next));
     // The server's own reads are left out, since they only clutter the timeline.
     if (!user.name().equals(FaultRules.SERVER) || !request.method().equals("GET")) {

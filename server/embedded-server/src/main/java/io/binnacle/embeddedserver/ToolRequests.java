@@ -2,6 +2,7 @@ package io.binnacle.embeddedserver;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
@@ -16,11 +17,11 @@ import java.util.Map;
 record ToolRequests(RequestSender sender) {
   static final String JSON = "application/json";
 
-  private static final ScopedValue<Boolean> SENDING = ScopedValue.newInstance();
+  private static final RequestContext.Key<Boolean> SENDING = new RequestContext.Key<>();
 
   /// Whether the current thread handles such a request.
   static boolean isSending() {
-    return SENDING.isBound();
+    return SENDING.orElse(false);
   }
 
   ObjectValue get(String path, String mediaType) {
@@ -40,7 +41,7 @@ record ToolRequests(RequestSender sender) {
 
   private ObjectValue send(HttpCall call) {
     String failed = "cannot " + call.method() + " " + call.target() + ": ";
-    try (HttpReply reply = ScopedValue.where(SENDING, true).call(() -> sender.send(call))) {
+    try (HttpReply reply = SENDING.with(true).call(() -> sender.send(call))) {
       ObjectValue body = JsonReader.readStored(reply.body().readAllBytes());
       if (reply.status() >= 300) {
         throw new ControlPlaneException(failed + body.text("message").orElse(""));

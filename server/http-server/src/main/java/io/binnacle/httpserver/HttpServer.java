@@ -256,6 +256,12 @@ public final class HttpServer implements AutoCloseable {
     };
   }
 
+  /// Returns when the threads that read the connections have shown that they are not stuck. May not
+  /// return after [#close].
+  public void awaitProgress() throws InterruptedException {
+    jetty.selectors().awaitProgress();
+  }
+
   /// The address and port that the server listens on.
   public InetSocketAddress address() {
     return address;

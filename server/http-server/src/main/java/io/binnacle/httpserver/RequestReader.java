@@ -4,6 +4,7 @@ import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletCon
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.httpserver.ClientTimeouts.ClientWait;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Headers;
@@ -112,10 +113,13 @@ final class RequestReader {
 
     @Override
     public byte[] read(int limit) {
+      byte[] body;
       try (ClientWait wait = timeouts.track(getServletContextRequest(request))) {
         wait.start(deadline.map(Deadline::remaining).orElse(requestTimeout));
-        return readLimited(request, Math.min(limit, largestBody), wait);
+        body = readLimited(request, Math.min(limit, largestBody), wait);
       }
+      ClientThreadLimit.awaitTurn();
+      return body;
     }
 
     @Override

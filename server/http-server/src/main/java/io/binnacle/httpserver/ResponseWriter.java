@@ -146,7 +146,7 @@ final class ResponseWriter {
         && TransferThreads.tryWrite(out -> compress(body::writeTo, out), output)) {
       output.close();
     } else {
-      compress(zipped -> YieldingOutputStream.writeBody(body::writeTo, zipped), output);
+      compress(body::writeTo, output);
     }
   }
 
@@ -168,7 +168,7 @@ final class ResponseWriter {
     }
     if (body.length() < TransferThreads.MIN_BODY_BYTES
         || !TransferThreads.tryWrite(body::writeTo, output)) {
-      YieldingOutputStream.writeBody(body::writeTo, output);
+      body.writeTo(output);
     }
     output.close();
   }

@@ -81,7 +81,8 @@ final class SharedJetty {
   /// its interrupt must not leave Jetty half started or half stopped.
   private static void runDetached(Runnable task) {
     Thread thread =
-        Thread.ofVirtual()
+        Thread.ofPlatform()
+            .daemon()
             .name("http-shared")
             .inheritInheritableThreadLocals(false)
             .unstarted(task);

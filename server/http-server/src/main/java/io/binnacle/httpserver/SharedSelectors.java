@@ -3,6 +3,7 @@ package io.binnacle.httpserver;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.CountDownLatch;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
@@ -43,6 +44,15 @@ final class SharedSelectors extends SelectorManager {
   /// JDK keeps a socket until its selector wakes up.
   void releaseClosedSockets() {
     getBeans(ManagedSelector.class).forEach(selector -> selector.submit(_ -> {}));
+  }
+
+  /// Waits until each selector has come to the next turn of its loop.
+  void awaitProgress() throws InterruptedException {
+    for (ManagedSelector selector : getBeans(ManagedSelector.class)) {
+      CountDownLatch turned = new CountDownLatch(1);
+      selector.submit(_ -> turned.countDown());
+      turned.await();
+    }
   }
 
   @Override

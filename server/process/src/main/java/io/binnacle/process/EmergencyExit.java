@@ -4,12 +4,15 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /// Ends the process without a shutdown, with a message on standard error. This loses no data, since
 /// all acknowledged writes are on disk.
-final class EmergencyExit {
+public final class EmergencyExit {
   /// Bypasses `System.err`, whose lock may be held by a thread that never continues.
   private static final FileOutputStream ERROR = new FileOutputStream(FileDescriptor.err);
+
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
 
   private EmergencyExit() {}
 
@@ -23,6 +26,21 @@ final class EmergencyExit {
 
   static byte[] message(String reason) {
     return ("binnacle: " + reason + System.lineSeparator()).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /// Ends the process, even if standard error is a pipe that nobody reads.
+  public static void end(String reason) {
+    try {
+      var _ =
+          Thread.ofPlatform()
+              .name("exit-message")
+              .start(() -> write(message(reason)))
+              .join(WRITE_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      Runtime.getRuntime().halt(ExitStatus.FAILURE);
+    }
   }
 
   /// Writes the message and ends the process, without allocating memory.

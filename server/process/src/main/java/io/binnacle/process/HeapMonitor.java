@@ -38,6 +38,7 @@ public final class HeapMonitor {
     EmergencyExit.prepare();
     HeapMonitor monitor = new HeapMonitor();
     Thread.ofPlatform().daemon().name("heap-watch").start(monitor::run);
+    GcOverheadMonitor.start(monitor::endProcess);
     return monitor;
   }
 
@@ -128,7 +129,7 @@ public final class HeapMonitor {
         .toArray(GarbageCollectorMXBean[]::new);
   }
 
-  private static long collectingNanos(GarbageCollectorMXBean[] collectors) {
+  static long collectingNanos(GarbageCollectorMXBean[] collectors) {
     long millis = 0;
     for (GarbageCollectorMXBean collector : collectors) {
       millis += collector.getCollectionTime();

@@ -19,7 +19,8 @@ public final class LauncherMonitor {
     if (launcher.isEmpty()) {
       System.exit(ExitStatus.CLEAN);
     }
-    Thread.ofVirtual()
+    Thread.ofPlatform()
+        .daemon()
         .name("launcher-watch")
         .start(
             () -> {

@@ -8,8 +8,8 @@ import java.util.Set;
 
 /// A revisioned store: on one machine, replicated, or shared by several servers.
 ///
-/// Thread-safe. All calls block; callers are virtual threads. An interrupt ends the wait, but not a
-/// commit that has begun: the caller then gets [StorageException.Code#INDETERMINATE].
+/// Thread-safe. All calls block; most callers are virtual threads. An interrupt ends the wait, but
+/// not a commit that has begun: the caller then gets [StorageException.Code#INDETERMINATE].
 ///
 /// `start` returns when the store is ready, or throws; `close` ends every watch (with
 /// [StorageException.Code#CLOSED]) and every waiting call, and leaves everything acknowledged on
@@ -70,6 +70,32 @@ public interface StorageBackend extends Lifecycle {
   default List<StorageProblem> problems() {
     return List.of();
   }
+
+  /// Returns when each of the store's threads in this process is idle, or has completed some work
+  /// since the call. The server's watchdog calls this every second after `start`. If a call takes
+  /// seconds, the server is [stalled][#setStalled], and after a minute it exits.
+  ///
+  /// Never wait for another machine: a restart does not bring back a quorum or a database. Return
+  /// at once if the store is closed, and throw nothing else. The default returns at once.
+  ///
+  /// ```java
+  /// public void awaitProgress() throws InterruptedException {
+  ///   long before = writtenBatches;
+  ///   while (isWriting && writtenBatches == before) {
+  ///     Thread.sleep(50);
+  ///   }
+  /// }
+  /// ```
+  ///
+  /// @since 1.5
+  default void awaitProgress() throws InterruptedException {}
+
+  /// Reports that this server cannot serve, or can again. A store with [#leadership] should let
+  /// another server lead in the meantime. Never blocks and never throws, since any lock may be held
+  /// for good: set a volatile field that the election reads. The default does nothing.
+  ///
+  /// @since 1.5
+  default void setStalled(boolean isStalled) {}
 
   /// The optional capabilities of this store.
   Set<Capability> capabilities();

@@ -176,7 +176,11 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "java..", "org.jspecify..", "io.binnacle.spi..", "io.binnacle.apimachinery..")
+              "java..",
+              "jdk.management",
+              "org.jspecify..",
+              "io.binnacle.spi..",
+              "io.binnacle.apimachinery..")
           .because("the server and the plugins share it");
 
   @ArchTest

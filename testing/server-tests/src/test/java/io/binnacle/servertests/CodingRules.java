@@ -21,6 +21,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.thread.ContextValue;
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.spi.SpiException;
 import java.time.Clock;
 import java.time.Instant;
@@ -161,6 +163,20 @@ final class CodingRules {
           .should()
           .accessTargetWhere(startsThreads())
           .because("a thread needs an owner that ends it");
+
+  @ArchTest
+  static final ArchRule requestStateIsInTheRequestContext =
+      noClasses()
+          .that()
+          .resideInAPackage("io.binnacle..")
+          .and()
+          .doNotBelongToAnyOf(RequestContext.class, ContextValue.class)
+          // It counts nested calls on one stack.
+          .and()
+          .doNotHaveSimpleName("ConnectionWriter")
+          .should()
+          .dependOnClassesThat(assignableTo(ScopedValue.class).or(assignableTo(ThreadLocal.class)))
+          .because("other state of a thread is lost when a request changes threads");
 
   @ArchTest
   static final ArchRule pureRoomsHaveNoEffects =

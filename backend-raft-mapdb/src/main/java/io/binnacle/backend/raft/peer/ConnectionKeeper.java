@@ -27,7 +27,7 @@ final class ConnectionKeeper {
 
   void start() {
     for (ConnectionType type : ConnectionType.values()) {
-      Thread.ofVirtual().name("raft-connections").start(() -> keepOpen(type));
+      Thread.ofPlatform().daemon().name("raft-connections").start(() -> keepOpen(type));
     }
   }
 

@@ -69,7 +69,10 @@ final class LeaderFailureDetector {
   void onConnectionEnded(String member) {
     if (isFollowing(member)) {
       long term = status.term();
-      Thread.ofVirtual().name("raft-leader-failure").start(() -> replaceIfEnded(member, term));
+      Thread.ofPlatform()
+          .daemon()
+          .name("raft-leader-failure")
+          .start(() -> replaceIfEnded(member, term));
     }
   }
 

@@ -92,6 +92,8 @@ public final class RaftMember {
   private final CorruptionChecker corruption;
   private final Optional<PeerCommunication> peers;
   private final MemberLifecycle lifecycle;
+  private final LogProgress progress;
+  private volatile boolean isStalled;
 
   public RaftMember(
       Path directory,
@@ -160,7 +162,10 @@ public final class RaftMember {
             electionTimeout,
             machine,
             RatisTransportType.parameters(
-                connections, waitingFollowers, machine.transfers(), logDirectory));
+                new SilenceableConnections(connections, () -> isStalled),
+                waitingFollowers,
+                machine.transfers(),
+                logDirectory));
     RaftServer.Division division = server.getDivision(identity.groupId());
 
     status = new RaftStatus(division);
@@ -194,6 +199,7 @@ public final class RaftMember {
         new SnapshotReceiver(
             new SnapshotChunkWriter(raft::installSnapshot, received), received, applied::get);
     catchUp = new CatchUpProgress(snapshots, machine, applied);
+    progress = new LogProgress(status, applied, () -> snapshotProgress().isPresent());
     MembershipCoordinator coordinator =
         new MembershipCoordinator(
             status,
@@ -350,6 +356,16 @@ public final class RaftMember {
 
   public void close() throws IOException {
     lifecycle.close();
+  }
+
+  /// Waits while the next entry of the log is being written or applied.
+  public void awaitProgress() throws InterruptedException {
+    progress.await();
+  }
+
+  /// A stalled member leads only if it is the only voter.
+  public void setStalled(boolean isStalled) {
+    this.isStalled = isStalled;
   }
 
   public StoreStateMachine stateMachine() {

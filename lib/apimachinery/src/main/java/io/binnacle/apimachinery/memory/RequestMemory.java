@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.memory;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.thread.RequestContext;
 import java.time.Duration;
 
 /// What one request has reserved from the [MemoryBudget]. Code that is about to build something
@@ -16,7 +17,7 @@ import java.time.Duration;
 ///
 /// Never reserve after a commit: a 429 tells the client that nothing has happened. Thread-safe.
 public final class RequestMemory implements AutoCloseable {
-  private static final ScopedValue<RequestMemory> CURRENT = ScopedValue.newInstance();
+  private static final RequestContext.Key<RequestMemory> CURRENT = new RequestContext.Key<>();
   private static final int RETRY_SECONDS = 1;
 
   /// For work that no client has requested. Every reservation succeeds.
@@ -57,12 +58,7 @@ public final class RequestMemory implements AutoCloseable {
 
   /// Does work for which this is the [#current] memory.
   public <T, X extends Throwable> T during(ScopedValue.CallableOp<T, X> work) throws X {
-    return ScopedValue.where(CURRENT, this).call(work);
-  }
-
-  /// Returns work for which this is the [#current] memory, on whichever thread it runs.
-  public Runnable bind(Runnable work) {
-    return () -> ScopedValue.where(CURRENT, this).run(work);
+    return CURRENT.with(this).call(work);
   }
 
   /// Returns the most that this request can get.

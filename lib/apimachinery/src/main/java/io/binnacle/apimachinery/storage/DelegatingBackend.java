@@ -48,6 +48,16 @@ public interface DelegatingBackend extends StorageBackend {
   }
 
   @Override
+  default void awaitProgress() throws InterruptedException {
+    backend().awaitProgress();
+  }
+
+  @Override
+  default void setStalled(boolean isStalled) {
+    backend().setStalled(isStalled);
+  }
+
+  @Override
   default StorageHealth health() {
     return backend().health();
   }

@@ -42,9 +42,10 @@ public final class ChunkedLoop {
   }
 
   private void runWithHelpers(String name, int helpers) {
+    RequestContext context = RequestContext.current();
     try {
       for (int i = 0; i < helpers; i++) {
-        Thread.ofVirtual().name(name).start(this::takeChunks);
+        Thread.ofVirtual().name(name).start(() -> context.run(this::takeChunks));
       }
     } finally {
       takeChunks();

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 ///
 /// The threads have the context class loader and the [ContextValue]s of the thread that called the
 /// constructor, not those of the thread that signals, which may belong to a plugin or to another
-/// server in this process. They have no scoped values.
+/// server in this process. They have no [RequestContext].
 public final class OnDemandThreads implements AutoCloseable {
   private final ThreadFactory factory;
   private final int limit;

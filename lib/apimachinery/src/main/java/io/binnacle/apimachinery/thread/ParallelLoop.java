@@ -1,14 +1,13 @@
 package io.binnacle.apimachinery.thread;
 
-import io.binnacle.apimachinery.memory.RequestMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /// A loop whose iterations run on a bounded number of virtual threads. A thread takes the next
-/// index as soon as it is free, so a slow iteration delays no other. What the iterations reserve
-/// counts against the caller's [RequestMemory].
+/// index as soon as it is free, so a slow iteration delays no other. The iterations have the
+/// caller's [RequestContext].
 public final class ParallelLoop {
   private final int count;
   private final IntConsumer body;
@@ -39,10 +38,10 @@ public final class ParallelLoop {
 
   private void runOnThreads(String name, int threadCount) throws InterruptedException {
     List<Thread> threads = new ArrayList<>(threadCount);
-    Runnable worker = RequestMemory.current().bind(this::takeIndexes);
+    RequestContext context = RequestContext.current();
     try {
       while (threads.size() < threadCount && next.get() < count) {
-        threads.add(Thread.ofVirtual().name(name).start(worker));
+        threads.add(Thread.ofVirtual().name(name).start(() -> context.run(this::takeIndexes)));
       }
       for (Thread thread : threads) {
         thread.join();

@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /// Moves one call from a virtual thread to a new platform thread. The call has the caller's
-/// [ContextValue]s, but not its scoped values. Thread-safe.
+/// [ContextValue]s and [RequestContext]. Thread-safe.
 public final class PlatformThread {
   private PlatformThread() {}
 
@@ -16,7 +16,9 @@ public final class PlatformThread {
   /// @param checked the only checked exception that the call throws
   public static <T, X extends Exception> T call(
       Thread.Builder.OfPlatform builder, Class<X> checked, Callable<T> call) throws X {
-    FutureTask<T> task = new FutureTask<>(call);
+    RequestContext context = RequestContext.current();
+    FutureTask<T> task =
+        new FutureTask<>(() -> context.call(() -> ClientThreadLimit.onThisThread(call)));
     Thread thread = builder.start(task);
     boolean interrupted = false;
     try {

@@ -1,5 +1,6 @@
 package io.binnacle.server.authorization;
 
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.authorization.AccessRequest;
@@ -26,7 +27,7 @@ public enum ControllerAccount {
   /// Must come before the configured authorizers, which could deny a request or be unreachable.
   public static final Authorizer AUTHORIZER = new SenderAuthorizer();
 
-  private static final ScopedValue<ControllerAccount> SENDER = ScopedValue.newInstance();
+  private static final RequestContext.Key<ControllerAccount> SENDER = new RequestContext.Key<>();
 
   private final String account;
 
@@ -43,8 +44,7 @@ public enum ControllerAccount {
             "system:serviceaccounts",
             "system:serviceaccounts:kube-system",
             UserInfo.ALL_AUTHENTICATED);
-    ScopedValue.Carrier sender = ScopedValue.where(SENDER, this);
-    return request -> sender.call(() -> pipeline.apply(user, request));
+    return request -> SENDER.with(this).call(() -> pipeline.apply(user, request));
   }
 
   private String userName() {
@@ -82,12 +82,13 @@ public enum ControllerAccount {
   private static final class SenderAuthorizer implements Authorizer {
     @Override
     public Decision authorize(AccessRequest request) {
+      ControllerAccount sender = SENDER.get();
       // Admission can ask about other users on the controller's thread.
       boolean isNeeded =
-          SENDER.isBound()
+          sender != null
               && request instanceof ResourceAccess access
-              && access.user().name().equals(SENDER.get().userName())
-              && SENDER.get().needs(access);
+              && access.user().name().equals(sender.userName())
+              && sender.needs(access);
       return isNeeded
           ? new Decision.Allow("allowed for a controller of the API server")
           : new Decision.NoOpinion("");

@@ -1,14 +1,19 @@
 package io.binnacle.server.lifecycle;
 
+import io.binnacle.apimachinery.thread.ThreadFailures;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +26,12 @@ public final class ServerLifecycle {
   private static final Duration START_INTERRUPT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration FAILED_STOP_TIMEOUT = Duration.ofSeconds(10);
 
+  /// More than the parts need together when each uses up its own grace period.
+  public static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
   private record Part(ShutdownStage stage, AutoCloseable closeable) {}
 
+  private final Duration stopTimeout;
   private final List<Part> parts = new CopyOnWriteArrayList<>();
 
   /// Completed with true when the server is ready, with false when it is stopped before that.
@@ -37,6 +46,14 @@ public final class ServerLifecycle {
 
   /// The reason of the fatal error that a plugin reported; null if there is none.
   private volatile @Nullable String failure;
+
+  public ServerLifecycle() {
+    this(STOP_TIMEOUT);
+  }
+
+  ServerLifecycle(Duration stopTimeout) {
+    this.stopTimeout = stopTimeout;
+  }
 
   /// Adds a part to close when the server stops. That can happen at any point of startup, so a part
   /// must be added as soon as it exists.
@@ -67,12 +84,15 @@ public final class ServerLifecycle {
       // Parts that kept running would keep the port in use and the process alive.
       stop();
       throw internalError(e);
+    } catch (Error e) {
+      stop();
+      throw e;
     }
   }
 
   /// Runs the last step of the start on another thread. The server is ready when it returns.
   public void finishInBackground(LastStep step) {
-    startThread = Thread.ofVirtual().name("start").start(() -> finish(step));
+    startThread = Thread.ofPlatform().daemon().name("start").start(() -> finish(step));
   }
 
   private void finish(LastStep step) {
@@ -96,7 +116,19 @@ public final class ServerLifecycle {
           ready.completeExceptionally(e);
         }
       }
+    } catch (Error e) {
+      try {
+        handleAsUncaught(e);
+      } finally {
+        ready.completeExceptionally(e);
+      }
     }
+  }
+
+  /// Ends a process that the server has for itself: there may be no memory for an orderly stop.
+  private static void handleAsUncaught(Error error) {
+    Thread self = Thread.currentThread();
+    self.getUncaughtExceptionHandler().uncaughtException(self, error);
   }
 
   /// Waits until the server is ready.
@@ -136,9 +168,7 @@ public final class ServerLifecycle {
   public void fail(String reason, Throwable cause) {
     for (Throwable each = cause; each != null; each = each.getCause()) {
       if (each instanceof Error error) {
-        // Handle it like an uncaught error: there may be no memory left for an orderly stop.
-        Thread self = Thread.currentThread();
-        self.getUncaughtExceptionHandler().uncaughtException(self, error);
+        handleAsUncaught(error);
         break;
       }
     }
@@ -150,7 +180,10 @@ public final class ServerLifecycle {
         .addKeyValue("reason", reason)
         .log("plugin reported a fatal error; shutting down");
     // Not on the plugin's own thread, since closing the plugin may wait for that thread.
-    Thread.ofVirtual().name("stop-after-failure").start(() -> stop(/* requested= */ false));
+    Thread.ofPlatform()
+        .daemon()
+        .name("stop-after-failure")
+        .start(() -> stop(/* requested= */ false));
     // The failed plugin may never finish closing.
     var _ = ready.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     var _ = stopped.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -173,14 +206,46 @@ public final class ServerLifecycle {
   }
 
   /// Ends the start if it is under way, and closes all parts.
-  public void stop() {
-    stop(/* requested= */ true);
+  ///
+  /// @return false if they are not closed in time; a thread dump is logged then
+  public boolean stop() {
+    stopRequested = true;
+    Executor ownThread = task -> Thread.ofPlatform().daemon().name("stop").start(task);
+    Future<?> closing = CompletableFuture.runAsync(() -> stop(/* requested= */ true), ownThread);
+    if (awaitDespiteInterrupts(closing)) {
+      return true;
+    }
+    LOG.atError().log("a component of the server did not stop in time; abandoning it");
+    ThreadDump.log();
+    ready.complete(false);
+    stopped.complete(false);
+    return false;
+  }
+
+  private boolean awaitDespiteInterrupts(Future<?> closing) {
+    Deadline deadline = Deadline.after(stopTimeout);
+    boolean interrupted = false;
+    try {
+      while (true) {
+        try {
+          var _ = closing.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+          return true;
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } catch (ExecutionException e) {
+      throw ThreadFailures.rethrow(e.getCause() == null ? e : e.getCause());
+    } catch (TimeoutException e) {
+      return false;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   private void stop(boolean requested) {
-    if (requested) {
-      stopRequested = true;
-    }
     Thread start = startThread;
     if (start != null) {
       start.interrupt();
@@ -210,7 +275,7 @@ public final class ServerLifecycle {
   private static void close(AutoCloseable part) {
     try {
       part.close();
-    } catch (Exception e) {
+    } catch (Exception | Error e) {
       LOG.atWarn().setCause(e).log("a component of the server did not stop cleanly");
     }
   }

@@ -22,5 +22,8 @@ public enum ShutdownStage {
   /// The store is the last of them.
   EXTENSIONS,
 
-  METRICS
+  METRICS,
+
+  /// All other stages may wait for virtual threads.
+  CARRIERS
 }

@@ -1,5 +1,6 @@
 package io.binnacle.server.runtime;
 
+import io.binnacle.apimachinery.thread.CarrierGuard;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.metrics.Metrics;
@@ -28,7 +29,7 @@ public record ServerRuntime(
     PostStartHooks hooks,
     ServerLifecycle lifecycle) {
 
-  /// Starts no thread. [ServerLifecycle#stop] closes the result.
+  /// [ServerLifecycle#stop] closes the result.
   public static ServerRuntime create(
       ServerOptions options, ServerEnvironment environment, HostProcess process) {
     Metrics metrics = new Metrics(MetricHelp.load());
@@ -37,6 +38,7 @@ public record ServerRuntime(
     ServerLifecycle lifecycle = new ServerLifecycle();
     lifecycle.closeAt(ShutdownStage.BACKGROUND_TASKS, background);
     lifecycle.closeAt(ShutdownStage.METRICS, metrics);
+    lifecycle.closeAt(ShutdownStage.CARRIERS, CarrierGuard.acquire()::release);
     return new ServerRuntime(
         environment,
         process,

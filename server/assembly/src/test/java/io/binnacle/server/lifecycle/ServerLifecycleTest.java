@@ -1,10 +1,13 @@
 package io.binnacle.server.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 class ServerLifecycleTest {
@@ -41,5 +44,33 @@ class ServerLifecycleTest {
     lifecycle.stop();
 
     assertThat(closed).containsExactly("store");
+  }
+
+  @Test
+  void anErrorFailsTheStart() {
+    add(ShutdownStage.EXTENSIONS, "store");
+
+    lifecycle.finishInBackground(
+        () -> {
+          throw new NoClassDefFoundError("example/Rules");
+        });
+
+    assertThatThrownBy(lifecycle::awaitReady)
+        .isInstanceOf(StartException.class)
+        .hasMessageContaining("example/Rules");
+    assertThat(closed).containsExactly("store");
+  }
+
+  @Test
+  void abandonsAPartThatNeverCloses() throws Exception {
+    ServerLifecycle impatient = new ServerLifecycle(Duration.ofMillis(1));
+    CountDownLatch stuck = new CountDownLatch(1);
+    impatient.closeAt(ShutdownStage.EXTENSIONS, stuck::await);
+    try {
+      assertThat(impatient.stop()).isFalse();
+      assertThat(impatient.awaitStop()).isFalse();
+    } finally {
+      stuck.countDown();
+    }
   }
 }

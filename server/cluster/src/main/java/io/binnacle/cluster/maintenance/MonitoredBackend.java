@@ -28,6 +28,7 @@ public final class MonitoredBackend implements DelegatingBackend {
   private final LongSupplier nanoTime;
   private final WriteFailures failures;
   private final Store store = new MonitoredStore();
+  private volatile boolean isStalled;
 
   /// @param meters receives the counter `write_failures`
   public MonitoredBackend(StorageBackend backend, Meters meters, LongSupplier nanoTime) {
@@ -87,7 +88,16 @@ public final class MonitoredBackend implements DelegatingBackend {
   }
 
   @Override
+  public void setStalled(boolean isStalled) {
+    this.isStalled = isStalled;
+    backend.setStalled(isStalled);
+  }
+
+  @Override
   public StorageHealth health() {
+    if (isStalled) {
+      return StorageHealth.down("the server is stalled; see the thread dump in its log");
+    }
     StorageHealth own = backend.health();
     Optional<StorageProblem> failing = own.writable() ? failures.problem() : Optional.empty();
     if (failing.isEmpty()) {

@@ -1,9 +1,9 @@
 package io.binnacle.cluster.upgrade;
 
+import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.operation.LargeStackRunner;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -53,7 +53,7 @@ public record StoredObjects(ObjectStore store, KubernetesApi api) {
   /// Works on an object, with a large stack if it may be deeply nested.
   static <T> T process(ObjectVersion object, Supplier<T> work) {
     return NestingDepth.mayBeDeep(object.stored().unsafeArray())
-        ? LargeStackRunner.run(work)
+        ? LargeStackThread.run(work)
         : work.get();
   }
 }

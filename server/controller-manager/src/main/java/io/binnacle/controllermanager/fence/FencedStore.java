@@ -1,6 +1,7 @@
 package io.binnacle.controllermanager.fence;
 
 import io.binnacle.apimachinery.storage.DelegatingStore;
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.StorageException;
@@ -9,14 +10,15 @@ import io.binnacle.spi.storage.Store;
 /// A store that passes each commit through the [WriteFence] of the calling thread, if the thread
 /// has one. Thread-safe.
 public record FencedStore(Store delegate) implements DelegatingStore {
-  private static final ScopedValue<WriteFence> FENCE = ScopedValue.newInstance();
+  private static final RequestContext.Key<WriteFence> FENCE = new RequestContext.Key<>();
 
-  static ScopedValue.Carrier bind(WriteFence fence) {
-    return ScopedValue.where(FENCE, fence);
+  static RequestContext bind(WriteFence fence) {
+    return FENCE.with(fence);
   }
 
   @Override
   public CommitResult commit(Commit commit) throws StorageException {
-    return FENCE.isBound() ? FENCE.get().commit(delegate, commit) : delegate.commit(commit);
+    WriteFence fence = FENCE.get();
+    return fence != null ? fence.commit(delegate, commit) : delegate.commit(commit);
   }
 }

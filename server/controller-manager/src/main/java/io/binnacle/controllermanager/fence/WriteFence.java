@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager.fence;
 
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.controllermanager.time.TaskScope;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
@@ -24,12 +25,14 @@ public interface WriteFence {
 
   /// Returns a scope in which the commits of the work and of all its tasks pass this fence.
   default TaskScope guardTasks(TaskScope scope) {
-    ScopedValue.Carrier fenced = FencedStore.bind(this);
-    return work ->
-        fenced.call(
-            () -> {
-              scope.run(starter -> work.run(task -> starter.start(() -> fenced.run(task))));
-              return true;
-            });
+    return work -> {
+      RequestContext fenced = FencedStore.bind(this);
+      var _ =
+          fenced.call(
+              () -> {
+                scope.run(starter -> work.run(task -> starter.start(() -> fenced.run(task))));
+                return true;
+              });
+    };
   }
 }

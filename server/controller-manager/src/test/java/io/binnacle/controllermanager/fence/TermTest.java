@@ -2,7 +2,9 @@ package io.binnacle.controllermanager.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.controllermanager.time.VirtualThreadScope;
 import io.binnacle.kernel.time.ServerTime;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,5 +195,20 @@ class TermTest {
                     }));
     assertThat(old.hasEnded()).isTrue();
     assertThat(fenced.commit(create("/pod"))).isInstanceOf(CommitResult.Committed.class);
+  }
+
+  /// A deeply nested object is written on such a thread.
+  @Test
+  void theFenceFollowsARequestToALargeStack() throws Exception {
+    Term old = begin("a");
+    var _ = begin("b");
+    Function<Commit, Throwable> write =
+        old.guard(
+            commit ->
+                LargeStackThread.run(
+                    () -> catchThrowable(() -> new FencedStore(store).commit(commit))));
+
+    assertThat(write.apply(create("/claim"))).hasMessageContaining("no longer the leader");
+    assertThat(read("/claim")).isEmpty();
   }
 }

@@ -8,7 +8,6 @@ import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
@@ -152,7 +151,6 @@ final class ChangeChain {
       next = revision;
       return false;
     }
-    CooperativeYield.giveWay();
     Revision change = Revision.of(revision, event);
     ObjectSummary object = ObjectSummary.of(location.resource(), location.key(), value.get());
     addStep(change, object, depth.get(), changes.timeOf(revision), now);

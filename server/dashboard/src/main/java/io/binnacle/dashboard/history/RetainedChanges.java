@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.registry.UnreadableValue;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.ChangeListener;
 import io.binnacle.spi.storage.Deadline;
@@ -113,7 +112,6 @@ public final class RetainedChanges {
     private final RequestMemory memory = RequestMemory.current();
     private volatile @Nullable StorageException failure;
     private volatile @Nullable ApiException rejection;
-    private int events;
 
     Replay(Predicate<Bytes> keys, long last, Reader reader) {
       this.keys = keys;
@@ -146,7 +144,6 @@ public final class RetainedChanges {
     public void changed(ChangeBatch batch) {
       try {
         for (Event event : batch.events()) {
-          CooperativeYield.giveWayAt(events++);
           if (done.getCount() > 0
               && batch.revision() <= last
               && keys.test(event.key())

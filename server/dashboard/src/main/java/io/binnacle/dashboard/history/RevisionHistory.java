@@ -8,7 +8,6 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
@@ -126,7 +125,6 @@ public final class RevisionHistory {
     for (List<Change> batch : HeapSize.batches(kept, Change::heapSize)) {
       ObjectMemory.reserveToRead(batch.stream().mapToLong(Change::heapSize).sum());
       for (Revision revision : served(batch, conversion)) {
-        CooperativeYield.giveWay();
         ObjectValue json = revision.toJson(changes.timeOf(revision.number()), detail);
         revisions.add(
             deletions.add(revision).map(request -> request.addActorTo(json)).orElse(json));

@@ -1,10 +1,10 @@
 package io.binnacle.dashboard.lists;
 
-import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.dashboard.health.Health;
+import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.read.CollectionOptions;
 import io.binnacle.kernel.read.SelectionPredicate;
@@ -12,7 +12,6 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.UnreadableObject;
 import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -83,11 +82,9 @@ final class TableRequest {
         sortColumn.map(rows::sortKeys).orElse((_, _) -> SortKey.MISSING);
     TopItems<Match> first = new TopItems<>(end, order());
     HealthCounts states = new HealthCounts();
-    int examined = 0;
     int found = 0;
     int total = 0;
     for (ObjectVersion object : snapshot.candidatesAfter(namespace, "", selection)) {
-      CooperativeYield.giveWayAt(examined++);
       if (!isFound.test(object)) {
         continue;
       }

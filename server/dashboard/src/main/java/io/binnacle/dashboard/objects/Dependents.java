@@ -2,7 +2,6 @@ package io.binnacle.dashboard.objects;
 
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,11 +14,9 @@ public final class Dependents {
 
   /// @param namespace that of the owners; empty for cluster-scoped owners
   public Dependents(UserObjects objects, String namespace) {
-    int position = 0;
     for (ResourceDefinition resource : objects.resources()) {
       if (resource.namespaced() || namespace.isEmpty()) {
         for (ObjectSummary object : objects.list(resource, namespace)) {
-          CooperativeYield.giveWayAt(position++);
           for (ObjectSummary.Owner owner : object.owners()) {
             byOwner.computeIfAbsent(owner.uid(), _ -> new ArrayList<>()).add(object);
           }

@@ -4,7 +4,6 @@ import io.binnacle.dashboard.objects.SearchQuery.Match;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -91,7 +90,6 @@ public final class ObjectSearch {
   private final SearchQuery query;
   private final String selectedNamespace;
   private final NavigableSet<Hit> best = new TreeSet<>(BEST_FIRST);
-  private int scanned;
   private int matches;
   private boolean isPartial;
 
@@ -146,7 +144,6 @@ public final class ObjectSearch {
     Deadline deadline = Deadline.after(VisibleNamespaces.SEARCH_TIME);
     int count = 0;
     for (ObjectVersion each : objects.uncheckedNamespaces()) {
-      CooperativeYield.giveWayAt(scanned++);
       if (deadline.passed()) {
         return false;
       }
@@ -164,7 +161,6 @@ public final class ObjectSearch {
   private void scan(Kind kind, String namespace) {
     SearchQuery wanted = kind.wanted();
     for (ObjectVersion object : objects.versions(kind.resource(), namespace)) {
-      CooperativeYield.giveWayAt(scanned++);
       Optional<Match> match = wanted.match(object.key());
       if (match.isPresent()) {
         matches++;

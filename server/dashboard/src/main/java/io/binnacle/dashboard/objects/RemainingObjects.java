@@ -3,7 +3,6 @@ package io.binnacle.dashboard.objects;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -31,7 +30,7 @@ public final class RemainingObjects {
       if (resource.namespaced()) {
         int limit = Math.min(items.size() + MAX_PER_RESOURCE, MAX_ITEMS);
         for (ObjectVersion object : objects.versions(resource, namespace)) {
-          CooperativeYield.giveWayAt(total++);
+          total++;
           if (items.size() < limit) {
             items.add(objects.summary(resource, object).toJson(now));
           }

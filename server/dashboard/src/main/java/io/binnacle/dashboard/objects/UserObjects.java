@@ -11,7 +11,6 @@ import io.binnacle.kernel.exchange.AuditAnnotations;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -141,7 +140,6 @@ public final class UserObjects {
   private List<ObjectSummary> summarize(ResourceDefinition resource, String namespace) {
     List<ObjectSummary> objects = new ArrayList<>();
     for (ObjectVersion object : versions(resource, namespace)) {
-      CooperativeYield.giveWayAt(objects.size());
       objects.add(summary(resource, object));
     }
     return Collections.unmodifiableList(objects);

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -43,9 +42,7 @@ public final class VisibleNamespaces {
 
   private static List<String> select(UserObjects objects, Predicate<String> test) {
     List<String> names = new ArrayList<>();
-    int position = 0;
     for (ObjectVersion namespace : objects.uncheckedNamespaces()) {
-      CooperativeYield.giveWayAt(position++);
       String name = namespace.key().name();
       if (test.test(name)) {
         names.add(name);

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -69,9 +68,7 @@ final class PodImages {
 
   private static Map<Template, List<ObjectSummary>> byTemplate(List<ObjectSummary> pods) {
     Map<Template, List<ObjectSummary>> groups = new LinkedHashMap<>();
-    int position = 0;
     for (ObjectSummary pod : pods) {
-      CooperativeYield.giveWayAt(position++);
       Template template = templateOf(pod);
       if (groups.size() < MAX_TEMPLATES || groups.containsKey(template)) {
         groups.computeIfAbsent(template, _ -> new ArrayList<>()).add(pod);

@@ -7,7 +7,6 @@ import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.dashboard.problems.Problems;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -82,7 +81,6 @@ public final class PodReport {
     List<Judged> judged = new ArrayList<>(pods.size());
     Set<String> reasons = new HashSet<>();
     for (ObjectSummary pod : pods) {
-      CooperativeYield.giveWayAt(judged.size());
       Health health = pod.status().at(now);
       judged.add(new Judged(pod, health, isProblem(health) && reasons.add(health.reason())));
     }

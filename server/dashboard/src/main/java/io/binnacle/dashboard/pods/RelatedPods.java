@@ -7,7 +7,6 @@ import io.binnacle.dashboard.objects.KindFacts;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayDeque;
@@ -82,9 +81,7 @@ public record RelatedPods(
             ? LabelSelector.ofLabels(facts.selector())
             : LabelSelector.ofLabels(ObjectValue.empty());
     List<ObjectSummary> selected = new ArrayList<>();
-    int position = 0;
     for (ObjectSummary pod : objects.list(objects.resource(PODS), service.key().namespace())) {
-      CooperativeYield.giveWayAt(position++);
       if (selector.matches(pod.labels())) {
         selected.add(pod);
       }
@@ -101,7 +98,6 @@ public record RelatedPods(
     while (!owners.isEmpty()) {
       for (ObjectSummary dependent : dependents.of(owners.remove().uid())) {
         if (seen.add(dependent.uid())) {
-          CooperativeYield.giveWayAt(owned.size());
           owned.add(dependent);
           owners.add(dependent);
         }

@@ -5,7 +5,6 @@ import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.Symptom;
 import io.binnacle.dashboard.health.Symptom.Role;
 import io.binnacle.dashboard.objects.ObjectSummary;
-import io.binnacle.kernel.time.CooperativeYield;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,28 +58,21 @@ final class Causes {
     this.inventory = inventory;
     this.now = now;
     this.symptoms = new Symptoms(inventory, now);
-    int position = 0;
     for (List<ObjectSummary> objects : inventory.byResource().values()) {
       for (ObjectSummary object : objects) {
-        CooperativeYield.giveWayAt(position++);
         if (isExamined.test(object)) {
           symptoms.of(object).ifPresent(symptom -> notice(object, symptom));
         }
       }
     }
     for (Sighting sighting : sightings) {
-      CooperativeYield.giveWayAt(position++);
       group(sighting);
     }
   }
 
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
-    groups.forEach(
-        (id, group) -> {
-          CooperativeYield.giveWayAt(problems.size());
-          problems.add(problem(id, group));
-        });
+    groups.forEach((id, group) -> problems.add(problem(id, group)));
     return problems;
   }
 

@@ -1,6 +1,5 @@
 package io.binnacle.dashboard.problems;
 
-import io.binnacle.kernel.time.CooperativeYield;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,9 +39,7 @@ final class Floods {
   private static List<Problem> merge(
       List<Problem> sorted, int limit, Function<Problem, String> detail) {
     Map<Key, List<Problem>> groups = new LinkedHashMap<>();
-    for (int i = 0; i < sorted.size(); i++) {
-      CooperativeYield.giveWayAt(i);
-      Problem problem = sorted.get(i);
+    for (Problem problem : sorted) {
       Key key = new Key(problem.resource(), problem.cause(), detail.apply(problem));
       groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(problem);
     }

@@ -3,7 +3,6 @@ package io.binnacle.dashboard.problems;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.dashboard.objects.KindFacts;
 import io.binnacle.dashboard.objects.ObjectSummary;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,10 +39,7 @@ final class Inventory {
           // Pods are too many to index, and rarely own anything.
           if (!resource.equals(PODS)) {
             RequestMemory.current().reserve((long) BYTES_PER_INDEX_ENTRY * objects.size());
-            for (int i = 0; i < objects.size(); i++) {
-              CooperativeYield.giveWayAt(i);
-              index(resource, objects.get(i));
-            }
+            objects.forEach(object -> index(resource, object));
           }
         });
   }

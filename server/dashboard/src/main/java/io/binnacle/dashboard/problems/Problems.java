@@ -7,7 +7,6 @@ import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -103,13 +102,11 @@ public final class Problems {
   private static ObjectValue tally(
       Category category, Inventory inventory, Causes causes, Instant now) {
     Map<Health.Level, Integer> counts = new EnumMap<>(Health.Level.class);
-    int position = 0;
     for (Map.Entry<String, List<ObjectSummary>> resource : inventory.byResource().entrySet()) {
       if (Category.of(resource.getKey()) != category) {
         continue;
       }
       for (ObjectSummary object : resource.getValue()) {
-        CooperativeYield.giveWayAt(position++);
         if (category != Category.WORKLOADS || !isPartOfWorkload(object, inventory)) {
           boolean isOk = object.status().at(now).level() == Health.Level.OK;
           Health.Level level =

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.dashboard.objects.KindFacts;
 import io.binnacle.dashboard.objects.ObjectSummary;
-import io.binnacle.kernel.time.CooperativeYield;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import java.util.ArrayList;
@@ -46,8 +45,6 @@ final class UnmatchedServices {
   /// Each Service without a match so far, under the label that the fewest others select.
   private final Map<Label, List<Candidate>> candidates = new HashMap<>();
 
-  private int comparisons;
-
   private UnmatchedServices(List<ObjectSummary> services) {
     Map<Label, Integer> uses = new HashMap<>();
     for (ObjectSummary service : services) {
@@ -86,21 +83,15 @@ final class UnmatchedServices {
   private void removeMatches(ObjectSummary pod) {
     ObjectValue labels = pod.labels();
     for (int i = 0; i < labels.size(); i++) {
-      CooperativeYield.giveWayAt(comparisons++);
       Label label = Label.at(pod, labels, i);
       List<Candidate> services = candidates.get(label);
       if (services != null) {
-        services.removeIf(service -> matches(service, labels));
+        services.removeIf(service -> service.selector().matches(labels));
         if (services.isEmpty()) {
           candidates.remove(label);
         }
       }
     }
-  }
-
-  private boolean matches(Candidate service, ObjectValue labels) {
-    CooperativeYield.giveWayAt(comparisons++);
-    return service.selector().matches(labels);
   }
 
   private static ObjectValue selector(ObjectSummary service) {

@@ -61,6 +61,16 @@ public class ForwardingBackend extends ForwardingStore implements StorageBackend
   }
 
   @Override
+  public void awaitProgress() throws InterruptedException {
+    delegate.awaitProgress();
+  }
+
+  @Override
+  public void setStalled(boolean isStalled) {
+    delegate.setStalled(isStalled);
+  }
+
+  @Override
   public StorageHealth health() {
     return delegate.health();
   }

@@ -1,6 +1,7 @@
 package io.binnacle.tck.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
@@ -19,6 +20,16 @@ abstract class LifecycleContract extends ContractGroup {
     assertThat(backend().health().readable()).isTrue();
     assertThat(backend().health().writable()).isTrue();
     assertThat(backend().membership().isPresent()).isEqualTo(supports(Capability.REPLICATED));
+  }
+
+  /// Otherwise the server's watchdog would end a healthy server.
+  @Test
+  void neitherAnIdleNorAClosedStoreIsStalled() throws StorageException {
+    put("/a", "1");
+    assertTimeoutPreemptively(Duration.ofMinutes(1), backend()::awaitProgress);
+
+    backend().close();
+    assertTimeoutPreemptively(Duration.ofMinutes(1), backend()::awaitProgress);
   }
 
   @Test

@@ -54,7 +54,7 @@ public final class LeaseManager {
   }
 
   public void start() {
-    Thread.ofVirtual().name("raft-leases").start(this::expire);
+    Thread.ofPlatform().daemon().name("raft-leases").start(this::expire);
   }
 
   public void close() {

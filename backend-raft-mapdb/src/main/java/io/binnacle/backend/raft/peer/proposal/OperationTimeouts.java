@@ -38,7 +38,7 @@ final class OperationTimeouts {
         nextCheck = deadline;
         changed.signal();
         if (!hasThread) {
-          Thread.ofVirtual().name("raft-timeouts").start(this::run);
+          Thread.ofPlatform().daemon().name("raft-timeouts").start(this::run);
           hasThread = true;
         }
       }

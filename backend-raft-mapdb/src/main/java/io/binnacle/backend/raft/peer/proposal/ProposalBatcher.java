@@ -250,7 +250,7 @@ public final class ProposalBatcher {
     } else {
       // The permit is released only after a pause, so that a server without a leader does not use a
       // whole processor for retries.
-      Thread.ofVirtual().name("raft-retry").start(() -> proposeAgain(retries));
+      Thread.ofPlatform().daemon().name("raft-retry").start(() -> proposeAgain(retries));
     }
   }
 

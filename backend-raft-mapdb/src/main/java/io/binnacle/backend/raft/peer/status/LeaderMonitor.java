@@ -57,7 +57,7 @@ public final class LeaderMonitor {
   }
 
   public void start() {
-    Thread.ofVirtual().name("raft-leader-monitor").start(this::watch);
+    Thread.ofPlatform().daemon().name("raft-leader-monitor").start(this::watch);
   }
 
   public void close() {

@@ -13,6 +13,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /// Reads the leader, the voters, the learners and the indices of the log from Ratis, as this member
 /// knows them. Thread-safe.
@@ -62,6 +63,12 @@ public final class RaftStatus {
 
   public long commitIndex() {
     return division.getRaftLog().getLastCommittedIndex();
+  }
+
+  /// Returns the index of the log's last entry, which may not be on the disk yet; -1 without one.
+  public long lastLogIndex() {
+    TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+    return last == null ? -1 : last.getIndex();
   }
 
   /// Returns the index of the last entry on this member's own disk.

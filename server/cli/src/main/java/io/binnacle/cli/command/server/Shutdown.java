@@ -1,7 +1,9 @@
 package io.binnacle.cli.command.server;
 
+import io.binnacle.process.EmergencyExit;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.LauncherMonitor;
+import io.binnacle.server.lifecycle.ThreadDump;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -45,14 +47,17 @@ final class Shutdown {
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
       Runnable action = stopAction.poll(LIMIT_SECONDS, TimeUnit.SECONDS);
       if (action != null) {
-        action.run();
+        Thread.ofPlatform().daemon().name("shutdown-action").start(action);
       }
       if (stopped.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
         Runtime.getRuntime().halt(ExitStatus.CLEAN);
       }
+      ThreadDump.log();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      EmergencyExit.end(
+          "the server did not stop within " + LIMIT_SECONDS + " s; see the thread dump in its log");
     }
-    Runtime.getRuntime().halt(ExitStatus.FAILURE);
   }
 }

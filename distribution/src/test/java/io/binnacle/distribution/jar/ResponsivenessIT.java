@@ -1,0 +1,110 @@
+package io.binnacle.distribution.jar;
+
+import static io.binnacle.testing.Polling.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.JarServer;
+import io.binnacle.spi.Plugin;
+import io.binnacle.testing.Tier;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Requests that never give up their carrier threads keep no one else waiting.
+@Tag(Tier.FULL)
+class ResponsivenessIT {
+  private static final int REQUESTS = 50;
+  private static final int THREADS_PER_CLIENT = 8;
+  private static final String POD_TEMPLATE =
+      """
+      {"metadata":{"generateName":"t-"},"template":{"spec":{"containers":[{"name":"c","image":"i"}]}}}
+      """;
+
+  @TempDir Path folder;
+
+  @Test
+  void othersAreServedWhileAPluginComputesForOneUser() throws Exception {
+    installPlugin();
+    Files.writeString(folder.resolve("tokens"), "secret,alice,1,system:masters\n");
+    Map<String, String> environment = new HashMap<>(JarServer.WITHOUT_CONTROLLERS);
+    environment.put("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=2");
+    try (JarProcess server =
+            JarProcess.start(
+                JarProcess.java(),
+                folder,
+                environment,
+                "dev",
+                "--secure-port=0",
+                "--data-dir=data",
+                "--plugins-dir=plugins",
+                "--enable-admission-plugins=busy",
+                "--token-auth-file=tokens");
+        AdminClient alice = AdminClient.withToken(server.kubeconfig(), "secret");
+        AdminClient admin = server.admin();
+        ExecutorService threads = Executors.newCachedThreadPool()) {
+      assertThat(alice.get("/version").statusCode()).isEqualTo(200);
+      List<Future<Integer>> statuses = new ArrayList<>();
+      try {
+        for (int i = 0; i < REQUESTS; i++) {
+          statuses.add(
+              threads.submit(
+                  () ->
+                      alice
+                          .post("/api/v1/namespaces/default/podtemplates", POD_TEMPLATE)
+                          .statusCode()));
+        }
+        eventually(
+            () ->
+                server.printed().lines().filter(BusyPlugin.COMPUTING::equals).count()
+                    >= THREADS_PER_CLIENT);
+
+        assertThat(admin.get("/livez").statusCode()).isEqualTo(200);
+        assertThat(
+                admin
+                    .post("/api/v1/namespaces", "{\"metadata\":{\"name\":\"other\"}}")
+                    .statusCode())
+            .isEqualTo(201);
+        assertThat(alice.get("/api/v1/pods?timeout=10ms").body())
+            .contains("the server is busy with other requests of this user");
+      } finally {
+        Files.createFile(folder.resolve("release"));
+      }
+      for (Future<Integer> status : statuses) {
+        assertThat(status.get()).isEqualTo(201);
+      }
+    }
+  }
+
+  private void installPlugin() throws IOException {
+    Path jar = Files.createDirectory(folder.resolve("plugins")).resolve("busy.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new JarEntry(JarFile.MANIFEST_NAME));
+      out.write("Binnacle-Plugin: busy\nBinnacle-Spi: 1.0\n".getBytes(StandardCharsets.UTF_8));
+      out.putNextEntry(new JarEntry("META-INF/services/" + Plugin.class.getName()));
+      out.write(BusyPlugin.class.getName().getBytes(StandardCharsets.UTF_8));
+      for (Class<?> type : BusyPlugin.class.getNestMembers()) {
+        String name = type.getName().replace('.', '/') + ".class";
+        out.putNextEntry(new JarEntry(name));
+        try (InputStream in = Objects.requireNonNull(type.getResourceAsStream("/" + name))) {
+          in.transferTo(out);
+        }
+      }
+    }
+  }
+}
