@@ -6,6 +6,7 @@ import io.binnacle.dashboard.history.ChainView;
 import io.binnacle.dashboard.lists.TableView;
 import io.binnacle.dashboard.objects.ObjectGraph;
 import io.binnacle.dashboard.objects.ObjectSearch;
+import io.binnacle.dashboard.objects.ReadYourWrites;
 import io.binnacle.dashboard.objects.RemainingObjects;
 import io.binnacle.dashboard.objects.SummaryCache;
 import io.binnacle.dashboard.objects.UserObjects;
@@ -26,6 +27,7 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -93,9 +95,16 @@ public final class Dashboard {
 
   private UserObjects objectsOf(UserInfo user) {
     DashboardStore open = store.get();
-    open.writes().await();
+    Deadline cacheDeadline = ReadYourWrites.deadline();
+    open.writes().await(cacheDeadline);
     return new UserObjects(
-        user, authorization, catalog.get(), open.objects(), open.writes(), summaries);
+        user,
+        authorization,
+        catalog.get(),
+        open.objects(),
+        open.writes(),
+        cacheDeadline,
+        summaries);
   }
 
   private ObjectValue search(UserObjects objects, Query query) {
@@ -124,16 +133,15 @@ public final class Dashboard {
 
   private ObjectValue chain(UserObjects objects, Query query) {
     ResourceDefinition resource = objects.resource(segment(query, "resource"));
-    DashboardStore open = store.get();
     return chains.read(
-        open.changes(),
+        store.get().changes(),
         objects,
         new ChainView.Request(
             resource,
             key(resource, query),
             Math.max(1, QueryParameters.integer(query, "from").orElse(1)),
             QueryParameters.text(query, "known")),
-        open.revision(resource),
+        objects.revision(resource),
         clock.instant());
   }
 

@@ -4,8 +4,6 @@ import io.binnacle.dashboard.history.RetainedChanges;
 import io.binnacle.dashboard.history.RevisionTimes;
 import io.binnacle.dashboard.objects.ReadYourWrites;
 import io.binnacle.kernel.registry.ObjectStore;
-import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Clock;
@@ -27,10 +25,5 @@ public record DashboardStore(ObjectStore objects, ReadYourWrites writes, Retaine
     } catch (StorageException unavailable) {
       return 0; // All times stay until the next call.
     }
-  }
-
-  /// Returns the revision that the cache of a resource has reached.
-  long revision(ResourceDefinition resource) {
-    return writes.snapshot(resource, Deadline.usual()).revision();
   }
 }

@@ -133,12 +133,13 @@ record ObjectViews(
     requireList(request, key);
     long after = Math.max(0, QueryParameters.integer(request.query(), "afterRevision").orElse(0));
     DashboardStore open = store.get();
+    long last = open.writes().snapshot(definition, request.deadline()).revision();
     ObjectValue history =
         RevisionHistory.read(
             open.changes(),
             resource,
             key,
-            new RevisionHistory.Range(after, open.revision(definition)),
+            new RevisionHistory.Range(after, last),
             showsSecrets(request),
             request.deadline());
     if (missing.isPresent() && after == 0 && history.items("revisions").isEmpty()) {

@@ -45,6 +45,7 @@ public final class UserObjects {
   private final ResourceCatalog catalog;
   private final ObjectStore store;
   private final ReadYourWrites writes;
+  private final Deadline cacheDeadline;
   private final SummaryCache summaries;
   private final Map<AccessRequest, Boolean> decisions = new HashMap<>();
   private final Map<Scope, List<ObjectSummary>> lists = new HashMap<>();
@@ -58,12 +59,14 @@ public final class UserObjects {
       ResourceCatalog catalog,
       ObjectStore store,
       ReadYourWrites writes,
+      Deadline cacheDeadline,
       SummaryCache summaries) {
     this.user = user;
     this.authorization = authorization;
     this.catalog = catalog;
     this.store = store;
     this.writes = writes;
+    this.cacheDeadline = cacheDeadline;
     this.summaries = summaries;
   }
 
@@ -165,8 +168,13 @@ public final class UserObjects {
   /// @throws ApiException 403 or 404 as for a `get` of the object
   public ObjectSummary getOrThrow(ResourceDefinition resource, ObjectKey key) {
     require("get", resource, key);
-    writes.await(resource, Deadline.usual());
+    writes.await(resource, cacheDeadline);
     return get(resource, key).orElseThrow(() -> ApiErrors.notFound(resource.address(), key.name()));
+  }
+
+  /// Returns the revision that the cache of a resource has reached.
+  public long revision(ResourceDefinition resource) {
+    return writes.snapshot(resource, cacheDeadline).revision();
   }
 
   /// As [#list], but reads no values, so it is cheap for a caller that needs only the keys.

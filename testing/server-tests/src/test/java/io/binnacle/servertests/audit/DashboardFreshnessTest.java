@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,5 +63,24 @@ class DashboardFreshnessTest {
 
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     assertThat(response.body()).contains(name);
+  }
+
+  /// The first wait uses up the deadline, which must not fail the later ones.
+  @Test
+  void aViewRespondsWhileTheWatchCacheIsStalled() throws Exception {
+    // No change is that late, so the chain opens no watch, which would stall too.
+    String view = "/binnacle/ui/api/chain?resource=configmaps&namespace=default&name=a&from=999999";
+    STORE.join().stall();
+    try {
+      String object = "{\"metadata\": {\"name\": \"unseen\"}}";
+      assertThat(server.send("POST", "/api/v1/namespaces/default/configmaps", object))
+          .isEqualTo(201);
+
+      HttpResponse<String> response = server.get(ADMIN, view);
+
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    } finally {
+      STORE.join().catchUp();
+    }
   }
 }

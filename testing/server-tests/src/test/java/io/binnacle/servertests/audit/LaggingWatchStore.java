@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 final class LaggingWatchStore implements DelegatingStore {
   private final Store delegate;
   private volatile CompletableFuture<Boolean> awaited = CompletableFuture.completedFuture(true);
+  private volatile boolean isStalled;
 
   LaggingWatchStore(Store delegate) {
     this.delegate = delegate;
@@ -38,7 +39,14 @@ final class LaggingWatchStore implements DelegatingStore {
     awaited = new CompletableFuture<>();
   }
 
-  private void catchUp() {
+  /// Falls behind until [#catchUp], even if a reader waits.
+  void stall() {
+    fallBehind();
+    isStalled = true;
+  }
+
+  void catchUp() {
+    isStalled = false;
     awaited.complete(true);
   }
 
@@ -50,7 +58,9 @@ final class LaggingWatchStore implements DelegatingStore {
     return new Subscription() {
       @Override
       public void requestProgress() {
-        catchUp();
+        if (!isStalled) {
+          catchUp();
+        }
         subscription.requestProgress();
       }
 
