@@ -20,8 +20,10 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -130,16 +132,20 @@ record ObjectViews(
     ResourceDefinition definition = resource.definition();
     ObjectKey key =
         new ObjectKey(definition.namespaced() ? request.namespace() : "", request.name());
-    requireList(request, key);
+    authorization.require(listAccess(request, key.namespace()));
     long after = Math.max(0, QueryParameters.integer(request.query(), "afterRevision").orElse(0));
     DashboardStore open = store.get();
     long last = open.writes().snapshot(definition, request.deadline()).revision();
+    long start =
+        key.namespace().isEmpty() || mayListInAllNamespaces(request)
+            ? 0
+            : open.changes().namespaceStart(key.namespace(), last, request.deadline());
     ObjectValue history =
         RevisionHistory.read(
             open.changes(),
             resource,
             key,
-            new RevisionHistory.Range(after, last),
+            new RevisionHistory.Range(Math.max(after, start), last),
             showsSecrets(request),
             request.deadline());
     if (missing.isPresent() && after == 0 && history.items("revisions").isEmpty()) {
@@ -148,8 +154,19 @@ record ObjectViews(
     return Response.json(history);
   }
 
+  private boolean mayListInAllNamespaces(OperationRequest request) {
+    try {
+      AccessRequest list = listAccess(request, ObjectStore.ALL_NAMESPACES);
+      return authorization.evaluate(list).decision() instanceof Decision.Allow;
+    } catch (ApiException impersonationDenied) {
+      return false;
+    }
+  }
+
   /// In Kubernetes, a list at an earlier resource version reveals earlier values. A get does not.
-  private void requireList(OperationRequest request, ObjectKey key) {
+  ///
+  /// @throws ApiException 403 if the requester may not impersonate the user for this list
+  private AccessRequest listAccess(OperationRequest request, String namespace) {
     GroupVersionResource resource = request.resource();
     Function<UserInfo, AccessRequest> listBy =
         user ->
@@ -160,11 +177,11 @@ record ObjectViews(
                 resource.version(),
                 resource.resource(),
                 OperationRequest.NO_SUBRESOURCE,
-                key.namespace(),
-                key.name());
+                namespace,
+                request.name());
     UserInfo user =
         impersonation.impersonate(
             listBy.apply(request.requester()), request.headers(), AuditTrail.NONE);
-    authorization.require(listBy.apply(user));
+    return listBy.apply(user);
   }
 }

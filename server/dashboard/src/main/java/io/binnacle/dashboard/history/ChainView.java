@@ -13,6 +13,7 @@ import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -70,15 +71,20 @@ public final class ChainView {
     String namespace = request.key().namespace();
     objects.require("watch", request.resource(), new ObjectKey(namespace, ""));
     Map<String, ResourceDefinition> watchable = allowed(objects, "watch", namespace);
+    Deadline deadline = Deadline.after(TIMEOUT);
+    long start = namespace.isEmpty() ? 0 : changes.namespaceStart(namespace, last, deadline);
+    long first =
+        request.first() > start || mayWatchInAllNamespaces(objects, watchable.values())
+            ? request.first()
+            : start + 1;
     Identity identity =
         new Identity(
             ObjectStore.keyOf(request.resource(), request.key()),
             objects.may("get", request.resource(), request.key()),
-            request.first(),
+            first,
             Set.copyOf(watchable.keySet()),
             Set.copyOf(allowed(objects, "list", namespace).keySet()),
             namespace.isEmpty() || isActive(objects, namespace));
-    Deadline deadline = Deadline.after(TIMEOUT);
     Slot slot = slot(identity);
     lock(slot, deadline);
     try {
@@ -89,7 +95,7 @@ public final class ChainView {
         chain =
             new ChangeChain(
                 new ChangeChain.Scope(identity.rootKey(), namespace, watchable),
-                request.first(),
+                first,
                 family(objects, request),
                 new DeletionActors(identity.infersGarbageCollection()));
       }
@@ -133,6 +139,12 @@ public final class ChainView {
       }
     }
     return byPrefix;
+  }
+
+  private static boolean mayWatchInAllNamespaces(
+      UserObjects objects, Collection<ResourceDefinition> resources) {
+    return resources.stream()
+        .allMatch(resource -> objects.may("watch", resource, ObjectStore.ALL_NAMESPACES));
   }
 
   /// Whether the user can see that the namespace is not being deleted.

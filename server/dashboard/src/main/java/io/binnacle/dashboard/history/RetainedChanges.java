@@ -3,13 +3,18 @@ package io.binnacle.dashboard.history;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.registry.StorageErrors;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.registry.UnreadableValue;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Subscription;
@@ -18,6 +23,7 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -27,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the changes that the store has not compacted yet, as a watch from an old revision does.
 /// Thread-safe.
 public final class RetainedChanges {
+  private static final String NAMESPACES = StorageKeys.ROOT + "namespaces/";
+
   private final StorageBackend storage;
   private final RevisionTimes times;
 
@@ -94,6 +102,31 @@ public final class RetainedChanges {
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
+  }
+
+  /// Returns the revision after which changes belong to the present namespace of a name; `last` if
+  /// there is none. An earlier namespace of that name may have had other owners, so a permission in
+  /// the namespace must not reveal what came before.
+  ///
+  /// @param last the newest revision that the caller reads
+  public long namespaceStart(String namespace, long last, Deadline deadline) {
+    KeyRange key = KeyRange.single(Bytes.utf8(NAMESPACES + namespace));
+    try {
+      Page page = listKeys(key, Consistency.LOCAL, deadline);
+      if (page.revision() < last) {
+        // A member of a shared store that lags may still have the earlier namespace.
+        page = listKeys(key, Consistency.LINEARIZABLE, deadline);
+      }
+      return page.entries().isEmpty() ? last : page.entries().getFirst().createRevision();
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    }
+  }
+
+  private Page listKeys(KeyRange range, Consistency consistency, Deadline deadline)
+      throws StorageException {
+    ReadOptions read = new ReadOptions(consistency, OptionalLong.empty(), deadline);
+    return storage.store().list(range, new ListOptions(read, 0, /* keysOnly= */ true));
   }
 
   /// Describes where the retained history ends.
