@@ -60,7 +60,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '25'
+          # This Java is bundled, and virtual threads can hang on earlier updates.
+          java-version: '^25.0.4'
+          check-latest: true
       - run: mvn --batch-mode --no-transfer-progress -Ppackages -DskipTests package
       - name: Collect the assets
         run: |
@@ -97,7 +99,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '25'
+          # This Java is bundled, and virtual threads can hang on earlier updates.
+          java-version: '^25.0.4'
+          check-latest: true
           architecture: ${{ matrix.architecture }}
       - uses: actions/download-artifact@v7
         with:

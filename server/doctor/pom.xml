@@ -42,6 +42,10 @@
       <artifactId>options</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>

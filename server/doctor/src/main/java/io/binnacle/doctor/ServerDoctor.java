@@ -68,6 +68,7 @@ public final class ServerDoctor implements LocalServer {
     ServerOptions options = resources.options();
     StorageBackend storage = resources.storage();
     extensions = Optional.of(new EffectiveExtensions(options, defaults));
+    JavaCheck.logOnce();
     if (options.ephemeral()) {
       return;
     }
@@ -101,6 +102,7 @@ public final class ServerDoctor implements LocalServer {
   @Override
   public List<Finding> findings() {
     List<Finding> findings = new ArrayList<>(resources.findings(clock.instant()));
+    JavaCheck.finding(Runtime.version()).ifPresent(findings::add);
     findings.addAll(objects.webhooks());
     extensions.ifPresent(known -> findings.addAll(SecurityChecks.of(known, encryption.get())));
     for (PluginProblem problem : plugins.problems()) {

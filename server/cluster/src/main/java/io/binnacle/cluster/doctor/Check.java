@@ -26,7 +26,8 @@ public enum Check {
   WEBHOOK,
   API_SERVICE,
   PERMISSIONS,
-  INSECURE_SETTING;
+  INSECURE_SETTING,
+  JAVA;
 
   /// The name in JSON and in metrics, such as `clock-skew`.
   public String id() {
