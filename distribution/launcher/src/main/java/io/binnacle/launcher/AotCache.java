@@ -40,9 +40,19 @@ public final class AotCache {
   private static final String SUFFIX = "-portable.aot";
 
   /** Heaps from this size on have no compressed pointers. */
-  private static final long LARGE_HEAP = 32L << 30;
+  static final long LARGE_HEAP = 32L << 30;
 
   private AotCache() {}
+
+  /**
+   * Returns the maximum heap of this JVM, for choosing or building its cache. With {@code -Xmx32g},
+   * some collectors report less, although pointers are not compressed. Needs Java 9 or later.
+   */
+  public static long heapBytes() {
+    long reported = Runtime.getRuntime().maxMemory();
+    boolean isCompressed = System.getProperty("java.vm.compressedOopsMode") != null;
+    return isCompressed ? reported : Math.max(reported, LARGE_HEAP);
+  }
 
   /** Returns the options with which a JVM uses a cache. */
   static List<String> options(File cache) {

@@ -50,25 +50,28 @@ public final class ServerJvm {
   /**
    * Prefixes of user options with which this class adds none: those for debugging and monitoring
    * the JVM, for another cache of classes, and for files of options. A management port, for
-   * example, would still be in use when the JVM is restarted.
+   * example, would still be in use when the JVM is restarted. The archive's start script repeats
+   * them.
    */
-  private static final List<String> DISABLING_OPTIONS =
-      Arrays.asList(
-          "-javaagent",
-          "-agentlib",
-          "-agentpath",
-          "-Xrun",
-          "-Xdebug",
-          "-Dcom.sun.management",
-          "-XX:StartFlightRecording",
-          "-XX:AOT",
-          "-Xshare",
-          "-XX:SharedArchiveFile",
-          "-XX:ArchiveClassesAtExit",
-          "-XX:+AutoCreateSharedArchive",
-          "-XX:Flags",
-          "-XX:VMOptionsFile",
-          "@");
+  public static final List<String> DISABLING_OPTIONS =
+      Collections.unmodifiableList(
+          Arrays.asList(
+              "-javaagent",
+              "-agentlib",
+              "-agentpath",
+              "-Xrun",
+              "-Xdebug",
+              "-Dcom.sun.management",
+              "-XX:StartFlightRecording",
+              "-XX:AOT",
+              "-Xshare",
+              "-XX:Shared",
+              "-XX:DumpLoadedClassList",
+              "-XX:ArchiveClassesAtExit",
+              "-XX:+AutoCreateSharedArchive",
+              "-XX:Flags",
+              "-XX:VMOptionsFile",
+              "@"));
 
   /**
    * Prefixes of user options with which no cache is used, since a cache fits only a JVM that has
@@ -181,7 +184,8 @@ public final class ServerJvm {
     }
     String use = isShortLived(arguments) ? "ephemeral" : "durable";
     Optional<File> installed = BundledRuntime.cache(jar, javaHome, use);
-    return installed.isPresent()
+    // The installed caches are for compressed pointers.
+    return installed.isPresent() && heapBytes < AotCache.LARGE_HEAP
         ? installed
         : AotCache.of(
             jar, javaHome, use, heapBytes, environment, System.getProperty("user.home", ""));

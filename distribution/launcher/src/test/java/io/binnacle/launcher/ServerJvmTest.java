@@ -2,6 +2,7 @@ package io.binnacle.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Checkout;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,6 +175,29 @@ class ServerJvmTest {
             jvm(words(userOptions), Map.of(), processors).options(Optional.empty(), HEAP, argument))
         .filteredOn(option -> option.contains("virtualThreadScheduler"))
         .isEqualTo(words(added));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"31,durable.aot", "32,-large-portable.aot"})
+  void theInstalledCacheIsNotForLargeHeaps(long gibibytes, String suffix) throws Exception {
+    File jar = Files.createFile(folder.resolve("binnacle.jar")).toFile();
+    Path runtime = Files.createDirectory(folder.resolve("runtime"));
+    Files.createFile(runtime.resolve("release"));
+    Path caches = Files.createDirectory(folder.resolve("aot"));
+    Files.createFile(caches.resolve("durable.aot"));
+    Files.writeString(caches.resolve("jar-modified"), Long.toString(jar.lastModified() / 1000));
+    ServerJvm jvm = jvm(List.of(), Map.of("XDG_CACHE_HOME", folder.toString()));
+
+    assertThat(jvm.cache(jar, runtime.toFile(), gibibytes << 30).orElseThrow().getName())
+        .endsWith(suffix);
+  }
+
+  @Test
+  void theStartScriptKnowsTheOptionsThatDisableTheCache() throws Exception {
+    String script = Files.readString(Checkout.resolve("distribution/archive/binnacle"));
+
+    assertThat(ServerJvm.DISABLING_OPTIONS)
+        .allSatisfy(prefix -> assertThat(script).contains(prefix + "*"));
   }
 
   @Test

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Installs the last commit from a clone, and uses it and its archive as a user without privileges
 /// and without Java.
@@ -168,6 +171,61 @@ class ArchiveIT {
         binnacle aot-cache >&2
         """;
     assertThat(shell(script + PRINT_CACHE)).matches("binnacle-durable-\\w+-portable\\.aot\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"BINNACLE_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void theCommandTakesJvmOptionsFrom(String variable) throws Exception {
+    Files.writeString(home.resolve("options"), "-Xshare:off\n");
+    for (String option :
+        List.of(
+            "-Xshare:off",
+            "-XX:SharedArchiveFile=mine.jsa",
+            "-XX:DumpLoadedClassList=classes",
+            "-XX:VMOptionsFile=options",
+            "-XX:+UseZGC",
+            "-Xmx32g")) {
+      assertThat(shell(variable + "=" + option + " binnacle version")).startsWith("binnacle ");
+    }
+    assertThat(shell(variable + "=-Xlog:gc binnacle version")).contains("[gc] Using ");
+    String debugger = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0";
+    assertThat(shell(variable + "=" + debugger + " binnacle version"))
+        .contains("Listening for transport", "\nbinnacle ");
+  }
+
+  @Test
+  void aServerStartsWithAnOptionThatRulesOutACache() throws Exception {
+    assertThat(shell("export JAVA_TOOL_OPTIONS=-Xshare:off\n" + PRINT_CACHE)).isEmpty();
+  }
+
+  /// This collector reports a maximum heap of less than 32 GB.
+  @Test
+  void aLargeHeapUsesTheCacheOfTheUser() throws Exception {
+    String script =
+        """
+        export XDG_CACHE_HOME=$PWD/cache BINNACLE_JAVA_OPTIONS='-Xmx32g -XX:+UseParallelGC'
+        binnacle aot-cache >&2
+        """;
+
+    assertThat(shell(script + PRINT_CACHE)).endsWith("-large-portable.aot\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"25+36,true", "25.0.3+9-LTS,true", "25.0.4+7,false", "25.0.10+7,false"})
+  void anInstallationWarnsAboutAJavaWithKnownHangs(String java, boolean warns) throws Exception {
+    String script =
+        """
+        mkdir -p fake/binnacle/{bin,lib/binnacle,share/doc/binnacle}
+        touch fake/binnacle/share/doc/binnacle/NOTICE
+        echo 'echo "binnacle 1.2.3 (Java %s)"' > fake/binnacle/bin/binnacle
+        chmod +x fake/binnacle/bin/binnacle
+        tar -C fake -czf fake.tar.gz binnacle
+        "$CHECKOUT/install" --prefix prefix --archive fake.tar.gz 2>&1
+        """
+            .formatted(java);
+
+    assertThat(shell(script).contains("install: warning: ")).isEqualTo(warns);
   }
 
   @Test

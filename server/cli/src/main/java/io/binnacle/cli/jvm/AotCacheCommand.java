@@ -4,6 +4,7 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.ServerJvm;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -40,7 +41,7 @@ public final class AotCacheCommand {
       throw new StartException(ErrorKind.CALLER, "the AOT cache is not supported on Windows");
     }
     boolean isShortLived = configuration.isTrue(Setting.EPHEMERAL);
-    long heapBytes = Runtime.getRuntime().maxMemory();
+    long heapBytes = AotCache.heapBytes();
     boolean hasOutput = arguments.explicitFlags().contains(OUTPUT.name());
     Path cache =
         hasOutput ? output(arguments) : cacheOfServers(isShortLived, heapBytes, environment);

@@ -1,5 +1,6 @@
 package io.binnacle.cli.jvm;
 
+import io.binnacle.launcher.AotCache;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ public final class BackgroundAotTraining {
             List.of("-XX:TieredStopAtLevel=1"), BackgroundAotTraining.class.getName()));
     command.add(cache.toAbsolutePath().toString());
     command.add(Boolean.toString(isShortLived));
-    command.add(Long.toString(Runtime.getRuntime().maxMemory()));
+    command.add(Long.toString(AotCache.heapBytes()));
     new ProcessBuilder(command)
         // The server's directory may be deleted while the process runs.
         .directory(cache.toAbsolutePath().resolve("..").normalize().toFile())

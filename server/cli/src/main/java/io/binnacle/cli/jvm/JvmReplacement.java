@@ -1,5 +1,6 @@
 package io.binnacle.cli.jvm;
 
+import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.launcher.ServerJvm;
@@ -57,7 +58,7 @@ public final class JvmReplacement {
         return;
       }
       File javaHome = new File(System.getProperty("java.home", ""));
-      long heapBytes = Runtime.getRuntime().maxMemory();
+      long heapBytes = AotCache.heapBytes();
       Optional<File> cache = jvm.cache(JarLocation.file().toFile(), javaHome, heapBytes, arguments);
       List<String> chosen = jvm.options(cache, heapBytes, arguments);
       if (chosen.isEmpty()) {

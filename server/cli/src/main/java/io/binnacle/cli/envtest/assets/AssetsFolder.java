@@ -153,6 +153,7 @@ public final class AssetsFolder {
         .replace("@PROGRAM@", program)
         .replace("@CLASS@", isEtcd ? ETCD_CLASS : API_SERVER_CLASS)
         .replace("@CACHE_OPTIONS@", String.join(" ", AotCache.PORTABLE_OPTIONS))
+        .replace("@DISABLING_OPTIONS@", String.join(" ", ServerJvm.DISABLING_OPTIONS))
         .replace("@CACHE@", ShellWords.quoted(cache))
         .replace("@JAR@", ShellWords.quoted(jar))
         .replace("@JAVA@", ShellWords.quoted(java));
@@ -162,7 +163,7 @@ public final class AssetsFolder {
   private static Path cache(Path java, Path jar) {
     File javaHome = java.toAbsolutePath().resolve("../..").normalize().toFile();
     return new ServerJvm(List.of(), System.getenv())
-        .cache(jar.toFile(), javaHome, Runtime.getRuntime().maxMemory(), "--ephemeral")
+        .cache(jar.toFile(), javaHome, AotCache.heapBytes(), "--ephemeral")
         .map(File::toPath)
         .orElse(Path.of(""));
   }

@@ -24,6 +24,13 @@ if [ "$BINNACLE_FAST_START" = false ] || [ ! -f "$cache" ] || ! { [ -O "$cache" 
 else
   found=$cache
 fi
+# With some of these options and a cache, Java would not start.
+disabling='@DISABLING_OPTIONS@'
+for option in $disabling; do
+  case " $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
+    *[[:space:]\"\']"$option"*) found= ;;
+  esac
+done
 # Java refuses a second collector beside one that a variable names.
 case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
   *-XX:+Use*GC*) collector= ;;
