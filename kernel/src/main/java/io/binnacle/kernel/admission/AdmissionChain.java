@@ -2,6 +2,7 @@ package io.binnacle.kernel.admission;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionPlugin;
@@ -169,6 +170,7 @@ public final class AdmissionChain {
     AdmissionRequest current = request;
     for (Step<MutatingAdmission> step : steps.mutating()) {
       if (step.isCalledFor(current)) {
+        ClientThreadLimit.awaitTurn();
         current = mutate(step, current, scope, admission);
       }
     }
@@ -214,6 +216,7 @@ public final class AdmissionChain {
     try {
       for (Step<ValidatingAdmission> step : steps.validating()) {
         if (step.isCalledFor(request)) {
+          ClientThreadLimit.awaitTurn();
           validate(step, request, scope, admission);
         }
       }

@@ -3,6 +3,7 @@ package io.binnacle.kernel.read;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.CorruptObjectErrors;
+import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
@@ -70,6 +71,7 @@ public final class ListOperation implements Operation {
     if (options.continueToken().isEmpty()) {
       ResourceSnapshot snapshot =
           store.snapshot(target.definition(), options.listVersion(), target.request().deadline());
+      ClientThreadLimit.awaitTurn();
       Optional<ObjectKey> onlyKey = selection.onlyKey(target);
       return onlyKey.isPresent()
           ? pageOfOne(snapshot, onlyKey.get(), selection)

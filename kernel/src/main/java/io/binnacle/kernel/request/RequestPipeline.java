@@ -305,7 +305,7 @@ public final class RequestPipeline {
   private Response withThreadLimit(
       AuthenticatedRequest request, NetworkHandlers handlers, Supplier<Response> handler) {
     if (handlers.forServer() || isUnlimited(request.info())) {
-      return handler.get();
+      return ClientThreadLimit.exempt(handler);
     }
     String client = BudgetedRequests.clientOf(request.requester());
     return threads.handle(client, request.raw(), allowedTime(request), handler);

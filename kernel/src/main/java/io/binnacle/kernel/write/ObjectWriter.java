@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
+import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.operation.EngineOption;
@@ -232,6 +233,7 @@ public final class ObjectWriter {
     }
 
     UpdateAction nextAction(Optional<ObjectVersion> current) {
+      ClientThreadLimit.awaitTurn();
       return current
               .filter(object -> NestingDepth.mayBeDeep(object.stored().unsafeArray()))
               .isPresent()

@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -173,6 +174,7 @@ public final class WriteSteps {
             object,
             target.request());
     RequestTrace.completed("mutating admission");
+    ClientThreadLimit.awaitTurn();
     // A plugin must not move the object: it is stored where the request was authorized.
     ObjectValue admitted = Metadata.inNamespace(mutated, target.key().namespace());
     boolean hasDefaults =

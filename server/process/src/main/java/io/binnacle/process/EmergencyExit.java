@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Ends the process without a shutdown, with a message on standard error. This loses no data, since
 /// all acknowledged writes are on disk.
@@ -14,6 +15,8 @@ public final class EmergencyExit {
 
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
 
+  private static volatile @Nullable NativeExit nativeExit;
+
   private EmergencyExit() {}
 
   /// Loads the classes that [#end] needs, while there is memory for them.
@@ -22,6 +25,11 @@ public final class EmergencyExit {
     Thread none = new Thread(() -> {});
     Runtime.getRuntime().addShutdownHook(none);
     Runtime.getRuntime().removeShutdownHook(none);
+  }
+
+  /// Too slow for the start of every command.
+  static void prepareNativeExit() {
+    nativeExit = NativeExit.link().orElse(null);
   }
 
   static byte[] message(String reason) {
@@ -39,14 +47,23 @@ public final class EmergencyExit {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      Runtime.getRuntime().halt(ExitStatus.FAILURE);
+      halt();
     }
   }
 
   /// Writes the message and ends the process, without allocating memory.
   static void end(byte[] line) {
     write(line);
-    Runtime.getRuntime().halt(ExitStatus.FAILURE);
+    halt();
+  }
+
+  private static void halt() {
+    NativeExit linked = nativeExit;
+    if (linked == null) {
+      Runtime.getRuntime().halt(ExitStatus.FAILURE);
+    } else {
+      linked.end(ExitStatus.FAILURE);
+    }
   }
 
   private static void write(byte[] line) {

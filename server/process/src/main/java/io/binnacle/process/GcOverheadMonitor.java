@@ -29,8 +29,9 @@ final class GcOverheadMonitor {
   }
 
   private void run(Runnable whenExceeded) {
-    // A short command does not need the MXBeans.
+    // A short command needs none of this.
     LockSupport.parkNanos(SAMPLE_INTERVAL_NANOS);
+    EmergencyExit.prepareNativeExit();
     // The cycles of ZGC and Shenandoah run concurrently.
     GarbageCollectorMXBean[] collectors =
         ManagementFactory.getGarbageCollectorMXBeans().stream()

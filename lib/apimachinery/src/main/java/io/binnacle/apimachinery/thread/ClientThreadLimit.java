@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// taking all CPU time. Thread-safe.
 ///
 /// Only requests that compute or read a file count, not those that wait for a body, a webhook or a
-/// commit. While a client has reached the limit, its other requests wait before they begin, and
-/// again when their body has arrived. The limit is above the usual number of carriers, so it costs
-/// and changes nothing until the guard has added some.
+/// commit. While a client has reached the limit, its other requests wait before they begin, and at
+/// each [#awaitTurn]. The limit is above the usual number of carriers, so it costs and changes
+/// nothing until the guard has added some.
 public final class ClientThreadLimit {
-  private static final RequestContext.Key<Request> CURRENT = new RequestContext.Key<>();
+  private static final RequestContext.Key<Optional<Request>> CURRENT = new RequestContext.Key<>();
   private static final int DEFAULT_LIMIT =
       Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
   private static final int RETRY_SECONDS = 1;
@@ -62,20 +63,31 @@ public final class ClientThreadLimit {
     return new Request(client, deadline);
   }
 
-  /// Waits until the client of the current request, if there is one, is below the limit.
+  /// Waits until the client of the current request, if there is one, is below the limit. Call it
+  /// where a request may have waited and is about to compute, but never after its commit.
   ///
   /// @throws io.binnacle.apimachinery.error.ApiException 429 at the request's deadline
   public static void awaitTurn() {
-    Request request = CURRENT.get();
+    Request request = current();
     if (request != null && request.isAtLimit() && !request.waitInLine()) {
       throw ApiErrors.tooManyRequests(
           "the server is busy with other requests of this user; try again later", RETRY_SECONDS);
     }
   }
 
+  /// Handles a request that never waits, even within a client's request: a plugin may send it while
+  /// it holds a lock that other clients need.
+  public static <T> T exempt(Supplier<T> handler) {
+    return current() == null ? handler.get() : CURRENT.with(Optional.empty()).call(handler::get);
+  }
+
+  private static @Nullable Request current() {
+    return CURRENT.orElse(Optional.empty()).orElse(null);
+  }
+
   /// Counts this platform thread instead of the request's own thread, which waits for the work.
   static <T> T onThisThread(Callable<T> work) throws Exception {
-    Request request = CURRENT.get();
+    Request request = current();
     if (request == null) {
       return work.call();
     }
@@ -122,7 +134,7 @@ public final class ClientThreadLimit {
     /// Handles the request after [ClientThreadLimit#awaitTurn].
     public <T> T handle(Supplier<T> handler) {
       return CURRENT
-          .with(this)
+          .with(Optional.of(this))
           .call(
               () -> {
                 awaitTurn();

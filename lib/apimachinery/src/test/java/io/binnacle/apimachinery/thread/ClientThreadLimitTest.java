@@ -100,4 +100,24 @@ class ClientThreadLimitTest {
 
     assertThat(limit.hasRequestOlderThan(Duration.ZERO)).isFalse();
   }
+
+  @Test
+  void aRequestIsCheckedAgainUnlessItIsExempt() {
+    Supplier<Boolean> nextStep =
+        () -> {
+          ClientThreadLimit.awaitTurn();
+          return true;
+        };
+
+    assertThat(
+            send(
+                "alice",
+                Duration.ZERO,
+                () -> {
+                  startRequestOfAlice(this::computeAndCommit);
+                  assertThatThrownBy(nextStep::get).isInstanceOf(ApiException.class);
+                  return ClientThreadLimit.exempt(nextStep);
+                }))
+        .isTrue();
+  }
 }
