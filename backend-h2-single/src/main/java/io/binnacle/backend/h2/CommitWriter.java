@@ -43,7 +43,7 @@ final class CommitWriter {
   private final PendingWrite<Boolean> wakeUp = new PendingWrite<>(batch -> true);
 
   private final Thread thread;
-  private volatile CountDownLatch batchEnded = new CountDownLatch(0);
+  private volatile CountDownLatch journalCallEnded = new CountDownLatch(0);
   private volatile Optional<StorageException> stopCause = Optional.empty();
   private volatile Consumer<List<StoreRevision>> whenDurable = revisions -> {};
 
@@ -92,9 +92,10 @@ final class CommitWriter {
     return write.await(deadline);
   }
 
-  /// Waits for the end of the batch that is being written, if there is one.
+  /// Waits while the journal is being written, but not for the tables: a defragmentation can hold
+  /// them for minutes.
   void awaitProgress() throws InterruptedException {
-    batchEnded.await();
+    journalCallEnded.await();
   }
 
   /// Throws the reason if the writer has stopped.
@@ -140,12 +141,7 @@ final class CommitWriter {
       while (stopCause.isEmpty()) {
         writes.add(waiting.take());
         waiting.drainTo(writes, MAX_BATCH_WRITES - 1);
-        batchEnded = new CountDownLatch(1);
-        try {
-          writeBatch(writes);
-        } finally {
-          batchEnded.countDown();
-        }
+        writeBatch(writes);
         writes.clear();
       }
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -169,7 +165,7 @@ final class CommitWriter {
         writes.forEach(write -> write.refuse(refusal.get()));
         return;
       }
-      journal.append(bytes);
+      watched(() -> journal.append(bytes));
       syncLatencies.add(journal.lastForceNanos());
       applier.add(frame);
     }
@@ -179,13 +175,26 @@ final class CommitWriter {
     responses.forEach(Runnable::run);
   }
 
+  private interface JournalCall {
+    void run() throws IOException;
+  }
+
+  private void watched(JournalCall call) throws IOException {
+    journalCallEnded = new CountDownLatch(1);
+    try {
+      call.run();
+    } finally {
+      journalCallEnded.countDown();
+    }
+  }
+
   /// Reserves space for a frame. If this fails, nothing was written.
   ///
   /// @return the error for the callers if it failed
   private Optional<StorageException> reserve(ByteBuffer bytes) {
     try {
       applier.awaitCapacity();
-      journal.reserve(bytes);
+      watched(() -> journal.reserve(bytes));
       return Optional.empty();
     } catch (IOException e) {
       LOG.atError()

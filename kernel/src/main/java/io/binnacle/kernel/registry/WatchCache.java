@@ -84,6 +84,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private volatile CachedResources resources;
   private volatile boolean loaded;
   private volatile boolean closed;
+  private volatile boolean isApplyingChange;
   private volatile boolean sharesLoadedObjects;
   private volatile @Nullable Subscription subscription;
   private volatile @Nullable StoreListener newestListener;
@@ -364,7 +365,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
 
   void awaitProgress() throws InterruptedException {
     long before = applied.get();
-    while (applying.isLocked() && applied.get() == before && !closed) {
+    while (isApplyingChange && applied.get() == before && !closed) {
       applied.await(before + 1, PROGRESS_REQUEST_NANOS);
     }
   }
@@ -498,8 +499,10 @@ final class WatchCache implements AutoCloseable, StoreProgress {
       }
       applying.lock();
       try {
+        isApplyingChange = true;
         apply(batch);
       } finally {
+        isApplyingChange = false;
         applying.unlock();
       }
       advance(batch.revision());

@@ -301,16 +301,16 @@ public final class BinnacleServer implements AutoCloseable {
   }
 
   /// Stops the server: refuses new requests, ends watches and finishes writes.
-  ///
-  /// @throws IllegalStateException if a part has not stopped after [ServerLifecycle#STOP_TIMEOUT]
   @Override
   public void close() {
+    var _ = tryClose();
+  }
+
+  /// The same, but returns false if it has abandoned a part after [ServerLifecycle#STOP_TIMEOUT].
+  public boolean tryClose() {
     synchronized (this) {
       closed = true;
     }
-    if (!parts.lifecycle().stop()) {
-      throw new IllegalStateException(
-          "the server did not stop in time; see the thread dump in its log");
-    }
+    return parts.lifecycle().stop();
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.FaultHandle;
@@ -218,7 +219,10 @@ final class EmbeddedServer implements EmbeddedControlPlane {
             () -> {
               requests.close();
               try {
-                server.close();
+                if (!server.tryClose()) {
+                  throw new ControlPlaneException(
+                      "the control plane did not stop in time; see the thread dump in the log");
+                }
               } finally {
                 settings.release();
                 SharedHeap.ofProcess().noteStopped();

@@ -68,7 +68,7 @@ final class SeparateThread {
     } catch (ExecutionException e) {
       throw unchecked(e.getCause() == null ? e : e.getCause());
     } catch (TimeoutException e) {
-      ThreadDump.log();
+      ThreadDump.log("the control plane does not react to an interrupt");
       throw new ControlPlaneException(
           "interrupted while the control plane was stuck; see the thread dump in the log", e);
     } finally {

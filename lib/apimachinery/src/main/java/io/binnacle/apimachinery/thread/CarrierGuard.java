@@ -42,6 +42,10 @@ public final class CarrierGuard {
   /// another class loader, may also set the parallelism.
   private int added;
 
+  // Since the last change. Confined to the guard's thread.
+  private int timelyProbes;
+  private int leastBusy;
+
   private CarrierGuard() {}
 
   /// Returns the guard of the process, and starts it if necessary. Each call needs one [#release].
@@ -78,16 +82,14 @@ public final class CarrierGuard {
 
   private void run() {
     Thread probe = Thread.ofVirtual().name("carrier-probe").start(this::answerProbes);
-    int timelyProbes = 0;
     while (users > 0) {
       try {
         LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
         if (!hasProbeRun) {
           timelyProbes = 0;
           growUntilProbeRuns();
-        } else if (++timelyProbes == PROBES_BEFORE_SHRINKING) {
-          timelyProbes = 0;
-          add(-Math.ceilDiv(added, 4));
+        } else {
+          shrinkIfDue();
         }
         hasProbeRun = false;
         LockSupport.unpark(probe);
@@ -119,6 +121,17 @@ public final class CarrierGuard {
         Thread.ofPlatform().daemon().name("carrier-activation").start(this::activateCarrier);
       }
       LockSupport.parkNanos(STEP.toNanos());
+    }
+  }
+
+  /// Leaves a carrier besides those that have been busy all the time.
+  private void shrinkIfDue() {
+    int busy = scheduler.getMountedVirtualThreadCount();
+    leastBusy = timelyProbes == 0 ? busy : Math.min(leastBusy, busy);
+    if (++timelyProbes == PROBES_BEFORE_SHRINKING) {
+      timelyProbes = 0;
+      int unused = scheduler.getParallelism() - leastBusy - 1;
+      add(-Math.clamp(unused, 0, Math.ceilDiv(added, 4)));
     }
   }
 

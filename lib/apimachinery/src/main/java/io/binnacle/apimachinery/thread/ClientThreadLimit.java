@@ -27,7 +27,6 @@ public final class ClientThreadLimit {
   private static final RequestContext.Key<Optional<Request>> CURRENT = new RequestContext.Key<>();
   private static final int DEFAULT_LIMIT =
       Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
-  private static final int RETRY_SECONDS = 1;
 
   /// Nothing signals that a request has begun to wait for something else.
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -64,14 +63,15 @@ public final class ClientThreadLimit {
   }
 
   /// Waits until the client of the current request, if there is one, is below the limit. Call it
-  /// where a request may have waited and is about to compute, but never after its commit.
+  /// where a request may have waited and is about to compute.
   ///
-  /// @throws io.binnacle.apimachinery.error.ApiException 429 at the request's deadline
+  /// @throws io.binnacle.apimachinery.error.ApiException 504 at the request's deadline
   public static void awaitTurn() {
     Request request = current();
     if (request != null && request.isAtLimit() && !request.waitInLine()) {
-      throw ApiErrors.tooManyRequests(
-          "the server is busy with other requests of this user; try again later", RETRY_SECONDS);
+      throw ApiErrors.timeout(
+          "the server is busy with other requests of this user; try again later",
+          ApiErrors.NO_RETRY_AFTER);
     }
   }
 

@@ -60,7 +60,7 @@ class ClientThreadLimitTest {
     assertThat(sendWithoutWaiting("bob")).isTrue();
     assertThatThrownBy(() -> sendWithoutWaiting("alice"))
         .isInstanceOfSatisfying(
-            ApiException.class, e -> assertThat(e.status().code()).isEqualTo(429));
+            ApiException.class, e -> assertThat(e.status().code()).isEqualTo(504));
   }
 
   @Test

@@ -43,6 +43,7 @@ public final class ServerLifecycle {
   private volatile @Nullable Thread startThread;
   private volatile boolean hasStarted;
   private volatile boolean stopRequested;
+  private volatile boolean isAbandoned;
 
   /// The reason of the fatal error that a plugin reported; null if there is none.
   private volatile @Nullable String failure;
@@ -92,7 +93,8 @@ public final class ServerLifecycle {
 
   /// Runs the last step of the start on another thread. The server is ready when it returns.
   public void finishInBackground(LastStep step) {
-    startThread = Thread.ofPlatform().daemon().name("start").start(() -> finish(step));
+    // Only on a virtual thread does the interrupt of a stop end a plugin's read from a socket.
+    startThread = Thread.ofVirtual().name("start").start(() -> finish(step));
   }
 
   private void finish(LastStep step) {
@@ -210,13 +212,16 @@ public final class ServerLifecycle {
   /// @return false if they are not closed in time; a thread dump is logged then
   public boolean stop() {
     stopRequested = true;
+    if (isAbandoned) {
+      return false;
+    }
     Executor ownThread = task -> Thread.ofPlatform().daemon().name("stop").start(task);
     Future<?> closing = CompletableFuture.runAsync(() -> stop(/* requested= */ true), ownThread);
     if (awaitDespiteInterrupts(closing)) {
       return true;
     }
-    LOG.atError().log("a component of the server did not stop in time; abandoning it");
-    ThreadDump.log();
+    isAbandoned = true;
+    ThreadDump.log("a component of the server did not stop in time");
     ready.complete(false);
     stopped.complete(false);
     return false;

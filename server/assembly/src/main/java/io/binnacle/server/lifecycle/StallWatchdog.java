@@ -57,7 +57,9 @@ public final class StallWatchdog implements AutoCloseable {
   public static StallWatchdog start(Target server, Consumer<String> exit) {
     // On a virtual thread, a probe also shows that requests get a carrier.
     Executor probes = probe -> Thread.ofVirtual().name("stall-probe").start(probe);
-    StallWatchdog watchdog = new StallWatchdog(server, probes, ThreadDump::log, exit);
+    StallWatchdog watchdog =
+        new StallWatchdog(
+            server, probes, () -> ThreadDump.log("the watchdog has found a problem"), exit);
     Thread.ofPlatform().daemon().name("stall-watchdog").start(watchdog::run);
     return watchdog;
   }
@@ -73,8 +75,7 @@ public final class StallWatchdog implements AutoCloseable {
         Thread.currentThread().interrupt();
         return;
       } catch (OutOfMemoryError e) {
-        // The probe may not have started. A heap that stays full has its own monitor.
-        isProbing = false;
+        // The next tick continues. A heap that stays full has its own monitor.
       }
     }
   }
@@ -98,13 +99,18 @@ public final class StallWatchdog implements AutoCloseable {
   }
 
   private void startProbe() {
-    if (lateTicks >= TICKS_UNTIL_STALLED) {
+    boolean wasStalled = lateTicks >= TICKS_UNTIL_STALLED;
+    lateTicks = 0;
+    if (wasStalled) {
       server.setStalled(false);
       inBackground(() -> LOG.atInfo().log("the server has recovered from a stall"));
     }
-    lateTicks = 0;
-    isProbing = true;
-    probes.execute(this::probe);
+    try {
+      isProbing = true;
+      probes.execute(this::probe);
+    } catch (OutOfMemoryError notStarted) {
+      isProbing = false;
+    }
   }
 
   private void probe() {

@@ -31,24 +31,25 @@ public final class ThreadDump {
 
   /// Waits at most two seconds, since the disk or the log may be what is stuck. Afterward, the dump
   /// continues in the background.
-  public static void log() {
+  public static void log(String reason) {
     try {
       var _ =
           Thread.ofPlatform()
               .daemon()
               .name("thread-dump")
-              .start(() -> new ThreadDump().write())
+              .start(() -> new ThreadDump().write(reason))
               .join(MAX_WAIT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void write() {
+  private void write(String reason) {
+    LOG.atError().addKeyValue("reason", reason).log("dumping all threads");
     try {
       addAllThreads();
     } catch (IOException e) {
-      LOG.atWarn()
+      LOG.atError()
           .addKeyValue("cause", e)
           .log("cannot write a temporary file; dumping only platform threads");
       Thread.getAllStackTraces()
@@ -58,7 +59,7 @@ public final class ThreadDump {
     }
     threads.forEach(
         (stack, same) ->
-            LOG.atWarn()
+            LOG.atError()
                 .addKeyValue("thread", same.getFirst())
                 .addKeyValue("count", same.size())
                 .addKeyValue("stack", stack)

@@ -73,7 +73,7 @@ public final class WithClusterCommand implements TestFixture {
       stopCluster =
           () -> {
             listed.close();
-            cluster.close();
+            HostedControlPlanes.closeOrAbandon(cluster);
           };
       DurableFile.writePrivate(kubeconfig, cluster.kubeconfig());
     } catch (ControlPlaneException e) {

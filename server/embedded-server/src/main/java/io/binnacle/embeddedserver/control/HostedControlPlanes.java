@@ -1,6 +1,7 @@
 package io.binnacle.embeddedserver.control;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,8 +121,17 @@ public final class HostedControlPlanes {
   private void deleteCreated(Predicate<HostedControlPlane> selected) {
     for (HostedControlPlane hosted : list()) {
       if (hosted.isDeletable() && selected.test(hosted) && remove(hosted)) {
-        hosted.plane().close();
+        closeOrAbandon(hosted.plane());
       }
+    }
+  }
+
+  /// Stops a control plane after a run, whose result must not be lost if that fails.
+  public static void closeOrAbandon(EmbeddedControlPlane plane) {
+    try {
+      plane.close();
+    } catch (ControlPlaneException stuck) {
+      // It has logged the reason and a thread dump.
     }
   }
 }

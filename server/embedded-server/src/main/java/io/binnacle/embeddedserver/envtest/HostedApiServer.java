@@ -80,7 +80,7 @@ public final class HostedApiServer {
               started);
       try (BinnacleServer server = BinnacleServer.begin(settings.options(), plugins, environment)) {
         // The thread is created here so that it logs to this server's output.
-        Thread stopping = Thread.ofVirtual().name("stop").unstarted(server::close);
+        Thread stopping = Thread.ofPlatform().daemon().name("stop").unstarted(server::close);
         var _ = stop.thenRun(stopping::start);
         try (Registration _ = registerWhenReady(server, instruments)) {
           started.complete(null);

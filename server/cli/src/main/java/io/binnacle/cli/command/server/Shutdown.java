@@ -52,7 +52,7 @@ final class Shutdown {
       if (stopped.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
         Runtime.getRuntime().halt(ExitStatus.CLEAN);
       }
-      ThreadDump.log();
+      ThreadDump.log("the server did not stop in time");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
