@@ -13,6 +13,10 @@ public interface ClientConnection {
     return "";
   }
 
+  /// Notes that the request has valid credentials, so that its connection is not closed to make
+  /// room for new ones.
+  default void markAuthenticated() {}
+
   /// Runs an action when the client disconnects before the response has ended, or when the server
   /// stops; at once if either has already happened. The action must not block. Does not detect
   /// clients that stay connected but stop reading.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.apimachinery.memory.ConnectionBudget;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.spi.Meters;
 import io.micrometer.core.instrument.Clock;
@@ -75,6 +76,9 @@ public final class Metrics implements AutoCloseable {
     memory.gauge("budget_bytes", budget::capacity);
     memory.gauge("reserved_bytes", budget::reserved);
     memory.counter("rejections", budget::rejections);
+    Meters connections = meters("connection-memory");
+    connections.gauge("reserved_bytes", ConnectionBudget.ofProcess()::reserved);
+    connections.counter("evictions", ConnectionBudget.ofProcess()::evictions);
   }
 
   /// Returns the registry, on which the server's features register their own metrics.

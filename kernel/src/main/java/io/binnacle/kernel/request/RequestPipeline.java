@@ -148,7 +148,10 @@ public final class RequestPipeline {
             network,
             notes -> {
               UserInfo user = authenticate(raw, notes);
-              authenticated.set(!user.inGroup(UserInfo.ALL_UNAUTHENTICATED));
+              if (!user.inGroup(UserInfo.ALL_UNAUTHENTICATED)) {
+                authenticated.set(true);
+                raw.client().markAuthenticated();
+              }
               return user;
             });
     return authenticated.get()

@@ -62,6 +62,9 @@ final class StoreOnlyRequests implements Frontend.Requests {
   @Override
   public Response handle(RawRequest request) {
     Optional<ApiException> refusal = refusal(request);
+    if (refusal.isEmpty()) {
+      request.client().markAuthenticated();
+    }
     Response response =
         refusal.isPresent() && !isPublic(request.path())
             ? failure(refusal.get(), request)

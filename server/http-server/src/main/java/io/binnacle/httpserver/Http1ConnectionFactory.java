@@ -1,5 +1,6 @@
 package io.binnacle.httpserver;
 
+import io.binnacle.connections.BudgetedHttpConnection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.HttpStream;
-import org.eclipse.jetty.server.internal.HttpConnection;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ final class Http1ConnectionFactory extends HttpConnectionFactory {
   }
 
   /// A connection that measures how long the headers of a request take to arrive.
-  static final class Http1Connection extends HttpConnection {
+  static final class Http1Connection extends BudgetedHttpConnection {
     /// The number of the request whose headers were incomplete at the last check, or -1, and when
     /// that was first noticed. Used by one thread.
     private long incompleteRequest = -1;
@@ -62,7 +62,7 @@ final class Http1ConnectionFactory extends HttpConnectionFactory {
     private long incompleteSince;
 
     private Http1Connection(HttpConfiguration settings, Connector connector, EndPoint endPoint) {
-      super(settings, connector, endPoint);
+      super(settings, connector, endPoint, PortEndPoint.memoryOf(endPoint));
     }
 
     @Override

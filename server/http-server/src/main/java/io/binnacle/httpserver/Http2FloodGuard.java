@@ -57,13 +57,8 @@ final class Http2FloodGuard implements RateControl {
     this.lastNanos = nanoTime.getAsLong();
   }
 
-  static RateControl.Factory factory() {
-    return new RateControl.Factory() {
-      @Override
-      public RateControl newRateControl(EndPoint endPoint) {
-        return new Http2FloodGuard(new JettyStreams(endPoint), System::nanoTime);
-      }
-    };
+  static Http2FloodGuard of(EndPoint endPoint) {
+    return new Http2FloodGuard(new JettyStreams(endPoint), System::nanoTime);
   }
 
   /// Counts a frame that neither starts a request nor carries its data. Jetty also reports the

@@ -225,8 +225,6 @@ public final class HttpServer implements AutoCloseable {
     http.addCustomizer(customizer);
     http.setSendServerVersion(false);
     http.setSendDateHeader(true);
-    // Jetty's cache of parsed headers would take 100 KiB for each HTTP/1.1 connection.
-    http.setHeaderCacheSize(0);
     http.setRequestHeaderSize(ServletAdapter.LARGEST_HEADERS);
     int defaultHeaderSize = http.getMaxResponseHeaderSize();
     http.setMaxResponseHeaderSize(LargeHeaderCustomizer.LARGEST);
@@ -238,14 +236,14 @@ public final class HttpServer implements AutoCloseable {
     http2.setMaxResponseHeaderSize(defaultHeaderSize);
     http2.addCustomizer(new EarlyResponseCustomizer());
     http2.addCustomizer(new LargeHeaderCustomizer());
-    HTTP2ServerConnectionFactory http2Factory = new HTTP2ServerConnectionFactory(http2);
+    HTTP2ServerConnectionFactory http2Factory = new Http2ConnectionFactory(http2);
     http2Factory.setMaxConcurrentStreams(STREAMS_PER_CONNECTION);
     // Jetty would fail watches that are silent; [ClientTimeouts] fails only those with slow
     // clients.
     http2Factory.setStreamIdleTimeout(-1);
     http2Factory.setInitialStreamRecvWindow(STREAM_WINDOW);
     http2Factory.setInitialSessionRecvWindow(CONNECTION_WINDOW);
-    http2Factory.setRateControlFactory(Http2FloodGuard.factory());
+
     ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
     alpn.setDefaultProtocol("http/1.1");
     return new ConnectionFactory[] {

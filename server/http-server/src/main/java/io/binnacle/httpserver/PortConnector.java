@@ -9,6 +9,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import org.eclipse.jetty.io.EndPoint;
@@ -26,8 +27,13 @@ final class PortConnector extends AbstractConnector {
   private static final Logger LOG = LoggerFactory.getLogger(PortConnector.class);
   private static final int SYSTEM_DEFAULT = 0;
 
+  /// With the JDK's default of 50, a burst of connections makes other clients wait for TCP to
+  /// retry.
+  private static final int BACKLOG = 4096;
+
   private final SharedSelectors selectors;
   private final ServletAdapter adapter;
+  private final HandshakePacing pacing = new HandshakePacing(Duration.ofMillis(100));
   private final TimeoutChecks checks = new TimeoutChecks();
   private final AcceptedChannels channels = new AcceptedChannels(checks::start, checks::stop);
   private volatile @Nullable ServerSocketChannel socket;
@@ -40,7 +46,7 @@ final class PortConnector extends AbstractConnector {
         jetty.server(),
         threadPerTask(),
         /* scheduler= */ null,
-        /* bufferPool= */ null,
+        new LargeBufferPool(jetty.server().getByteBufferPool()),
         /* acceptors= */ 0,
         protocols);
     this.selectors = jetty.selectors();
@@ -67,7 +73,7 @@ final class PortConnector extends AbstractConnector {
       ServerSocketChannel opened = ServerSocketChannel.open();
       socket = opened;
       opened.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-      opened.bind(new InetSocketAddress(InetAddress.getByName(host), port));
+      opened.bind(new InetSocketAddress(InetAddress.getByName(host), port), BACKLOG);
       LifeCycle.start(this);
       int bound = opened.socket().getLocalPort();
       acceptor =
@@ -92,7 +98,8 @@ final class PortConnector extends AbstractConnector {
   @Override
   protected void accept(int acceptorId) {}
 
-  private void serve(SocketChannel channel) {
+  private void serve(SocketChannel channel) throws InterruptedException {
+    pacing.awaitRoom();
     try {
       channels.add(channel);
       channel.configureBlocking(false);
@@ -100,6 +107,7 @@ final class PortConnector extends AbstractConnector {
       if (sendBufferSize != SYSTEM_DEFAULT) {
         channel.setOption(StandardSocketOptions.SO_SNDBUF, sendBufferSize);
       }
+      pacing.beginStep();
       selectors.accept(channel, this);
     } catch (IOException clientLeft) {
       channels.close(channel);
@@ -107,6 +115,10 @@ final class PortConnector extends AbstractConnector {
       channels.close(channel);
       throw e;
     }
+  }
+
+  HandshakePacing pacing() {
+    return pacing;
   }
 
   ServletAdapter adapter() {
@@ -126,6 +138,7 @@ final class PortConnector extends AbstractConnector {
   @Override
   protected void onEndPointOpened(EndPoint endPoint) {
     super.onEndPointOpened(endPoint);
+    pacing.endStep();
   }
 
   @Override

@@ -1,7 +1,12 @@
 package io.binnacle.httpserver;
 
+import io.binnacle.apimachinery.memory.ConnectionMemory;
+import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.connections.HeaderLimits;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.storage.Deadline;
 import jakarta.servlet.http.HttpServletRequest;
@@ -11,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 
 /// Passes servlet requests to a [RequestHandler] and writes its responses. Thread-safe.
 final class ServletAdapter {
@@ -27,16 +33,13 @@ final class ServletAdapter {
   /// without that flag: another server can take the request at once, and tests that stop a server
   /// expect its clients to end soon.
   private static final Response SHUTTING_DOWN =
-      new Response.Content(
-          429,
-          "text/plain; charset=utf-8",
-          List.of(
-              new Header("Connection", "close"),
-              new Header("Retry-After", "1"),
-              new Header("X-Content-Type-Options", "nosniff")),
-          List.of(
-              "The apiserver is shutting down, please try again later.\n"
-                  .getBytes(StandardCharsets.US_ASCII)));
+      retryLater("The apiserver is shutting down, please try again later.\n");
+
+  private static final Response NO_MEMORY =
+      retryLater("Too many requests, please try again later.\n");
+
+  /// The client of the memory budget that stands for all requests with large headers.
+  private static final String LARGE_HEADERS = "system:large-headers";
 
   private final RequestHandler handler;
   private final RequestReader reader;
@@ -57,6 +60,17 @@ final class ServletAdapter {
     this.requestTimeout = requestTimeout;
   }
 
+  private static Response retryLater(String message) {
+    return new Response.Content(
+        429,
+        "text/plain; charset=utf-8",
+        List.of(
+            new Header("Connection", "close"),
+            new Header("Retry-After", "1"),
+            new Header("X-Content-Type-Options", "nosniff")),
+        List.of(message.getBytes(StandardCharsets.US_ASCII)));
+  }
+
   /// Reads a request, passes it to the handler and writes the response.
   void serve(HttpServletRequest request, HttpServletResponse response) throws IOException {
     if (!shutdown.tryStartRequest()) {
@@ -65,24 +79,53 @@ final class ServletAdapter {
     }
     try {
       Headers headers = RequestReader.headers(request);
-      if (size(headers) > LARGEST_HEADERS || hasTooManyParameters(request)) {
+      long size = size(headers);
+      int fields = ServletContextRequest.getServletContextRequest(request).getHeaders().size();
+      if (size > LARGEST_HEADERS
+          || fields > HeaderLimits.MAX_FIELDS
+          || hasTooManyParameters(request)) {
         response.setStatus(HEADERS_TOO_LARGE);
         return;
       }
       Deadline deadline = Deadline.after(requestTimeout);
-      DisconnectDetector client = new DisconnectDetector(request, response, shutdown);
+      DisconnectDetector client = new DisconnectDetector(request, shutdown);
       try {
-        Response answer = handler.handle(reader.read(request, headers, client));
+        Response answer = handle(reader.read(request, headers, client), size, fields);
         writer.writeHead(request, response, answer);
-        if (answer instanceof Response.Content) {
+        if (answer instanceof Response.Content || answer instanceof Response.Watch) {
           reader.discardRest(request, deadline);
         }
+        endWithClient(request, answer, client);
         writer.writeBody(request, response, answer, deadline);
       } finally {
         client.responseEnded();
       }
     } finally {
       shutdown.requestEnded();
+    }
+  }
+
+  /// A request that waits for a slow authenticator keeps its headers even if its connection has
+  /// closed and no longer counts them.
+  private Response handle(RawRequest request, long headerCharacters, int fields) {
+    long characters = headerCharacters + request.path().length() + request.query().text().length();
+    long bytes = HeaderLimits.heapSize(characters, fields);
+    if (bytes <= ConnectionMemory.HEADER_ALLOWANCE) {
+      return handler.handle(request);
+    }
+    try (RequestMemory memory =
+        MemoryBudget.ofProcess().open(LARGE_HEADERS, ConnectionMemory.HEADER_ALLOWANCE)) {
+      return memory.tryReserve(bytes) ? handler.handle(request) : NO_MEMORY;
+    }
+  }
+
+  /// Other responses fail at their next write, and tunnels read from the client themselves.
+  private static void endWithClient(
+      HttpServletRequest request, Response answer, DisconnectDetector client) {
+    if (answer instanceof Response.Proxied proxied) {
+      client.onClientLeft(proxied.body()::close);
+    } else if (answer instanceof Response.Watch watch && !WatchWebSocket.isRequested(request)) {
+      client.onClientLeft(watch.body()::close);
     }
   }
 

@@ -70,7 +70,9 @@ final class SharedSelectors extends SelectorManager {
 
   @Override
   protected void onAcceptFailed(SelectableChannel channel, Throwable cause, Object attachment) {
-    ((PortConnector) attachment).forget(channel);
+    PortConnector port = (PortConnector) attachment;
+    port.pacing().endStep();
+    port.forget(channel);
     releaseClosedSockets();
   }
 

@@ -36,6 +36,9 @@ import javax.net.ssl.TrustManagerFactory;
 
 /// A listening server with a certificate of its own, and clients that trust it.
 public final class ServedFixture implements AutoCloseable {
+  /// Requests for all other paths count as authenticated.
+  static final String ANONYMOUS = "/anonymous";
+
   public final HttpServer server;
 
   private final Path directory;
@@ -57,7 +60,12 @@ public final class ServedFixture implements AutoCloseable {
                 () -> List.of(pki.clientCa()),
                 largestBody,
                 times),
-            handler);
+            request -> {
+              if (!request.path().startsWith(ANONYMOUS)) {
+                request.client().markAuthenticated();
+              }
+              return handler.handle(request);
+            });
   }
 
   public int port() {

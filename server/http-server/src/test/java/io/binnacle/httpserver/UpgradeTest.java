@@ -242,7 +242,7 @@ class UpgradeTest {
   }
 
   @Test
-  void anAwaitedAnswerOfHttp1IsWhole() throws Exception {
+  void anAwaitedAnswerOfHttp1KeepsItsConnection() throws Exception {
     try (ServedFixture served =
             new ServedFixture(
                 directory,
@@ -252,9 +252,11 @@ class UpgradeTest {
                   return ServedFixture.text("all of it");
                 });
         SSLSocket socket = served.socket()) {
-      send(socket, "GET /x HTTP/1.1\r\nHost: x\r\n\r\n");
-      String all = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-      assertThat(all).contains("Connection: close\r\n").endsWith("\r\n\r\nall of it");
+      for (int i = 0; i < 50; i++) {
+        send(socket, "GET /x HTTP/1.1\r\nHost: x\r\n\r\n");
+        assertThat(through(socket.getInputStream(), "\r\n\r\nall of it"))
+            .doesNotContain("Connection");
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package io.binnacle.httpserver;
 
+import static io.binnacle.httpserver.ServedFixture.send;
+import static io.binnacle.httpserver.ServedFixture.through;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +12,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
 import java.net.http.HttpResponse;
@@ -20,12 +23,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Answers that go on as things happen.
 class WatchWriterTest {
@@ -110,6 +116,57 @@ class WatchWriterTest {
       assertThat(reader.readLine()).isEqualTo("last");
       assertThat(reader.readLine()).isNull();
       assertThat(lines.takenByTwo).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\r\n",
+        "Content-Length: 0\r\n\r\n",
+        "Content-Length: 2\r\n\r\n{}",
+        "Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
+        "Upgrade: h2c\r\nConnection: Upgrade\r\n\r\n"
+      })
+  void aQuietHttp1WatchEndsWhenItsClientLeaves(String endOfRequest) throws Exception {
+    Lines lines = new Lines();
+    try (ServedFixture served = serve(_ -> lines.response());
+        Socket socket = served.socket()) {
+      send(socket, "GET / HTTP/1.1\r\nHost: x\r\n" + endOfRequest);
+      assertThat(through(socket.getInputStream(), "\r\n\r\n")).startsWith("HTTP/1.1 200");
+      socket.shutdownOutput();
+      assertThat(socket.getInputStream().read()).isEqualTo(-1);
+      eventually(() -> lines.closed);
+    }
+  }
+
+  /// Every other request is sent before the previous watch has ended.
+  @Test
+  void anHttp1ConnectionServesFurtherRequestsAfterAWatch() throws Exception {
+    String get = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
+    BlockingQueue<Lines> watches = new LinkedBlockingQueue<>();
+    RequestHandler handler =
+        request -> {
+          Lines lines = new Lines();
+          lines.add(request.method());
+          watches.add(lines);
+          return lines.response();
+        };
+    try (ServedFixture served = serve(handler);
+        Socket socket = served.socket()) {
+      send(socket, get);
+      for (int i = 0; i < 200; i++) {
+        boolean isEarly = i % 2 == 0;
+        assertThat(through(socket.getInputStream(), "ET\n")).endsWith("\nGET\n");
+        if (isEarly) {
+          send(socket, get);
+        }
+        watches.take().close();
+        through(socket.getInputStream(), "0\r\n\r\n");
+        if (!isEarly) {
+          send(socket, get);
+        }
+      }
     }
   }
 

@@ -348,6 +348,7 @@ class ArchitectureTest {
                           resideInAnyPackage(
                               "io.binnacle.spi..",
                               "io.binnacle.apimachinery..",
+                              "io.binnacle.connections..",
                               "io.binnacle.x509..",
                               "io.binnacle.etcd.."))))
           .because("it serves every store, with an API server or without");

@@ -154,6 +154,8 @@ final class CodingRules {
                       DescribedPredicate.not(
                           simpleName("LargeStackThread")
                               .or(simpleName("ConcurrentCalls"))
+                              .or(simpleName("ConnectionBudget"))
+                              .or(simpleName("InputMonitor"))
                               .or(simpleName("SeparateThread"))
                               .or(simpleName("DeletedRangeSweep"))
                               .or(simpleName("WatchService"))

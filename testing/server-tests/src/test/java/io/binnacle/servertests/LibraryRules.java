@@ -21,6 +21,7 @@ final class LibraryRules {
           .that()
           .resideOutsideOfPackages(
               "io.binnacle.httpserver..",
+              "io.binnacle.connections..",
               "io.binnacle.etcd.consul..",
               "io.binnacle.embeddedserver.control..",
               "io.binnacle.cli.command.dashboard..",
@@ -40,6 +41,19 @@ final class LibraryRules {
           .because(
               "with Jetty's buffer pool, a connection can send the bytes of another; see"
                   + " TlsBufferPool");
+
+  @ArchTest
+  static final ArchRule jettyServesOnlyBudgetedConnections =
+      noClasses()
+          .that()
+          .haveNameNotMatching(
+              ".*[.](BudgetedHttpConnectionFactory|Http[12]ConnectionFactory|SharedJetty[$]NoPort)")
+          .should()
+          .callConstructorWhere(
+              targetOwner(
+                  simpleName("HttpConnectionFactory")
+                      .or(simpleName("HTTP2ServerConnectionFactory"))))
+          .because("clients without credentials could fill the heap; see ConnectionBudget");
 
   @ArchTest
   static final ArchRule expressionsHaveOneRoom =

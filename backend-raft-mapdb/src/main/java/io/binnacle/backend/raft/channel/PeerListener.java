@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.channel;
 
+import io.binnacle.apimachinery.memory.ConnectionBudget;
+import io.binnacle.apimachinery.memory.ConnectionMemory;
 import io.binnacle.spi.PeerNetwork;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -63,7 +65,9 @@ public final class PeerListener implements AutoCloseable {
     while (!closed) {
       try {
         Socket socket = server.accept();
-        Thread.ofVirtual().name("peer-accept").start(() -> accept(socket));
+        ConnectionMemory memory =
+            ConnectionBudget.ofProcess().open(socket.getRemoteSocketAddress(), socket);
+        Thread.ofVirtual().name("peer-accept").start(() -> accept(socket, memory));
       } catch (IOException e) {
         if (!closed) {
           LOG.atWarn().setCause(e).log("failed to accept a connection on the peer port");
@@ -72,8 +76,8 @@ public final class PeerListener implements AutoCloseable {
     }
   }
 
-  private void accept(Socket plainSocket) {
-    try {
+  private void accept(Socket plainSocket, ConnectionMemory memory) {
+    try (memory) {
       Optional<Handshake.OpenSocket> socket = handshake.accept(plainSocket, peers);
       if (socket.isPresent()) {
         serve(socket.get());

@@ -1,5 +1,7 @@
 package io.binnacle.embeddedserver.control;
 
+import io.binnacle.connections.BudgetedHttpConnection;
+import io.binnacle.connections.BudgetedHttpConnectionFactory;
 import io.binnacle.httpserver.JavalinSetup;
 import io.javalin.Javalin;
 import jakarta.servlet.DispatcherType;
@@ -19,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
@@ -65,11 +66,10 @@ final class ControlServer implements AutoCloseable {
   private static void keepConnection(
       ServletRequest admitted, ServletResponse response, FilterChain routes)
       throws IOException, ServletException {
-    ServletContextRequest.getServletContextRequest(admitted)
-        .getConnectionMetaData()
-        .getConnection()
-        .getEndPoint()
-        .setIdleTimeout(IDLE_TIMEOUT.toMillis());
+    BudgetedHttpConnection connection =
+        BudgetedHttpConnection.of(ServletContextRequest.getServletContextRequest(admitted));
+    connection.memory().markAuthenticated();
+    connection.getEndPoint().setIdleTimeout(IDLE_TIMEOUT.toMillis());
     routes.doFilter(admitted, response);
   }
 
@@ -80,7 +80,10 @@ final class ControlServer implements AutoCloseable {
     http.setHeaderCacheCaseSensitive(true);
     ServerConnector connector =
         new ServerConnector(
-            server, /* acceptors= */ 0, /* selectors= */ 1, new HttpConnectionFactory(http));
+            server,
+            /* acceptors= */ 0,
+            /* selectors= */ 1,
+            new BudgetedHttpConnectionFactory(http));
     connector.setIdleTimeout(idleTimeout.toMillis());
     try {
       connector.open(socket);

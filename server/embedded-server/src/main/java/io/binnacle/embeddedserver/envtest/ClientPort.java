@@ -1,5 +1,7 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.apimachinery.memory.ConnectionBudget;
+import io.binnacle.apimachinery.memory.ConnectionMemory;
 import io.binnacle.apimachinery.thread.AcceptLoop;
 import io.binnacle.embeddedserver.SharedHeap;
 import java.io.BufferedInputStream;
@@ -105,11 +107,15 @@ final class ClientPort implements AutoCloseable {
   }
 
   private void serve(SocketChannel client) {
-    Thread.ofVirtual().name("etcd-client").start(() -> answer(client.socket()));
+    Socket socket = client.socket();
+    ConnectionMemory memory =
+        ConnectionBudget.ofProcess().open(socket.getRemoteSocketAddress(), socket);
+    Thread.ofVirtual().name("etcd-client").start(() -> answer(socket, memory));
   }
 
-  private void answer(Socket client) {
-    try (client) {
+  private void answer(Socket client, ConnectionMemory memory) {
+    try (client;
+        memory) {
       client.setSoTimeout(TIMEOUT_MILLIS);
       InputStream in = new BufferedInputStream(client.getInputStream());
       in.mark(MAX_MESSAGE_BYTES);
@@ -121,6 +127,8 @@ final class ClientPort implements AutoCloseable {
       if (response.isPresent()) {
         client.getOutputStream().write(response.get().getBytes(StandardCharsets.UTF_8));
       } else {
+        // From here on, the etcd server counts the connection.
+        memory.close();
         in.reset();
         api.serve(client, in);
       }

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.consul;
 
+import io.binnacle.connections.InputMonitor;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.View;
@@ -27,17 +28,20 @@ final class BlockingQueries {
     this.changes = changes;
   }
 
-  Result run(ClientIdentity caller, KvQuery query) throws EtcdException, StorageException {
+  Result run(ClientIdentity caller, KvQuery query, InputMonitor client)
+      throws EtcdException, StorageException {
     Deadline deadline = Deadline.after(query.maxWait());
     try (ChangeSignal signal = new ChangeSignal(changes, query.range())) {
       while (true) {
         // While it waits, a query must hold no entries.
         Optional<Result> result =
             Optional.of(keySpace.read(caller, query.consistency(), view -> read(view, query)))
-                .filter(read -> read.index() != query.index() || deadline.passed());
+                .filter(
+                    read -> read.index() != query.index() || deadline.passed() || client.hasLeft());
         if (result.isPresent()) {
           return result.get();
         }
+        client.start(signal::wake);
         var _ = signal.await(deadline.remaining());
       }
     }

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.connections.BudgetedHttpConnection;
+import io.binnacle.connections.InputMonitor;
 import io.binnacle.etcd.auth.AccessControl;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
@@ -53,7 +55,7 @@ final class ConsulRoutes {
 
   private static final String BASIC = "Basic ";
 
-  /// A client that has gone is not noticed before its query ends, so their number has a limit.
+  /// A query that waits reserves no memory, so their number has a limit.
   private static final int MAX_QUERIES = 10_000;
 
   /// A query keeps its headers while it waits, and a short one takes far more heap than bytes.
@@ -109,6 +111,8 @@ final class ConsulRoutes {
     HttpServletRequest http = (HttpServletRequest) request;
     HttpServletResponse to = (HttpServletResponse) response;
     String path = http.getRequestURI();
+    // The handshake has verified the client's certificate.
+    connection(http).memory().markAuthenticated();
     try {
       if (running.incrementAndGet() > MAX_QUERIES) {
         Response.text(429, "too many blocking queries").send(to);
@@ -126,6 +130,10 @@ final class ConsulRoutes {
     } finally {
       running.decrementAndGet();
     }
+  }
+
+  private static BudgetedHttpConnection connection(HttpServletRequest request) {
+    return BudgetedHttpConnection.of(ServletContextRequest.getServletContextRequest(request));
   }
 
   private void getKeys(Context context) throws IOException {
@@ -159,7 +167,10 @@ final class ConsulRoutes {
 
   private Response answer(Context context, ClientIdentity caller, KvQuery query)
       throws EtcdException, StorageException {
-    BlockingQueries.Result result = queries.run(caller, query);
+    BlockingQueries.Result result;
+    try (InputMonitor client = new InputMonitor(connection(context.req()))) {
+      result = queries.run(caller, query, client);
+    }
     RequestMemory.current().reserveAtOnce(KvJson.heapSize(result.entries()));
     context.header("X-Consul-Index", Long.toString(result.index()));
     context.header("X-Consul-KnownLeader", Boolean.toString(hasLeader.getAsBoolean()));

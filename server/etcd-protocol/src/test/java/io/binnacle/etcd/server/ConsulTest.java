@@ -2,10 +2,12 @@ package io.binnacle.etcd.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.spi.SpiException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -129,6 +131,24 @@ class ConsulTest {
         .isInstanceOf(SpiException.class)
         .hasMessageStartingWith(
             "--consul-port: cannot listen on localhost:" + port + ": Address already in use");
+  }
+
+  @Test
+  void aQueryEndsWhenItsClientLeaves() throws Exception {
+    try (Socket socket =
+        TestCluster.CERTIFICATES
+            .tls("CN=alice")
+            .getSocketFactory()
+            .createSocket("127.0.0.1", port)) {
+      socket.setSoTimeout((int) TestClient.PATIENCE.toMillis());
+      socket
+          .getOutputStream()
+          .write(
+              "GET /v1/kv/a/x?index=5&wait=10m HTTP/1.1\r\nHost: x\r\n\r\n"
+                  .getBytes(StandardCharsets.US_ASCII));
+      socket.shutdownOutput();
+      assertThatNoException().isThrownBy(socket.getInputStream()::readAllBytes);
+    }
   }
 
   @Test

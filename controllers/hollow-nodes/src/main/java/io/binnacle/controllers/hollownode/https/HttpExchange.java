@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.https;
 
+import io.binnacle.connections.BudgetedHttpConnection;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -38,6 +39,12 @@ public final class HttpExchange {
 
   public HttpRequest request() {
     return parsed;
+  }
+
+  /// Notes that the request has valid credentials, so that its connection is not closed to make
+  /// room for new ones.
+  public void markAuthenticated() {
+    BudgetedHttpConnection.of(request).memory().markAuthenticated();
   }
 
   /// Returns the port at which the request came in.

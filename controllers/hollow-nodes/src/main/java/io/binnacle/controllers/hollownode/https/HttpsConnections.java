@@ -54,7 +54,7 @@ final class HttpsConnections implements AutoCloseable {
         });
   }
 
-  /// @param maxConnections the limit above which further connections are closed
+  /// @param maxConnections the limit above which the oldest unauthenticated connection is closed
   static HttpsConnections start(SSLContext tls, RequestHandler handler, int maxConnections) {
     HttpsConnections connections = new HttpsConnections(tls, handler, maxConnections);
     try {

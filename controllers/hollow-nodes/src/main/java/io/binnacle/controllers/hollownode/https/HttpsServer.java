@@ -45,7 +45,8 @@ public final class HttpsServer implements AutoCloseable {
   /// Starts a server.
   ///
   /// @param ports at least one; 0 stands for a free port
-  /// @param maxConnections the limit for all ports together; further connections are closed
+  /// @param maxConnections the limit for all ports together; above it, the oldest unauthenticated
+  ///   connection is closed
   /// @throws SpiException if the address or a port cannot be used
   public static HttpsServer start(
       String address,

@@ -1,11 +1,15 @@
 package io.binnacle.controllers.hollownode.https;
 
+import io.binnacle.connections.BudgetedHttpConnection;
+import io.binnacle.connections.BudgetedHttpConnectionFactory;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Comparator;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.ByteBufferPool;
@@ -66,7 +70,7 @@ final class TlsConnector extends AbstractConnector {
     // No timeout during a request: a followed log can be silent for any time.
     http.setIdleTimeout(0);
     http.addCustomizer(new SecureRequestCustomizer(/* sniHostCheck= */ false));
-    return new HttpConnectionFactory(http);
+    return new BudgetedHttpConnectionFactory(http);
   }
 
   /// Takes over an accepted socket.
@@ -92,15 +96,29 @@ final class TlsConnector extends AbstractConnector {
   protected void onEndPointOpened(EndPoint endPoint) {
     super.onEndPointOpened(endPoint);
     if (getConnectedEndPoints().size() > maxConnections) {
-      endPoint.close();
-    } else {
-      // The idle timeout would start again with each byte from a slow client.
-      var _ = getScheduler().schedule(() -> closeUnlessEncrypted(endPoint), HANDSHAKE_TIMEOUT);
+      getConnectedEndPoints().stream()
+          .filter(TlsConnector::isUnauthenticated)
+          .min(Comparator.comparingLong(EndPoint::getCreatedTimeStamp))
+          .orElse(endPoint)
+          .close();
     }
+    // The idle timeout would start again with each byte from a slow client. The task must not keep
+    // a
+    // closed connection in memory.
+    WeakReference<EndPoint> opened = new WeakReference<>(endPoint);
+    var _ = getScheduler().schedule(() -> closeUnlessEncrypted(opened.get()), HANDSHAKE_TIMEOUT);
   }
 
-  private static void closeUnlessEncrypted(EndPoint endPoint) {
-    if (endPoint.getConnection() instanceof SslConnection tls
+  private static boolean isUnauthenticated(EndPoint endPoint) {
+    return endPoint.isOpen()
+        && endPoint.getConnection() instanceof SslConnection tls
+        && tls.getSslEndPoint().getConnection() instanceof BudgetedHttpConnection http
+        && !http.memory().isAuthenticated();
+  }
+
+  private static void closeUnlessEncrypted(@Nullable EndPoint endPoint) {
+    if (endPoint != null
+        && endPoint.getConnection() instanceof SslConnection tls
         && tls.getSSLEngine().getSession().getCipherSuite().equals(NO_CIPHER_SUITE)) {
       endPoint.close();
     }

@@ -56,6 +56,7 @@ public final class HollowKubelet implements RequestHandler {
         exchange.respond(401, PLAIN, "Unauthorized");
         return;
       }
+      exchange.markAuthenticated();
       Optional<String> refusal =
           access.refusal(
               user.get(),

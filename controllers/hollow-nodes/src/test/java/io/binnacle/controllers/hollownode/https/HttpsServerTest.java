@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 class HttpsServerTest {
   private static final String ADDRESS = "127.0.0.1";
   private static final RequestHandler ECHO_PORT =
-      exchange -> exchange.respond(200, "text/plain", Integer.toString(exchange.port()));
+      exchange -> {
+        exchange.markAuthenticated();
+        exchange.respond(200, "text/plain", Integer.toString(exchange.port()));
+      };
 
   private static HttpsServer start(List<Integer> ports, RequestHandler handler, int maxConnections)
       throws SpiException {
@@ -111,6 +114,17 @@ class HttpsServerTest {
         assertThat(second.getInputStream().readAllBytes()).hasSizeLessThan(100); // A TLS alert.
       }
       assertThat(first.get("/").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aConnectionWithoutCredentialsMakesRoomForANewOne() throws Exception {
+    try (HttpsServer server =
+            start(List.of(0), exchange -> exchange.respond(401, "text/plain", ""), 1);
+        KubeletClient first = KubeletClient.anonymous(server.ports().getFirst());
+        KubeletClient second = KubeletClient.anonymous(server.ports().getFirst())) {
+      assertThat(first.get("/").statusCode()).isEqualTo(401);
+      assertThat(second.get("/").statusCode()).isEqualTo(401);
     }
   }
 

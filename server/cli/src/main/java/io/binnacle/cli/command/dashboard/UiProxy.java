@@ -2,6 +2,9 @@ package io.binnacle.cli.command.dashboard;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
+import io.binnacle.connections.BudgetedHttpConnection;
+import io.binnacle.connections.BudgetedHttpConnectionFactory;
+import io.binnacle.connections.InputMonitor;
 import io.binnacle.httpserver.JavalinSetup;
 import io.binnacle.kernel.exchange.Headers;
 import io.javalin.Javalin;
@@ -25,20 +28,21 @@ import java.net.http.HttpResponse;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.IO;
 
 /// Passes the requests of one browser on to the API server, with the user's credentials.
 /// Thread-safe.
@@ -66,10 +70,6 @@ final class UiProxy implements AutoCloseable {
   /// The status with which Jetty closes the connection instead of completing the response.
   private static final int ABORT = -1;
 
-  /// A browser that has left is noticed only by the next write, which a quiet log may never cause.
-  /// Browsers keep six connections, so the oldest of this many responses has no reader.
-  static final int MAX_OPEN_RESPONSES = 100;
-
   /// Pods can return any content through the API server. It must not run with the user's rights.
   private static final String SANDBOX = "sandbox; default-src 'none'; frame-ancestors 'none'";
 
@@ -88,7 +88,7 @@ final class UiProxy implements AutoCloseable {
   private final ApiClient client;
   private final Javalin javalin;
   private final UiSession session;
-  private final Deque<InputStream> openResponses = new ConcurrentLinkedDeque<>();
+  private final Set<InputStream> openResponses = ConcurrentHashMap.newKeySet();
 
   private UiProxy(ApiClient client, ServerSocketChannel socket, RandomGenerator random) {
     this.client = client;
@@ -129,7 +129,8 @@ final class UiProxy implements AutoCloseable {
     http.setRequestHeaderSize(MAX_HEADER_BYTES);
     // The path is passed on as it is, and names of objects may contain any character.
     http.setUriCompliance(UriCompliance.UNSAFE);
-    ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
+    ServerConnector connector =
+        new ServerConnector(server, new BudgetedHttpConnectionFactory(http));
     try {
       connector.open(socket);
     } catch (IOException e) {
@@ -180,6 +181,9 @@ final class UiProxy implements AutoCloseable {
       respond(context.res(), 403, FORBIDDEN);
       return;
     }
+    BudgetedHttpConnection connection =
+        BudgetedHttpConnection.of(ServletContextRequest.getServletContextRequest(context.req()));
+    connection.memory().markAuthenticated();
     byte[] body = context.bodyInputStream().readNBytes(MAX_BODY_BYTES + 1);
     if (body.length > MAX_BODY_BYTES) {
       respond(context.res(), 413, "the request is larger than " + MAX_BODY_BYTES + " bytes");
@@ -210,7 +214,10 @@ final class UiProxy implements AutoCloseable {
           .flatMap(UiProxy::contextHeader)
           .ifPresent(value -> context.header(CONTEXT_HEADER, value));
     }
-    stream(response.body(), context.res());
+    try (InputMonitor browser = new InputMonitor(connection)) {
+      browser.start(() -> IO.close(response.body()));
+      stream(response.body(), context.res());
+    }
   }
 
   /// Returns empty if the name does not distinguish the cluster from others.
@@ -247,12 +254,7 @@ final class UiProxy implements AutoCloseable {
   /// broken connection instead of a complete response.
   private void stream(InputStream body, HttpServletResponse response) throws IOException {
     try (body) {
-      openResponses.addLast(body);
-      InputStream oldest =
-          openResponses.size() > MAX_OPEN_RESPONSES ? openResponses.pollFirst() : null;
-      if (oldest != null) {
-        oldest.close();
-      }
+      openResponses.add(body);
       OutputStream out = response.getOutputStream();
       out.flush();
       byte[] buffer = new byte[64 << 10];

@@ -1,7 +1,7 @@
 package io.binnacle.cli.command.dashboard;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.binnacle.cli.ServerHere;
 import java.io.InputStream;
@@ -13,7 +13,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -121,14 +120,23 @@ class UiProxyRequestsTest {
   }
 
   @Test
-  void streamsWatchesAndBreaksTheOldestOfTooMany() throws Exception {
+  void streamsAWatchUntilTheBrowserLeaves() throws Exception {
     HttpRequest watch = request("/api/v1/namespaces?watch=true").build();
-    List<InputStream> watches = new ArrayList<>();
-    for (int i = 0; i <= UiProxy.MAX_OPEN_RESPONSES; i++) {
-      watches.add(browser.send(watch, BodyHandlers.ofInputStream()).body());
-      assertThat(watches.getLast().read()).isEqualTo('{');
+    long watching;
+    try (InputStream events = browser.send(watch, BodyHandlers.ofInputStream()).body()) {
+      assertThat(events.read()).isEqualTo('{');
+      watching = namespaceWatches();
     }
 
-    assertThatIOException().isThrownBy(watches.getFirst()::readAllBytes);
+    eventually(() -> namespaceWatches() < watching);
+  }
+
+  private static long namespaceWatches() throws Exception {
+    return send(request("/metrics"))
+        .body()
+        .lines()
+        .filter(line -> line.matches("apiserver_longrunning_requests.*resource=\"namespaces\".*"))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
   }
 }

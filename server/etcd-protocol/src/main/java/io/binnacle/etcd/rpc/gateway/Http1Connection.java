@@ -14,7 +14,6 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequestDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseEncoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
@@ -58,7 +57,7 @@ final class Http1Connection extends SimpleChannelInboundHandler<HttpObject> {
     channel
         .pipeline()
         .addLast(
-            new HttpRequestDecoder(),
+            new FieldLimitingDecoder(),
             new HttpResponseEncoder(),
             new Http1Connection(gateway, channel, connection));
   }

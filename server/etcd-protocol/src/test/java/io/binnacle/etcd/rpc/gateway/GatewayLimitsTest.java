@@ -108,6 +108,17 @@ class GatewayLimitsTest {
   }
 
   @Test
+  void theFieldsOfEachRequestAreLimited() {
+    String head = "GET /unknown HTTP/1.1\r\n" + "x:y\r\n".repeat(FieldLimitingDecoder.MAX_FIELDS);
+    EmbeddedChannel channel = connect(head + "\r\n");
+    assertThat(output(channel)).startsWith("HTTP/1.1 404");
+    send(channel, head + "\r\n");
+    assertThat(output(channel)).startsWith("HTTP/1.1 404");
+    send(channel, head + "x:y\r\n");
+    assertThat(output(channel)).startsWith("HTTP/1.1 400");
+  }
+
+  @Test
   void aStreamCanBeIdleButAMessageCannotBeSlow() {
     EmbeddedChannel channel = connect(WATCH + "{}\n");
     pass(channel, Duration.ofDays(1));
