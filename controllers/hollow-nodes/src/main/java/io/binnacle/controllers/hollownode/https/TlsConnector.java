@@ -103,8 +103,7 @@ final class TlsConnector extends AbstractConnector {
           .close();
     }
     // The idle timeout would start again with each byte from a slow client. The task must not keep
-    // a
-    // closed connection in memory.
+    // a closed connection in memory.
     WeakReference<EndPoint> opened = new WeakReference<>(endPoint);
     var _ = getScheduler().schedule(() -> closeUnlessEncrypted(opened.get()), HANDSHAKE_TIMEOUT);
   }
