@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>io.binnacle.connections</module.name>
-    <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 
   <dependencies>

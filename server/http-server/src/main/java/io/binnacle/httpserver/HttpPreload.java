@@ -3,7 +3,6 @@ package io.binnacle.httpserver;
 import io.javalin.Javalin;
 import io.javalin.http.HandlerType;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
-import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Server;
 
@@ -16,7 +15,7 @@ public final class HttpPreload {
   public static void run() {
     var _ = new Server(HttpServer.threadPool());
     var _ = new ServletContextHandler();
-    var _ = new HTTP2ServerConnectionFactory(new HttpConfiguration());
+    var _ = new Http2ConnectionFactory(new HttpConfiguration());
     var _ =
         Javalin.create(
             config -> {

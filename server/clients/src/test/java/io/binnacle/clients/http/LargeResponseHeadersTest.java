@@ -130,7 +130,8 @@ class LargeResponseHeadersTest {
   void overHttp1() throws Exception {
     for (String path : List.of("/20000", "/10", "/1000000")) {
       try (SSLSocket socket = served.socket()) {
-        ServedFixture.send(socket, "GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+        ServedFixture.send(
+            socket, "GET " + path + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
         byte[] answer = socket.getInputStream().readAllBytes();
         assertThat(answer).hasSizeGreaterThan(Integer.parseInt(path.substring(1)));
         assertThat(new String(answer, StandardCharsets.ISO_8859_1))
