@@ -3,6 +3,7 @@ package io.binnacle.admission.extendedresource;
 import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
 import static io.binnacle.admission.AdmissionRequests.object;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -15,6 +16,7 @@ import io.binnacle.views.core.v1.PodSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The admission plugin ExtendedResourceToleration: a pod that requests `example.com/gpu` tolerates
@@ -33,7 +35,7 @@ public final class ExtendedResourceToleration implements MutatingAdmission {
   @Override
   public Mutation mutate(AdmissionRequest request) {
     Pod pod = object(request, Pod.TYPE);
-    List<Toleration> declared = Toleration.of(pod.json());
+    Set<Toleration> declared = HashTables.setOf(Toleration.of(pod.json()));
     List<Toleration> added = new ArrayList<>();
     for (String resource : extendedResources(pod.spec())) {
       Toleration toleration =

@@ -4,6 +4,7 @@ import static io.binnacle.admission.AdmissionRequests.changed;
 import static io.binnacle.admission.AdmissionRequests.object;
 
 import io.binnacle.admission.nodeselector.NodeLabels.InvalidSelectorException;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -31,8 +32,8 @@ public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmis
   /// @param clusterDefault the labels for pods of namespaces without the annotation
   /// @param allowed the labels that pods may select, by the name of their namespace
   PodNodeSelector(Map<String, String> clusterDefault, Map<String, Map<String, String>> allowed) {
-    this.clusterDefault = Map.copyOf(clusterDefault);
-    this.allowed = Map.copyOf(allowed);
+    this.clusterDefault = HashTables.copyOf(clusterDefault);
+    this.allowed = HashTables.copyOf(allowed);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static io.binnacle.admission.AdmissionRequests.object;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.podsecurity.PodSecuritySettings.Exemptions;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
@@ -73,7 +74,7 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
                 standards,
                 new TypedReader(context.objects()),
                 context.ticker(),
-                Set.copyOf(exemptions.runtimeClasses())));
+                HashTables.setOf(exemptions.runtimeClasses())));
   }
 
   @Override

@@ -1,9 +1,12 @@
 package io.binnacle.admission.podsecurity;
 
+import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.views.core.v1.Container;
-import io.binnacle.views.core.v1.EphemeralContainer;
 import io.binnacle.views.core.v1.PodSpec;
 import java.util.List;
+import java.util.Set;
 
 /// Finds out whether the update of a pod can violate a policy that the pod did not violate before.
 /// Of what the controls look at, updates can only add containers; upstream also checks a pod again
@@ -14,17 +17,16 @@ final class PodUpdate {
   static boolean isSignificant(PodSpec spec, PodSpec old) {
     return !images(spec.containers()).equals(images(old.containers()))
         || !images(spec.initContainers()).equals(images(old.initContainers()))
-        || spec.ephemeralContainers().anyMatch(container -> !isIn(old, container));
+        || !ephemeralImages(old).containsAll(ephemeralImages(spec));
   }
 
   private static List<String> images(List<Container> containers) {
     return containers.stream().map(Container::image).toList();
   }
 
-  private static boolean isIn(PodSpec spec, EphemeralContainer container) {
-    return spec.ephemeralContainers()
-        .anyMatch(
-            other ->
-                other.name().equals(container.name()) && other.image().equals(container.image()));
+  private static Set<ObjectValue> ephemeralImages(PodSpec spec) {
+    return spec.ephemeralContainers().stream()
+        .map(container -> ObjectValue.of(container.name(), Value.of(container.image())))
+        .collect(HashTables.toSet());
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.auth.anonymous;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -74,7 +75,7 @@ public final class AnonymousAuthenticator implements Authenticator, Lifecycle, C
     for (ObjectValue found : section.get().objects("conditions")) {
       paths.add(found.text("path").orElse(""));
     }
-    return new Rule(section.get().flag("enabled"), Set.copyOf(paths));
+    return new Rule(section.get().flag("enabled"), HashTables.setOf(paths));
   }
 
   @Override

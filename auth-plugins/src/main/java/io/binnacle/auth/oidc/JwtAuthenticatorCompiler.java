@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.auth.oidc.ClaimRules.Condition;
@@ -75,7 +76,7 @@ final class JwtAuthenticatorCompiler {
         groups,
         uid,
         extra,
-        Map.copyOf(required),
+        HashTables.copyOf(required),
         claimConditions,
         userConditions(jwt.field("userValidationRules")));
   }

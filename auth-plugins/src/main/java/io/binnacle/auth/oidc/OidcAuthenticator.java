@@ -1,6 +1,7 @@
 package io.binnacle.auth.oidc;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.auth.Jwt;
@@ -138,7 +139,7 @@ public final class OidcAuthenticator implements Authenticator, Lifecycle, Checka
           JwtAuthenticator.of(
               issuer, rules.get(i), configuration.algorithms(), context, issuerMetrics(url)));
     }
-    return new Loaded(Map.copyOf(byIssuer), content.object("anonymous"));
+    return new Loaded(HashTables.copyOf(byIssuer), content.object("anonymous"));
   }
 
   private IssuerMetrics issuerMetrics(String issuer) {

@@ -1,5 +1,6 @@
 package io.binnacle.auth.serviceaccount;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.TokenCache;
 import io.binnacle.auth.serviceaccount.TokenClaims.Reference;
@@ -172,7 +173,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
       }
       reportAge(claims, now, notes);
     }
-    return new AuthenticationResult.Authenticated(user(claims), Set.copyOf(audiences));
+    return new AuthenticationResult.Authenticated(user(claims), HashTables.setOf(audiences));
   }
 
   /// Reports clients that use an outdated token. Projected tokens are valid for a year, because

@@ -1,5 +1,6 @@
 package io.binnacle.auth.token;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -60,7 +61,7 @@ public final class PasswordFileAuthenticator implements Authenticator, Lifecycle
     for (UserFile.Entry entry : file.read()) {
       byName.put(entry.user().name(), new Account(SecretHash.of(entry.secret()), entry.user()));
     }
-    return Map.copyOf(byName);
+    return HashTables.copyOf(byName);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.auth.token;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -50,7 +51,7 @@ public final class TokenFileAuthenticator implements Authenticator, Lifecycle, C
   private Map<String, UserInfo> readUsers() throws SpiException {
     Map<String, UserInfo> usersByHash = new HashMap<>();
     file.read().forEach(entry -> usersByHash.put(SecretHash.of(entry.secret()), entry.user()));
-    return Map.copyOf(usersByHash);
+    return HashTables.copyOf(usersByHash);
   }
 
   @Override

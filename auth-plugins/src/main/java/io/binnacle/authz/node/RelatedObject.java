@@ -1,5 +1,7 @@
 package io.binnacle.authz.node;
 
+import io.binnacle.apimachinery.hash.SeededHash;
+
 /// An object that can be related to a node.
 ///
 /// @param namespace empty for cluster-scoped objects
@@ -15,5 +17,10 @@ record RelatedObject(Kind kind, String namespace, String name) {
     ATTACHMENT,
     RESOURCE_SLICE,
     POD_CERTIFICATE_REQUEST
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(kind, namespace, name);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.authz.rbac;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.authz.rbac.RoleBinding.Subject;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -21,7 +22,12 @@ final class BindingIndex implements ObjectMirror.Target {
   private final Map<ObjectKey, RoleBinding> byKey = new HashMap<>();
 
   /// A subject in the namespace of the bindings; the namespace is empty for ClusterRoleBindings.
-  private record SubjectKey(String namespace, boolean isGroup, String name) {}
+  private record SubjectKey(String namespace, boolean isGroup, String name) {
+    @Override
+    public int hashCode() {
+      return SeededHash.of(namespace, isGroup, name);
+    }
+  }
 
   @Override
   public void put(ObjectKey key, ObjectValue object) {

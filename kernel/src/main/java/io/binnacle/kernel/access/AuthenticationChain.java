@@ -2,6 +2,7 @@ package io.binnacle.kernel.access;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.spi.SpiException;
@@ -41,7 +42,7 @@ public final class AuthenticationChain {
       CertificateVerifier certificates,
       List<Authenticator> authenticators,
       List<String> apiAudiences) {
-    this.apiAudiences = Set.copyOf(apiAudiences);
+    this.apiAudiences = HashTables.setOf(apiAudiences);
     this.certificates = certificates;
     this.authenticators = List.copyOf(authenticators);
     for (Authenticator authenticator : authenticators) {

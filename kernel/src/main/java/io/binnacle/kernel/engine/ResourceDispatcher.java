@@ -3,6 +3,7 @@ package io.binnacle.kernel.engine;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.kernel.catalog.KindSchemas;
@@ -43,8 +44,8 @@ final class ResourceDispatcher implements OperationDispatcher {
       Map<Verb, Operation> verbs,
       Map<GroupVersionResource, ResourceHandlers> handlers) {
     this.catalog = catalog;
-    this.verbs = Map.copyOf(verbs);
-    this.handlers = Map.copyOf(handlers);
+    this.verbs = HashTables.copyOf(verbs);
+    this.handlers = HashTables.copyOf(handlers);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.engine;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Operation;
@@ -52,7 +53,7 @@ public record ResourceEngine(
     Rendering rendering,
     Map<Verb, Operation> verbs) {
   public ResourceEngine {
-    verbs = Map.copyOf(verbs);
+    verbs = HashTables.copyOf(verbs);
   }
 
   /// Creates the generic operations.

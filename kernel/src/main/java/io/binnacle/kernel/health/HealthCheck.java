@@ -1,5 +1,6 @@
 package io.binnacle.kernel.health;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -13,6 +14,6 @@ import java.util.function.Supplier;
 public record HealthCheck(
     String name, Set<HealthEndpoint> endpoints, Supplier<Optional<String>> failure) {
   public HealthCheck {
-    endpoints = Set.copyOf(endpoints);
+    endpoints = HashTables.setOf(endpoints);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.health;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -16,7 +17,8 @@ public enum HealthEndpoint {
   READYZ;
 
   /// All endpoints.
-  public static final Set<HealthEndpoint> ALL = Set.copyOf(EnumSet.allOf(HealthEndpoint.class));
+  public static final Set<HealthEndpoint> ALL =
+      HashTables.setOf(EnumSet.allOf(HealthEndpoint.class));
 
   /// The endpoints for checks whose failure a restart would not remedy.
   public static final Set<HealthEndpoint> ALL_BUT_LIVEZ = Set.of(HEALTHZ, READYZ);

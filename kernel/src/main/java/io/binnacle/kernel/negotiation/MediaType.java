@@ -1,5 +1,6 @@
 package io.binnacle.kernel.negotiation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ record MediaType(String type, String subtype, Map<String, String> parameters, do
           .thenComparing(type -> type.subtype.equals(ANY));
 
   MediaType {
-    parameters = Map.copyOf(parameters);
+    parameters = HashTables.copyOf(parameters);
   }
 
   /// The media types of an `Accept` header, the preferred one first.

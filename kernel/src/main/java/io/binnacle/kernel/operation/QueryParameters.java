@@ -2,11 +2,11 @@ package io.binnacle.kernel.operation;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.apimachinery.error.GoUnicode;
 import io.binnacle.kernel.exchange.Query;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -68,13 +68,13 @@ public final class QueryParameters {
     if (isShortPrintableAscii(fieldManager)) {
       return List.of();
     }
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     if (bytes(fieldManager) > LONGEST_FIELD_MANAGER) {
       errors.add(FieldError.tooLong("fieldManager", LONGEST_FIELD_MANAGER));
     }
     int position = 0;
     for (int c : fieldManager.codePoints().toArray()) {
-      if (!GoUnicode.isPrint(c)) {
+      if (!GoUnicode.isPrint(c) && errors.hasRoom()) {
         errors.add(
             FieldError.invalid(
                 "fieldManager",
@@ -83,7 +83,7 @@ public final class QueryParameters {
       }
       position += bytes(Character.toString(c));
     }
-    return errors;
+    return errors.toList();
   }
 
   /// Makes the name of a field manager from a user agent: its printable characters, cut to the

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.strategy.Strategy;
 import java.util.Map;
@@ -20,7 +21,7 @@ public record ResourceHandlers(
   public record Route(Verb verb, String subresource) {}
 
   public ResourceHandlers {
-    operations = Map.copyOf(operations);
+    operations = HashTables.copyOf(operations);
   }
 
   /// Returns the handlers of a resource that needs nothing beyond its own strategy.

@@ -1,12 +1,10 @@
 package io.binnacle.kernel.operation;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.kernel.exchange.Header;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /// Collects the warnings of one request for the `Warning` headers of its response, whether it
 /// succeeds or fails. Thread-safe: admission plugins add warnings from several threads.
@@ -19,10 +17,10 @@ public final class Warnings {
   private static final String YAML_ERRORS = "yaml: unmarshal errors:\n";
   private static final String YAML_CONVERSION = "error converting YAML to JSON: ";
 
-  private final Set<String> texts = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final WarningList texts = new WarningList();
 
   /// Adds a warning; one that is already there is not repeated.
-  public void add(String text) {
+  public synchronized void add(String text) {
     if (!text.isEmpty()) {
       texts.add(text);
     }
@@ -45,8 +43,9 @@ public final class Warnings {
     }
   }
 
-  public List<String> texts() {
-    return List.copyOf(texts);
+  public synchronized List<String> texts() {
+    List<String> all = texts.texts();
+    return all.size() < 2 ? all : all.stream().distinct().toList();
   }
 
   /// The warnings as headers of the form `299 - "text"`. Texts with line breaks are left out. Long

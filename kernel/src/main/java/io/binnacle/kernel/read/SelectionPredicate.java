@@ -3,6 +3,7 @@ package io.binnacle.kernel.read;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectFilter;
@@ -107,7 +108,7 @@ public final class SelectionPredicate implements ObjectFilter {
 
   @Override
   public boolean test(ObjectVersion version) {
-    return version.key().name().contains(namePart)
+    return TextSearch.contains(version.key().name(), namePart)
         && (labels.isEmpty() || labels.matches(version.labels()))
         && matchesFields(version);
   }

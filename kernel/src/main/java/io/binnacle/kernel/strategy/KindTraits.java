@@ -1,5 +1,6 @@
 package io.binnacle.kernel.strategy;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.spi.value.NumberValue;
@@ -82,7 +83,7 @@ public record KindTraits(
 
   public KindTraits {
     generation = List.copyOf(generation);
-    options = Set.copyOf(options);
+    options = HashTables.setOf(options);
   }
 
   /// The traits of a kind that has no separate status and no generation, and whose updates need no

@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
@@ -86,7 +87,7 @@ public final class ObjectDecoder {
     this.now = now;
     this.knownGood = knownGood;
     this.catalog = catalog;
-    this.engineOptions = Set.copyOf(engineOptions);
+    this.engineOptions = HashTables.setOf(engineOptions);
   }
 
   /// Decodes the object in a body. It must have the type that the view shows.

@@ -2,6 +2,7 @@ package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.CorruptObjectErrors;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -32,7 +33,7 @@ public final class UnsafeDeleter {
   public UnsafeDeleter(ObjectStore store, VerbAuthorizer authorizer, Set<EngineOption> options) {
     this.store = store;
     this.authorizer = authorizer;
-    this.options = Set.copyOf(options);
+    this.options = HashTables.setOf(options);
   }
 
   /// Returns the Status for the response.

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
@@ -55,7 +56,7 @@ public final class WriteSteps {
       Clock clock,
       RandomGenerator random) {
     this.admission = admission;
-    this.engineOptions = Set.copyOf(engineOptions);
+    this.engineOptions = HashTables.setOf(engineOptions);
     this.clock = clock;
     this.random = random;
   }

@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +35,7 @@ public record AdmissionVariables(
     /// @param types the types of the variables by name
     record Declared(Map<String, DeclaredType> types) implements PolicyVariables {
       public Declared {
-        types = Map.copyOf(types);
+        types = HashTables.copyOf(types);
       }
     }
   }

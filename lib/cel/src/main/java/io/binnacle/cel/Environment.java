@@ -24,6 +24,7 @@ import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.parser.CelMacro;
 import dev.cel.parser.CelParser;
 import dev.cel.parser.CelParserFactory;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
@@ -136,7 +137,7 @@ public final class Environment {
   /// Makes an environment with these variables. Each object type in their types must have a name.
   public static Environment of(
       KubernetesVersion version, Map<String, DeclaredType> variables, Extra extra) {
-    return new Environment(version, Map.copyOf(variables), extra);
+    return new Environment(version, HashTables.copyOf(variables), extra);
   }
 
   /// Compiles an expression that is stored or configured. It can call all functions.

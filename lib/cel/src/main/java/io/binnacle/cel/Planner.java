@@ -5,6 +5,7 @@ import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelReference;
 import dev.cel.common.types.CelKind;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.regex.GoPattern;
 import io.binnacle.cel.library.Implementation;
 import io.binnacle.cel.library.RegexLibrary;
@@ -176,7 +177,7 @@ final class Planner {
     for (CelExpr element : list.elements()) {
       elements.add(step(element, locals));
     }
-    return foldConstants(elements, new NewList(elements, Set.copyOf(list.optionalIndices())));
+    return foldConstants(elements, new NewList(elements, HashTables.setOf(list.optionalIndices())));
   }
 
   private Step map(CelExpr.CelMap map, Map<String, Step> locals) throws PlanningException {

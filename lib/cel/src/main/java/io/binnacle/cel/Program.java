@@ -7,6 +7,7 @@ import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.cel.step.Evaluator;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashSet;
@@ -92,7 +93,7 @@ public final class Program {
             default -> {}
           }
         });
-    return Set.copyOf(found);
+    return HashTables.setOf(found);
   }
 
   private static void addSelection(Set<Selection> found, CelExpr operand, String field) {

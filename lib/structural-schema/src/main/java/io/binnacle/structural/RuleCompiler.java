@@ -1,6 +1,7 @@
 package io.binnacle.structural;
 
 import io.binnacle.apimachinery.codec.GoStrings;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.cel.Compilation;
 import io.binnacle.cel.DeclaredType;
 import io.binnacle.cel.Environment;
@@ -66,7 +67,7 @@ final class RuleCompiler {
               ? Optional.empty()
               : Optional.of(ValueSchema.of(version, schema, isResource)),
           rules,
-          Map.copyOf(parts),
+          HashTables.copyOf(parts),
           List.copyOf(clauses));
     }
 

@@ -1,5 +1,6 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -81,7 +82,8 @@ final class ApiServiceInformer {
             apiService ->
                 RemoteApiService.of(apiService).ifPresent(one -> remote.put(one.path(), one)));
     Map<String, RemoteApiService> before = remote();
-    state = new State(/* isComplete= */ true, Map.copyOf(objects), Map.copyOf(remote));
+    state =
+        new State(/* isComplete= */ true, HashTables.copyOf(objects), HashTables.copyOf(remote));
     listeners.forEach(Runnable::run);
     Stream.concat(before.values().stream(), remote.values().stream())
         .filter(one -> !Objects.equals(before.get(one.path()), remote.get(one.path())))

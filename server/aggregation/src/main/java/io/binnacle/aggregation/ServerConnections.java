@@ -1,6 +1,7 @@
 package io.binnacle.aggregation;
 
 import io.binnacle.aggregation.RemoteApiService.ServicePort;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.clients.http.CertificateObserver;
 import io.binnacle.clients.http.PersistentProxy;
 import io.binnacle.clients.http.TlsParameters;
@@ -16,7 +17,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /// The connections to the servers of aggregated APIs. Thread-safe.
 final class ServerConnections {
@@ -89,9 +89,6 @@ final class ServerConnections {
   void retainOnly(Collection<RemoteApiService> apiServices) {
     byName
         .keySet()
-        .retainAll(
-            apiServices.stream()
-                .map(RemoteApiService::name)
-                .collect(Collectors.toUnmodifiableSet()));
+        .retainAll(apiServices.stream().map(RemoteApiService::name).collect(HashTables.toSet()));
   }
 }

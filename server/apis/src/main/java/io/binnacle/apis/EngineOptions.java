@@ -2,6 +2,7 @@ package io.binnacle.apis;
 
 import static io.binnacle.apimachinery.features.FeatureGate.ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.EnumSet;
@@ -27,6 +28,6 @@ public final class EngineOptions {
               ? EngineOption.DRY_RUNS_UNSAFE_DELETION
               : EngineOption.IGNORES_UNSAFE_DELETION);
     }
-    return Set.copyOf(options);
+    return HashTables.setOf(options);
   }
 }

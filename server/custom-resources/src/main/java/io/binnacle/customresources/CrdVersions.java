@@ -1,6 +1,7 @@
 package io.binnacle.customresources;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.apimachinery.schema.Field;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The versions of one CustomResourceDefinition, with their schemas and the conversion between
 /// them. Immutable and thread-safe.
@@ -76,7 +76,7 @@ final class CrdVersions {
             .filter(version -> version.flag("served") || version.flag("storage"))
             .filter(version -> version.object("subresources", "status").isPresent())
             .map(version -> version.text("name").orElse(""))
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(HashTables.toSet());
   }
 
   KubernetesVersion kubernetesVersion() {

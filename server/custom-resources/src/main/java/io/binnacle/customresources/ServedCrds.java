@@ -1,6 +1,7 @@
 package io.binnacle.customresources;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.catalog.LiveCatalog;
@@ -39,7 +40,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -177,7 +177,7 @@ public final class ServedCrds {
         catalog.get().all().stream()
             .map(ResourceDefinition::address)
             .filter(address -> defaults.serves(address) || features.servesAnyVersionOf(address))
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(HashTables.toSet());
   }
 
   /// Returns whether the names of a CRD are accepted, so that it is served. An established CRD
@@ -232,7 +232,7 @@ public final class ServedCrds {
     Set<String> existing =
         batch.events().stream()
             .map(event -> event.object().key().name())
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(HashTables.toSet());
     servingLock.lock();
     try {
       List.copyOf(newestByName.keySet()).stream()
@@ -460,7 +460,7 @@ public final class ServedCrds {
 
   /// Returns the names of the CRDs that are being deleted.
   Set<String> terminatingNames() {
-    return Set.copyOf(terminating);
+    return HashTables.setOf(terminating);
   }
 
   /// Returns a CRD without its schemas.

@@ -1,5 +1,6 @@
 package io.binnacle.discovery;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.admission.ScopedResource;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -23,7 +24,7 @@ public record RemoteApis(
 
   public RemoteApis {
     versions = List.copyOf(versions);
-    localPriorities = Map.copyOf(localPriorities);
+    localPriorities = HashTables.copyOf(localPriorities);
   }
 
   /// Returns the resource whose objects have a kind; empty if no other server is known to have one.

@@ -1,5 +1,6 @@
 package io.binnacle.flowcontrol;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
@@ -135,6 +136,6 @@ record FlowRule(List<Subject> subjects, List<ResourceRule> resources, List<PathR
         texts.add(text);
       }
     }
-    return Set.copyOf(texts);
+    return HashTables.setOf(texts);
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.httpserver;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
@@ -40,7 +41,7 @@ public final class Router implements PathHandler {
       }
       Map<String, String> parameters =
           path.namedGroups().keySet().stream()
-              .collect(Collectors.toUnmodifiableMap(name -> name, matcher::group));
+              .collect(HashTables.toMap(name -> name, matcher::group));
       return Optional.of(new Match(route, parameters));
     }
   }

@@ -1,5 +1,6 @@
 package io.binnacle.httpserver;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
@@ -17,7 +18,7 @@ public record TlsPolicy(boolean allowsTls12, Set<String> tls12Suites) {
   private static final String TLS_13_SUITES = "TLS_(AES|CHACHA20)_.*";
 
   public TlsPolicy {
-    tls12Suites = Set.copyOf(tls12Suites);
+    tls12Suites = HashTables.setOf(tls12Suites);
   }
 
   void applyTo(SslContextFactory tls) {

@@ -1,6 +1,8 @@
 package io.binnacle.spi.authentication;
 
 import io.binnacle.spi.model.UserInfo;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
 
 /// The result of an authenticator for the credentials of a request.
@@ -14,7 +16,11 @@ public sealed interface AuthenticationResult {
   ///   ignores a result that has none of the requested audiences
   record Authenticated(UserInfo user, Set<String> audiences) implements AuthenticationResult {
     public Authenticated {
-      audiences = Set.copyOf(audiences);
+      // Clients choose these, and Set.copyOf takes quadratic time for similar hash codes.
+      audiences =
+          audiences.size() < 2
+              ? Set.copyOf(audiences)
+              : Collections.unmodifiableSet(new HashSet<>(audiences));
     }
 
     public Authenticated(UserInfo user) {

@@ -2,6 +2,8 @@ package io.binnacle.spi.authentication;
 
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +35,11 @@ public record Credentials(
     String path) {
   public Credentials {
     verifiedChain = List.copyOf(verifiedChain);
-    audiences = Set.copyOf(audiences);
+    // Clients choose these, and Set.copyOf takes quadratic time for similar hash codes.
+    audiences =
+        audiences.size() < 2
+            ? Set.copyOf(audiences)
+            : Collections.unmodifiableSet(new HashSet<>(audiences));
     presentedChain = List.copyOf(presentedChain);
   }
 

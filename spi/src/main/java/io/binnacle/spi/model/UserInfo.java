@@ -1,5 +1,7 @@
 package io.binnacle.spi.model;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +20,9 @@ public record UserInfo(
 
   public UserInfo {
     groups = List.copyOf(groups);
-    extra = Map.copyOf(extra);
+    // Clients choose these, and Map.copyOf takes quadratic time for similar hash codes.
+    extra =
+        extra.size() < 2 ? Map.copyOf(extra) : Collections.unmodifiableMap(new HashMap<>(extra));
   }
 
   public static UserInfo of(String name, String... groups) {

@@ -30,7 +30,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
@@ -73,6 +75,20 @@ final class CodingRules {
       Stream.concat(
               Stream.of(PURE), Stream.of("io.binnacle.apimachinery.codec..", "io.binnacle.apis.."))
           .toArray(String[]::new);
+
+  /// These get no keys from API clients, or cannot depend on `HashTables`.
+  private static final String[] WITHOUT_HASH_TABLES = {
+    "io.binnacle.apimachinery.thread..",
+    "io.binnacle.cli..",
+    "io.binnacle.doctor..",
+    "io.binnacle.embedded..",
+    "io.binnacle.embeddedserver..",
+    "io.binnacle.encryption..",
+    "io.binnacle.launcher..",
+    "io.binnacle.process..",
+    "io.binnacle.settings..",
+    "io.binnacle.spi.."
+  };
 
   /// Managers that engineers know from Kubernetes, etcd or Java, alone or at the end of a name.
   private static final List<String> KNOWN_MANAGERS =
@@ -252,6 +268,18 @@ final class CodingRules {
           .orShould(beManagersThatOnlyWeKnow())
           .because("such names do not say what belongs inside");
 
+  @ArchTest
+  static final ArchRule hashTablesTolerateAnyKeys =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(WITHOUT_HASH_TABLES)
+          .and()
+          // The servers of a process share one map of help texts, which Map.copyOf does not copy.
+          .haveNameNotMatching(".*[.](HashTables|Metrics|MetricHelp)")
+          .should()
+          .accessTargetWhere(copiesIntoAProbingTable())
+          .because("keys with similar hash codes take quadratic time there; use HashTables");
+
   private CodingRules() {}
 
   @ArchTest
@@ -296,6 +324,18 @@ final class CodingRules {
               || (owner.isEquivalentTo(System.class) && target.equals("nanoTime"))
               || (owner.isEquivalentTo(System.class) && target.equals("identityHashCode"));
         });
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> copiesIntoAProbingTable() {
+    return describe(
+        "copy keys into an unmodifiable table of the JDK",
+        access ->
+            switch (access.getName()) {
+              case "copyOf" ->
+                  Stream.of(Map.class, Set.class).anyMatch(access.getTargetOwner()::isEquivalentTo);
+              case "toUnmodifiableMap", "toUnmodifiableSet" -> true;
+              default -> false;
+            });
   }
 
   private static DescribedPredicate<JavaAccess<?>> startsThreads() {

@@ -2,6 +2,7 @@ package io.binnacle.controllers.certificate;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.PluginContext;
@@ -27,7 +28,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds out who has a DNS name or IP address, from informers and the server's own certificate.
@@ -108,7 +108,7 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
             certificateHosts())
         .flatMap(List::stream)
         .map(HostNames::canonical)
-        .collect(Collectors.toUnmodifiableSet());
+        .collect(HashTables.toSet());
   }
 
   private List<String> endpointHosts() {

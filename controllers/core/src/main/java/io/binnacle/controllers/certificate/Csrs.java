@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.views.certificates.v1.CertificateSigningRequestCondition;
@@ -30,7 +31,7 @@ final class Csrs {
   }
 
   static Set<String> usages(CertificateSigningRequest csr) {
-    return Set.copyOf(csr.spec().usages());
+    return HashTables.setOf(csr.spec().usages());
   }
 
   /// Returns the certificate request; empty if it is malformed.

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.x509.Csr;
 import io.binnacle.x509.SubjectAltName;
@@ -107,7 +108,7 @@ enum Signer {
   /// Only RSA keys need `key encipherment`.
   private static Optional<String> nodeUsageError(Set<String> usages, String purpose) {
     List<String> all = Stream.of(SIGNATURE, ENCIPHERMENT, purpose).sorted().toList();
-    return usages.equals(Set.copyOf(all)) || usages.equals(Set.of(SIGNATURE, purpose))
+    return usages.equals(HashTables.setOf(all)) || usages.equals(Set.of(SIGNATURE, purpose))
         ? Optional.empty()
         : Optional.of("usages did not match [" + String.join(" ", all) + "]");
   }

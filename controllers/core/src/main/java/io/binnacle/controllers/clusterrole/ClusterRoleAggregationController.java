@@ -15,6 +15,7 @@ import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.meta.v1.ObjectMeta;
 import io.binnacle.views.rbac.v1.ClusterRole;
 import io.binnacle.views.rbac.v1.PolicyRule;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,10 +70,11 @@ final class ClusterRoleAggregationController implements TypedController {
   /// Returns the rules of all selected roles, each once, in the order of the selectors and names.
   private Set<PolicyRule> rulesOf(ClusterRole aggregated) {
     Set<PolicyRule> rules = new LinkedHashSet<>();
+    Set<ObjectKey> seen = new HashSet<>(Set.of(aggregated.key()));
     for (var selector : aggregated.aggregationRule().clusterRoleSelectors()) {
       LabelSelector selected = Selectors.of(selector);
       for (ClusterRole role : roles.list()) {
-        if (selected.selects(role.json()) && !role.key().equals(aggregated.key())) {
+        if (selected.selects(role.json()) && seen.add(role.key())) {
           rules.addAll(role.rules());
         }
       }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.discovery;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.KindNames;
 import io.binnacle.spi.controller.ApiResource;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// Reads which groups, versions and resources the API serves. Nothing is cached.
 public record Discovery(ControllerClient client) {
@@ -67,7 +67,7 @@ public record Discovery(ControllerClient client) {
                     new GroupVersionResource(group, version, entry.text("name").orElse("")),
                     entry.text("kind").orElse(""),
                     entry.flag("namespaced"),
-                    Set.copyOf(entry.texts("verbs"))))
+                    HashTables.setOf(entry.texts("verbs"))))
         // A subresource has a slash in its name, and often the kind of its resource.
         .filter(resource -> !resource.address().resource().contains("/"))
         .toList();

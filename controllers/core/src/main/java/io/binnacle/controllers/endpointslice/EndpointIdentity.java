@@ -1,5 +1,6 @@
 package io.binnacle.controllers.endpointslice;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.views.discovery.v1.Endpoint;
 import java.util.List;
 import java.util.Optional;
@@ -15,5 +16,10 @@ record EndpointIdentity(
         endpoint.hostname(),
         endpoint.targetRef().namespace(),
         endpoint.targetRef().name());
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(addresses, hostname.orElse(""), podNamespace, podName);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.endpointslice;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.discovery.v1.EndpointPort;
 import io.binnacle.views.discovery.v1.EndpointSlice;
@@ -22,13 +23,13 @@ record SlicePlan(Service service, AddressType addressType, int capacity) {
     List<EndpointSlice> foreign = new ArrayList<>();
     for (EndpointSlice slice : existing) {
       (isOwned(slice)
-              ? byPorts.computeIfAbsent(Set.copyOf(slice.ports()), _ -> new ArrayList<>())
+              ? byPorts.computeIfAbsent(HashTables.setOf(slice.ports()), _ -> new ArrayList<>())
               : foreign)
           .add(slice);
     }
     SliceChanges changes = SliceChanges.deletionOf(foreign);
     for (var group : desired.byPorts().entrySet()) {
-      List<EndpointSlice> slices = byPorts.remove(Set.copyOf(group.getKey()));
+      List<EndpointSlice> slices = byPorts.remove(HashTables.setOf(group.getKey()));
       SlicePacking packing =
           new SlicePacking(NewSlice.of(service, addressType, group.getKey()), capacity);
       changes = changes.plus(packing.pack(slices == null ? List.of() : slices, group.getValue()));

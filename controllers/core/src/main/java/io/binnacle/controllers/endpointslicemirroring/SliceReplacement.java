@@ -1,9 +1,9 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiPredicate;
 
 /// Matches existing slices with desired ones, so that few are created and deleted. Prefers existing
@@ -40,7 +40,7 @@ final class SliceReplacement {
   }
 
   private static boolean haveSamePorts(EndpointSlice slice, EndpointSlice other) {
-    return Set.copyOf(slice.ports()).equals(Set.copyOf(other.ports()));
+    return HashTables.setOf(slice.ports()).equals(HashTables.setOf(other.ports()));
   }
 
   private static EndpointSlice withContents(EndpointSlice old, EndpointSlice slice) {

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,12 @@ final class AbsentOwners {
   private final Map<Owner, Boolean> owners = new LruMap<>(MAX_REMEMBERED);
 
   /// @param kind the kind and its group, e.g. `Deployment.apps`
-  private record Owner(String kind, ObjectKey key, String uid) {}
+  private record Owner(String kind, ObjectKey key, String uid) {
+    @Override
+    public int hashCode() {
+      return SeededHash.of(kind, key.namespace(), key.name(), uid);
+    }
+  }
 
   /// @param isElsewhere whether the owner exists, but in another namespace
   synchronized void add(String kind, ObjectKey key, String uid, boolean isElsewhere) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -166,7 +167,7 @@ public final class GarbageCollector implements Controller, Lifecycle {
   }
 
   private void retryUnknownOwners() {
-    Set<ObjectKey> retried = Set.copyOf(withUnknownOwner);
+    Set<ObjectKey> retried = HashTables.setOf(withUnknownOwner);
     withUnknownOwner.removeAll(retried);
     retried.forEach(this::enqueue);
   }

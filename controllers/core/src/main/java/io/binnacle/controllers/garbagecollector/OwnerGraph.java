@@ -1,5 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.KindNames;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
@@ -124,9 +125,11 @@ final class OwnerGraph {
   /// Nor does a new owner that is being deleted.
   private void checkNewOwners(Optional<GraphNode> before, GraphNode node) {
     boolean needsCheck = before.filter(isUndecided).isPresent();
+    Map<String, OwnerRef> earlierOwners =
+        HashTables.firstBy(before.map(GraphNode::owners).orElse(List.of()), OwnerRef::uid);
     for (OwnerRef owner : node.owners()) {
       String uid = owner.uid();
-      if (before.filter(earlier -> earlier.hasOwner(uid)).isEmpty()) {
+      if (!earlierOwners.containsKey(uid)) {
         needsCheck |= ownerOf(node, owner).isEmpty();
       }
       if (owner.blocksDeletion()

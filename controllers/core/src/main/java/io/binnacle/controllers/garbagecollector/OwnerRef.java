@@ -1,5 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.meta.v1.OwnerReference;
@@ -22,5 +23,10 @@ record OwnerRef(
         reference.uid(),
         reference.controller().orElse(false),
         reference.blockOwnerDeletion().orElse(false));
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(kind.apiVersion(), kind.kind(), name, uid);
   }
 }

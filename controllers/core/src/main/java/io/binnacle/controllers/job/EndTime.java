@@ -1,5 +1,6 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.views.core.v1.Container;
@@ -8,6 +9,7 @@ import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Determines when a pod ended.
@@ -26,8 +28,11 @@ final class EndTime {
 
   /// Sidecars count too, since they end after the other containers.
   private static Optional<Instant> ofContainers(Pod pod) {
-    List<String> sidecars =
-        pod.spec().initContainers().stream().filter(Pods::isSidecar).map(Container::name).toList();
+    Set<String> sidecars =
+        pod.spec().initContainers().stream()
+            .filter(Pods::isSidecar)
+            .map(Container::name)
+            .collect(HashTables.toSet());
     List<Optional<Instant>> times =
         Stream.concat(
                 pod.status().containerStatuses().stream(),

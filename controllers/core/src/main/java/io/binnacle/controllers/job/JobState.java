@@ -1,5 +1,6 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.batch.v1.JobSpec;
@@ -73,7 +74,7 @@ record JobState(Job job, List<Pod> pods) {
   }
 
   private List<Pod> endedSince(List<String> uids, Predicate<Pod> hasEnded) {
-    Set<String> uncounted = Set.copyOf(uids);
+    Set<String> uncounted = HashTables.setOf(uids);
     return pods.stream()
         .filter(TrackingFinalizer::isOn)
         .filter(hasEnded)

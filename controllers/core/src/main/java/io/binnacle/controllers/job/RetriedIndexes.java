@@ -1,5 +1,6 @@
 package io.binnacle.controllers.job;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,7 @@ record RetriedIndexes(Map<Integer, Pod> lastFailures) {
             .ifPresent(index -> lastFailures.merge(index, pod, RetriedIndexes::later));
       }
     }
-    return new RetriedIndexes(Map.copyOf(lastFailures));
+    return new RetriedIndexes(HashTables.copyOf(lastFailures));
   }
 
   private static Pod later(Pod first, Pod second) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.loadbalancer;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.node.RealNodes;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
@@ -124,7 +125,10 @@ public final class LoadBalancerController implements TypedController {
         .ifPresent(affected::add);
     List<String> released =
         new ArrayList<>(before.map(LoadBalancerController::addresses).orElse(List.of()));
-    after.map(LoadBalancerController::addresses).ifPresent(released::removeAll);
+    after
+        .map(LoadBalancerController::addresses)
+        .map(HashTables::setOf)
+        .ifPresent(released::removeAll);
     if (!released.isEmpty()) {
       byAddress.get(WAITING).stream().map(Service::key).forEach(affected::add);
     }

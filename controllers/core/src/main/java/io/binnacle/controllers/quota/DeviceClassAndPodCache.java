@@ -1,5 +1,6 @@
 package io.binnacle.controllers.quota;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.Informer;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The objects on which the usage of a ResourceClaim depends, from informers, because change
@@ -25,7 +25,7 @@ final class DeviceClassAndPodCache implements QuotaUsageLookup {
   DeviceClassAndPodCache(PluginContext context) {
     this.informers =
         Stream.of(DeviceClass.TYPE.resource(), ResourceClaim.TYPE.resource(), Pod.TYPE.resource())
-            .collect(Collectors.toUnmodifiableMap(resource -> resource, context::informer));
+            .collect(HashTables.toMap(resource -> resource, context::informer));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.quota;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.value.ObjectValue;
@@ -16,7 +17,7 @@ record Quota(ResourceQuota stored) {
 
   /// Returns the names of the limited resources.
   Set<String> limitedNames() {
-    return Set.copyOf(stored.spec().hard().keySet());
+    return HashTables.setOf(stored.spec().hard().keySet());
   }
 
   /// Whether the quota limits something that an evaluator measures.
@@ -43,10 +44,7 @@ record Quota(ResourceQuota stored) {
   ///   is
   ResourceQuota withUsage(ResourceList measured) {
     ResourceList before = ResourceList.of(stored.status().used());
-    ResourceList used = before.only(limitedNames());
-    for (String name : measured.names()) {
-      used = used.with(name, measured.quantity(name));
-    }
+    ResourceList used = before.only(limitedNames()).withOverrides(measured);
     if (isInForce() && stored.status().isPresent() && used.hasEqualQuantities(before)) {
       return stored;
     }

@@ -21,7 +21,9 @@ import io.binnacle.views.core.v1.ResourceQuota;
 import io.binnacle.views.resource.v1.DeviceClass;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Computes the usage in the status of ResourceQuotas. Admission adds what new objects use; this
@@ -151,10 +153,12 @@ public final class ResourceQuotaController implements TypedController, Lifecycle
 
   private static ResourceList measure(Quota quota, Measured measured, TypedClient client)
       throws SpiException {
-    ResourceList sum = ResourceList.none();
-    for (String name : measured.evaluator().matchingResources(quota.limitedNames())) {
-      sum = sum.with(name, Quantity.ZERO);
-    }
+    Map<String, Quantity> zeros = new HashMap<>();
+    measured
+        .evaluator()
+        .matchingResources(quota.limitedNames())
+        .forEach(name -> zeros.put(name, Quantity.ZERO));
+    ResourceList sum = ResourceList.of(zeros);
     for (ObjectValue object : client.untyped().list(measured.resource(), quota.namespace())) {
       sum = sum.plus(quota.usedBy(object, measured.evaluator()));
     }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.replicaset;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
@@ -37,7 +38,7 @@ record ReplicaCounts(Map<Group, Integer> counts) {
   }
 
   ReplicaCounts {
-    counts = Map.copyOf(counts);
+    counts = HashTables.copyOf(counts);
   }
 
   static ReplicaCounts of(List<Pod> pods) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.workload.PodControl;
 import io.binnacle.views.ListView;
 import io.binnacle.views.apps.v1.StatefulSet;
@@ -8,9 +9,12 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodTemplateSpec;
 import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -79,10 +83,13 @@ record PodIdentity(StatefulSetRules rules, int ordinal) {
   private Pod withVolumes(Pod pod) {
     ListView<Volume> existing = pod.spec().volumes();
     List<Volume> claimed = rules.claimTemplates().stream().map(this::volumeOf).toList();
-    if (claimed.stream().allMatch(volume -> existing.anyMatch(other -> isSame(other, volume)))) {
+    Map<String, Volume> byName = new HashMap<>();
+    existing.forEach(volume -> byName.put(volume.name(), volume));
+    if (claimed.stream()
+        .allMatch(volume -> isSame(byName.getOrDefault(volume.name(), new Volume()), volume))) {
       return pod;
     }
-    List<String> names = claimed.stream().map(Volume::name).toList();
+    Set<String> names = claimed.stream().map(Volume::name).collect(HashTables.toSet());
     List<Volume> volumes = new ArrayList<>(claimed);
     volumes.addAll(existing.filter(volume -> !names.contains(volume.name())));
     return pod.withSpec(spec -> spec.withVolumes(volumes));

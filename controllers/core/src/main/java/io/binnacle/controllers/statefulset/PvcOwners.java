@@ -1,5 +1,6 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.views.ListView;
 import io.binnacle.views.ResourceObject;
@@ -9,7 +10,6 @@ import io.binnacle.views.meta.v1.OwnerReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// The owners of a pod's claim, by which garbage collection deletes it as
 /// `spec.persistentVolumeClaimRetentionPolicy` says: with the StatefulSet, with a surplus pod, or
@@ -28,7 +28,7 @@ record PvcOwners(StatefulSetRules rules, Pod pod, int ordinal) {
     if (!hasOtherController(claim)) {
       owner().ifPresent(expected::add);
     }
-    return Set.copyOf(expected).equals(Set.copyOf(existing))
+    return HashTables.setOf(expected).equals(HashTables.setOf(existing))
         ? claim
         : claim.withMetadata(metadata -> metadata.withOwnerReferences(expected));
   }

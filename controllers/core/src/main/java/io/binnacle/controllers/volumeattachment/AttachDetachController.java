@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumeattachment;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
 import io.binnacle.spi.Default;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -115,7 +117,8 @@ public final class AttachDetachController implements TypedController {
   /// Returns the nodes that may wait for an in-tree volume which another node no longer has.
   private Collection<ObjectKey> nodesOfReleasedVolumes(
       Optional<Node> before, Optional<Node> after) {
-    List<String> kept = after.map(InTreeAttachment::statusNamesOn).orElse(List.of());
+    Set<String> kept =
+        HashTables.setOf(after.map(InTreeAttachment::statusNamesOn).orElse(List.of()));
     return keysOf(
         before.map(InTreeAttachment::statusNamesOn).orElse(List.of()).stream()
             .filter(name -> !kept.contains(name))
@@ -210,7 +213,7 @@ public final class AttachDetachController implements TypedController {
                     .filter(AttachDetachController::isAttached)
                     .map(VolumeAttachment::name),
                 inTreeVolumes(node, wanted).stream())
-            .filter(name -> !detachable.contains(name))
+            .filter(Predicate.not(HashTables.setOf(detachable)::contains))
             .collect(Collectors.toSet());
     reportAttached(node, wanted, existing, attached, client);
     detach(

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumeattachment;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ final class DetachPolicy {
     if (current.isEmpty()) {
       surplusSince.remove(node.name());
     } else {
-      surplusSince.put(node.name(), Map.copyOf(current));
+      surplusSince.put(node.name(), HashTables.copyOf(current));
     }
     return surplus.stream().filter(name -> !node.uses(name) || isForced(node, name)).toList();
   }

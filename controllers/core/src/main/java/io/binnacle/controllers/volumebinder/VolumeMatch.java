@@ -1,14 +1,14 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.volume.VolumeFields;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.Set;
 
 /// Finds volumes that satisfy a claim.
 final class VolumeMatch {
@@ -100,6 +100,6 @@ final class VolumeMatch {
   }
 
   private static boolean hasAccessModes(PersistentVolume volume, PersistentVolumeClaim claim) {
-    return Set.copyOf(volume.spec().accessModes()).containsAll(claim.spec().accessModes());
+    return HashTables.setOf(volume.spec().accessModes()).containsAll(claim.spec().accessModes());
   }
 }

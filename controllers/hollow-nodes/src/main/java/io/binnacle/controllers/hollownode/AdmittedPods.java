@@ -7,6 +7,7 @@ import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +47,14 @@ final class AdmittedPods {
     }
 
     private Usage minus(Pod pod, Resources granted) {
-      List<HostPort> others = new ArrayList<>(ports);
-      HostPort.of(pod).forEach(others::remove);
+      Map<HostPort, Integer> released = new HashMap<>();
+      HostPort.of(pod).forEach(port -> released.merge(port, 1, Integer::sum));
+      List<HostPort> others = new ArrayList<>();
+      for (HostPort port : ports) {
+        if (released.merge(port, -1, Integer::sum) < 0) {
+          others.add(port);
+        }
+      }
       return new Usage(pods - 1, requests.minus(granted), List.copyOf(others));
     }
   }

@@ -3,6 +3,7 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.hollownode.PodRules.Role;
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerState;
 import io.binnacle.views.core.v1.ContainerStateRunning;
@@ -25,14 +26,16 @@ record ContainerSimulation(
   private static final String BACKOFF = "CrashLoopBackOff";
   private static final String CONFIG_ERROR = "CreateContainerConfigError";
 
-  static ContainerSimulation of(Pod pod, Container spec, Role role, PodRuntime runtime) {
+  static ContainerSimulation of(PodContainer container, Role role, PodRuntime runtime) {
+    Pod pod = container.pod();
+    Container spec = container.spec();
     ContainerRules rules =
         new PodRules(pod)
             .of(
                 spec.name(),
                 role,
                 role == Role.MAIN || role == Role.EPHEMERAL
-                    ? runtime.outcome(spec)
+                    ? runtime.outcome(container)
                     : Optional.empty());
     return new ContainerSimulation(pod, spec, role, rules, runtime);
   }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.Default;
 import java.nio.file.Path;
@@ -38,8 +39,8 @@ public record HollowNodesSettings(
     @Default("false") boolean runCommands,
     Optional<Path> clientCaFile) {
   public HollowNodesSettings {
-    labels = Map.copyOf(labels);
+    labels = HashTables.copyOf(labels);
     zones = List.copyOf(zones);
-    capacity = Map.copyOf(capacity);
+    capacity = HashTables.copyOf(capacity);
   }
 }

@@ -14,6 +14,7 @@ import io.binnacle.views.meta.v1.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The Events that a kubelet records when a pod's status changes, with its messages.
 ///
@@ -53,8 +54,10 @@ record KubeletEvents(Pod before, Pod after, List<String> mountErrors) {
           Event.warning(
               "ResizeDeferred", resizeMessage("Deferred", deferral.map(Condition::message))));
     }
+    Function<PodContainer, ContainerStatus> earlier = PodContainer.statusIn(before);
     for (PodContainer container : PodContainer.inStartOrder(after)) {
-      start(container).forEach(event -> events.add(event.about(container)));
+      start(container, earlier.apply(container))
+          .forEach(event -> events.add(event.about(container)));
     }
     if (isResized && deferral.isEmpty()) {
       events.add(Event.normal("ResizeCompleted", resizeMessage("completed", Optional.empty())));
@@ -63,8 +66,7 @@ record KubeletEvents(Pod before, Pod after, List<String> mountErrors) {
   }
 
   /// Returns no Events unless the container has just started.
-  private List<Event> start(PodContainer container) {
-    ContainerStatus earlier = container.statusIn(before);
+  private List<Event> start(PodContainer container, ContainerStatus earlier) {
     if (!container.hasStarted() || container.id().equals(earlier.containerID())) {
       return List.of();
     }
@@ -111,10 +113,11 @@ record KubeletEvents(Pod before, Pod after, List<String> mountErrors) {
     if (isTooLate && !Pods.hasEnded(before)) {
       events.add(Event.normal("DeadlineExceeded", after.status().message()));
     }
+    Function<PodContainer, ContainerStatus> earlier = PodContainer.statusIn(before);
     for (PodContainer container : PodContainer.inStartOrder(after)) {
       boolean isStopped =
           after.isBeingDeleted() || isTooLate || (Pods.hasEnded(after) && container.isSidecar());
-      if (isStopped && container.statusIn(before).state().running().isPresent()) {
+      if (isStopped && earlier.apply(container).state().running().isPresent()) {
         events.add(
             Event.normal("Killing", "Stopping container " + container.name()).about(container));
       } else if (!Pods.hasEnded(after)) {

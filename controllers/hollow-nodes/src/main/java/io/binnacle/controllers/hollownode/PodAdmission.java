@@ -115,8 +115,7 @@ record PodAdmission(ParsedNode node, AdmittedPods.Usage used) {
 
   private Optional<Rejection> checkPorts(Pod pod) {
     List<HostPort> wanted = HostPort.of(pod);
-    boolean isTaken =
-        used.ports().stream().anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));
+    boolean isTaken = used.ports().stream().anyMatch(HostPort.conflictsWithAny(wanted));
     return isTaken
         ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
         : Optional.empty();

@@ -1,15 +1,16 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodCondition;
 import io.binnacle.views.core.v1.PodReadinessGate;
-import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -143,9 +144,11 @@ record PodConditions(
           "Ready", /* isTrue= */ false, containersReady.reason(), containersReady.message());
     }
     List<String> missing = new ArrayList<>();
+    Map<String, PodCondition> byType =
+        HashTables.firstBy(pod.status().conditions(), PodCondition::type);
     for (PodReadinessGate gate : pod.spec().readinessGates()) {
       String type = gate.conditionType();
-      Optional<String> status = Conditions.find(pod, type).map(Condition::status);
+      Optional<String> status = Optional.ofNullable(byType.get(type)).map(PodCondition::status);
       if (status.isEmpty()) {
         missing.add(
             "corresponding condition of pod readiness gate \"" + type + "\" does not exist.");

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.Environment;
 import io.binnacle.controllers.hollownode.reference.PodData;
@@ -56,8 +57,8 @@ final class PodRuntime {
     return error;
   }
 
-  Optional<Processes.Outcome> outcome(Container container) {
-    return processes.outcome(pod, container, Instant.EPOCH, ofCommands);
+  Optional<Processes.Outcome> outcome(PodContainer container) {
+    return processes.outcome(container, Instant.EPOCH, ofCommands);
   }
 
   /// Returns the exit code of a running container if an attached client has ended it.

@@ -146,7 +146,7 @@ record PodSimulation(
             case MAIN -> Role.MAIN;
             case EPHEMERAL -> Role.EPHEMERAL;
           };
-      ContainerSimulation simulation = ContainerSimulation.of(pod, container.spec(), role, runtime);
+      ContainerSimulation simulation = ContainerSimulation.of(container, role, runtime);
       ContainerStatus status = container.status();
       containers.add(
           new SimulatedContainer(

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -33,7 +34,7 @@ final class PodGroupStatusReconciler {
       PluginContext context, Set<String> schedulerNames, PodGroupStatusWriter statuses) {
     this.groups = TypedInformer.of(context, PodGroup.TYPE);
     this.boundPods = TypedInformer.of(context, Pod.TYPE).index(GROUP_OF_BOUND);
-    this.schedulerNames = Set.copyOf(schedulerNames);
+    this.schedulerNames = HashTables.setOf(schedulerNames);
     this.statuses = statuses;
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodParser;
@@ -89,7 +90,7 @@ final class Scheduler {
     boolean exposesPods = profiles.values().stream().anyMatch(Profile::exposesPods);
     this.updates =
         new ClusterUpdates(
-            Map.copyOf(profiles),
+            HashTables.copyOf(profiles),
             readsWholePods,
             exposesPods,
             new PodParser(features.version()),

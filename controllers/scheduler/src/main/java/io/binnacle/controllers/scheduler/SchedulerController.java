@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -71,7 +72,7 @@ final class SchedulerController implements TypedController, Lifecycle {
 
   /// @param profiles by their `schedulerName`
   SchedulerController(Map<String, Profile> profiles, PodBackoff backoff, PluginContext context) {
-    this.profiles = Map.copyOf(profiles);
+    this.profiles = HashTables.copyOf(profiles);
     this.plugins = profiles.values().stream().flatMap(Profile::plugins).distinct().toList();
     this.pods = TypedInformer.of(context, Pod.TYPE);
     this.backoff = backoff;

@@ -1,11 +1,11 @@
 package io.binnacle.apimachinery.builtin;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// The enum values that OpenAPI publishes. They are apart from the schemas, which every server
 /// reads at startup.
@@ -19,7 +19,6 @@ public final class BuiltInEnums {
         .lines()
         .filter(line -> !line.startsWith("#") && VersionRange.includes(line, version))
         .map(line -> line.split("\t", -1))
-        .collect(
-            Collectors.toUnmodifiableMap(row -> row[0], row -> List.of(row[1].split(",", -1))));
+        .collect(HashTables.toMap(row -> row[0], row -> List.of(row[1].split(",", -1))));
   }
 }

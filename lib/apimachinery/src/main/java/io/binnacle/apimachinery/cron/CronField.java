@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.cron;
 import io.binnacle.apimachinery.error.GoInteger;
 import java.text.ParseException;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,7 +64,7 @@ record CronField(BitSet numbers, boolean isAny) {
   static CronField parse(String text, Kind kind) throws ParseException {
     BitSet numbers = new BitSet();
     boolean isAny = false;
-    for (String part : text.split(",", -1)) {
+    for (String part : new LinkedHashSet<>(List.of(text.split(",", -1)))) {
       if (!part.isEmpty()) {
         Term term = Term.parse(part, kind);
         Optional<String> error = term.error(kind);

@@ -82,7 +82,10 @@ public final class ApiErrors {
     return withoutDetails(400, "BadRequest", message);
   }
 
-  public static ApiException invalid(GroupVersionKind kind, String name, List<FieldError> errors) {
+  public static ApiException invalid(GroupVersionKind kind, String name, List<FieldError> found) {
+    FieldErrorList limited = new FieldErrorList();
+    limited.addAll(found);
+    List<FieldError> errors = limited.toList();
     String what = kind.qualifiedKind() + " " + FieldError.quote(name) + " is invalid";
     return new ApiException(
         new Status(

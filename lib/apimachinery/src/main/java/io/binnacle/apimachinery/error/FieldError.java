@@ -1,6 +1,8 @@
 package io.binnacle.apimachinery.error;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.spi.model.Status;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -132,7 +134,7 @@ public record FieldError(Type type, String path, String body) {
                 case 11 -> quoted.append("\\v");
                 default -> {
                   if (c < 0x20 || c == 0x7f) {
-                    quoted.append(String.format("\\x%02x", c));
+                    quoted.append("\\x").append(HexFormat.of().toHexDigits((byte) c));
                   } else if (!GoUnicode.isPrint(c)) {
                     quoted.append(String.format(c > 0xffff ? "\\U%08x" : "\\u%04x", c));
                   } else {
@@ -156,5 +158,10 @@ public record FieldError(Type type, String path, String body) {
   @Override
   public String toString() {
     return path + ": " + body;
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(type, path, body);
   }
 }

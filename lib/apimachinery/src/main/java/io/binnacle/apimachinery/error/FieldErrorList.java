@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.error;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Collects the validation errors of one object up to a total size, since each may print a value as
@@ -10,6 +11,10 @@ public final class FieldErrorList {
 
   private final List<FieldError> list;
   private long length;
+
+  public FieldErrorList() {
+    this(new ArrayList<>());
+  }
 
   /// @param list the list to fill
   public FieldErrorList(List<FieldError> list) {
@@ -31,5 +36,13 @@ public final class FieldErrorList {
       list.add(
           new FieldError(FieldError.Type.TOO_MANY, "", "too many errors; further errors omitted"));
     }
+  }
+
+  public void addAll(List<FieldError> errors) {
+    errors.forEach(this::add);
+  }
+
+  public List<FieldError> toList() {
+    return List.copyOf(list);
   }
 }

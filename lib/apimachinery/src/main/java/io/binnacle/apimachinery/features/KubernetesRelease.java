@@ -1,6 +1,7 @@
 package io.binnacle.apimachinery.features;
 
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.schema.SchemaSet;
@@ -229,7 +230,7 @@ public final class KubernetesRelease {
     for (FeatureGate gate : FeatureGate.values()) {
       byName.putIfAbsent(gate.gateName(), GateSupport.IMPLEMENTED);
     }
-    return Map.copyOf(byName);
+    return HashTables.copyOf(byName);
   }
 
   private List<GroupVersionResource> readResources() {
@@ -251,7 +252,7 @@ public final class KubernetesRelease {
         hashes.put(resourceOf(row), hash);
       }
     }
-    return Map.copyOf(hashes);
+    return HashTables.copyOf(hashes);
   }
 
   private static GroupVersionResource resourceOf(List<String> row) {

@@ -1,4 +1,4 @@
-/// SHA-256 digests. Pure.
+/// SHA-256 digests, and hash tables for keys that clients choose. Pure.
 @NullMarked
 package io.binnacle.apimachinery.hash;
 

@@ -1,9 +1,9 @@
 package io.binnacle.apimachinery.metadata;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +15,7 @@ public final class FinalizerRules {
   private FinalizerRules() {}
 
   public static List<FieldError> check(ObjectValue object) {
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     int index = 0;
     for (var value : object.items("metadata", "finalizers")) {
       if (value instanceof TextValue finalizer
@@ -29,6 +29,6 @@ public final class FinalizerRules {
       }
       index++;
     }
-    return errors;
+    return errors.toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.apimachinery.metadata;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
@@ -15,7 +16,7 @@ final class ManagedFieldsRules {
 
   private ManagedFieldsRules() {}
 
-  static void check(KubernetesVersion version, List<FieldError> errors, ObjectValue metadata) {
+  static void check(KubernetesVersion version, FieldErrorList errors, ObjectValue metadata) {
     List<Value> entries = metadata.items("managedFields");
     for (int i = 0; i < entries.size(); i++) {
       if (entries.get(i) instanceof ObjectValue entry) {
@@ -25,7 +26,7 @@ final class ManagedFieldsRules {
   }
 
   private static void checkEntry(
-      KubernetesVersion version, List<FieldError> errors, String path, ObjectValue entry) {
+      KubernetesVersion version, FieldErrorList errors, String path, ObjectValue entry) {
     String operation = entry.text("operation").orElse("");
     if (!OPERATIONS.contains(operation)) {
       errors.add(operationError(version, path + ".operation", operation));
@@ -51,12 +52,12 @@ final class ManagedFieldsRules {
         : FieldError.notSupported(path, FieldError.quote(operation), OPERATIONS);
   }
 
-  private static void checkManager(List<FieldError> errors, String path, String manager) {
+  private static void checkManager(FieldErrorList errors, String path, String manager) {
     if (NameRules.bytes(manager) > MAX_MANAGER_BYTES) {
       errors.add(FieldError.tooLong(path, MAX_MANAGER_BYTES));
     }
     int bytePosition = 0;
-    for (int index = 0; index < manager.length(); ) {
+    for (int index = 0; index < manager.length() && errors.hasRoom(); ) {
       int point = manager.codePointAt(index);
       if (Character.isISOControl(point) || !Character.isDefined(point)) {
         errors.add(

@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.metadata;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -10,7 +11,6 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -41,12 +41,12 @@ public final class ObjectMetaRules {
     public static CommonErrors of(
         KubernetesVersion version, ObjectValue object, ObjectValue valid) {
       ObjectValue metadata = withoutValidMembers(object, valid);
-      List<FieldError> managedFields = new ArrayList<>();
+      FieldErrorList managedFields = new FieldErrorList();
       ManagedFieldsRules.check(version, managedFields, metadata);
       return new CommonErrors(
           ObjectMetaRules.labelAnnotationAndOwnerErrors(version, metadata),
           ObjectMetaRules.finalizerErrors(metadata),
-          managedFields);
+          managedFields.toList());
     }
 
     /// Returns the metadata of an object without the members that it shares with a valid one.
@@ -75,7 +75,7 @@ public final class ObjectMetaRules {
   public static List<FieldError> errorsOnCreate(
       ObjectNameRule rule, boolean namespaced, ObjectValue object, CommonErrors common) {
     ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     String generateName = text(metadata, "generateName");
     if (!generateName.isEmpty()) {
       addInvalid(errors, "generateName", generateName, rule.prefixErrors(generateName));
@@ -96,11 +96,10 @@ public final class ObjectMetaRules {
     errors.addAll(common.labelsAnnotationsAndOwners);
     errors.addAll(common.finalizers);
     errors.addAll(common.managedFields);
-    return errors;
+    return errors.toList();
   }
 
-  private static void checkNamespace(
-      List<FieldError> errors, boolean namespaced, String namespace) {
+  private static void checkNamespace(FieldErrorList errors, boolean namespaced, String namespace) {
     if (!namespaced) {
       if (!namespace.isEmpty()) {
         errors.add(FieldError.forbidden(path("namespace"), "not allowed on this type"));
@@ -119,7 +118,7 @@ public final class ObjectMetaRules {
       ObjectValue object, ObjectValue old, CommonErrors common) {
     ObjectValue metadata = object.object(METADATA).orElse(ObjectValue.empty());
     ObjectValue before = old.object(METADATA).orElse(ObjectValue.empty());
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     if (before.has("deletionTimestamp")) {
       checkNoNewFinalizers(errors, metadata, before);
     }
@@ -141,13 +140,13 @@ public final class ObjectMetaRules {
     checkImmutable(errors, metadata, before, "deletionGracePeriodSeconds", NullValue.NULL);
     errors.addAll(common.labelsAnnotationsAndOwners);
     errors.addAll(common.managedFields);
-    return errors;
+    return errors.toList();
   }
 
   private static void checkNoNewFinalizers(
-      List<FieldError> errors, ObjectValue metadata, ObjectValue before) {
+      FieldErrorList errors, ObjectValue metadata, ObjectValue before) {
     Set<String> added = new TreeSet<>(metadata.texts("finalizers"));
-    added.removeAll(before.texts("finalizers"));
+    before.texts("finalizers").forEach(added::remove);
     if (!added.isEmpty()) {
       errors.add(
           FieldError.forbidden(
@@ -161,7 +160,7 @@ public final class ObjectMetaRules {
 
   /// @param valueIfAbsent the value to compare and to report for an absent field
   private static void checkImmutable(
-      List<FieldError> errors,
+      FieldErrorList errors,
       ObjectValue now,
       ObjectValue before,
       String name,
@@ -174,19 +173,19 @@ public final class ObjectMetaRules {
 
   private static List<FieldError> labelAnnotationAndOwnerErrors(
       KubernetesVersion version, ObjectValue metadata) {
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     errors.addAll(labelErrors(metadata.object("labels").orElse(ObjectValue.empty())));
     errors.addAll(
         annotationErrors(
             "annotations", metadata.object("annotations").orElse(ObjectValue.empty())));
     OwnerReferenceRules.check(
         version, errors, path("ownerReferences"), metadata.items("ownerReferences"));
-    return errors;
+    return errors.toList();
   }
 
   /// Validates `metadata.labels`.
   public static List<FieldError> labelErrors(ObjectValue labels) {
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     for (int i = 0; i < labels.size(); i++) {
       String key = labels.nameAt(i);
       addInvalid(errors, "labels", key, NameRules.labelKey(key));
@@ -194,14 +193,14 @@ public final class ObjectMetaRules {
         addInvalid(errors, "labels", value.text(), NameRules.labelValue(value.text()));
       }
     }
-    return errors;
+    return errors.toList();
   }
 
   /// Validates `metadata.annotations`.
   ///
   /// @param name the name of the field in errors
   public static List<FieldError> annotationErrors(String name, ObjectValue annotations) {
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     long size = 0;
     for (int i = 0; i < annotations.size(); i++) {
       String key = annotations.nameAt(i);
@@ -215,11 +214,11 @@ public final class ObjectMetaRules {
     if (size > MAX_ANNOTATION_BYTES) {
       errors.add(FieldError.tooLong(path(name), MAX_ANNOTATION_BYTES));
     }
-    return errors;
+    return errors.toList();
   }
 
   private static List<FieldError> finalizerErrors(ObjectValue metadata) {
-    List<FieldError> errors = new ArrayList<>();
+    FieldErrorList errors = new FieldErrorList();
     List<String> finalizers = metadata.texts("finalizers");
     for (String finalizer : finalizers) {
       addInvalid(errors, "finalizers", finalizer, NameRules.labelKey(finalizer));
@@ -231,11 +230,11 @@ public final class ObjectMetaRules {
               JsonWriter.text(new ListValue(metadata.items("finalizers"))),
               "finalizer " + ORPHAN + " and " + FOREGROUND + " cannot be both set"));
     }
-    return errors;
+    return errors.toList();
   }
 
   private static void addInvalid(
-      List<FieldError> errors, String name, String value, List<String> messages) {
+      FieldErrorList errors, String name, String value, List<String> messages) {
     for (String message : messages) {
       errors.add(FieldError.invalid(path(name), FieldError.quote(value), message));
     }

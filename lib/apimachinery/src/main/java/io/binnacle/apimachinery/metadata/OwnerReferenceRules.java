@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.metadata;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
@@ -11,17 +12,12 @@ import java.util.List;
 
 /// Validates `metadata.ownerReferences`.
 final class OwnerReferenceRules {
-  /// The limit to the total length of errors about too many controllers, since each of them repeats
-  /// all references.
-  private static final int MAX_REPORTED_LENGTH = 3 * 1024 * 1024;
-
   private OwnerReferenceRules() {}
 
   static void check(
-      KubernetesVersion version, List<FieldError> errors, String path, List<Value> references) {
+      KubernetesVersion version, FieldErrorList errors, String path, List<Value> references) {
     String controller = "";
     String allAsJson = "";
-    int reportedLength = 0;
     for (int i = 0; i < references.size(); i++) {
       if (!(references.get(i) instanceof ObjectValue reference)) {
         continue;
@@ -35,9 +31,8 @@ final class OwnerReferenceRules {
         String current = text(reference, "kind") + "/" + text(reference, "name");
         if (controller.isEmpty()) {
           controller = current;
-        } else if (reportedLength <= MAX_REPORTED_LENGTH) {
+        } else if (errors.hasRoom()) {
           allAsJson = allAsJson.isEmpty() ? JsonWriter.text(new ListValue(references)) : allAsJson;
-          reportedLength += allAsJson.length();
           errors.add(
               FieldError.invalid(
                   path,
@@ -52,7 +47,7 @@ final class OwnerReferenceRules {
     }
   }
 
-  private static void checkReference(List<FieldError> errors, String path, ObjectValue reference) {
+  private static void checkReference(FieldErrorList errors, String path, ObjectValue reference) {
     String apiVersion = text(reference, "apiVersion");
     if (!apiVersion.isEmpty() && !hasVersion(apiVersion)) {
       errors.add(
@@ -70,7 +65,7 @@ final class OwnerReferenceRules {
   }
 
   private static void checkReferenceBefore137(
-      List<FieldError> errors, String path, ObjectValue reference) {
+      FieldErrorList errors, String path, ObjectValue reference) {
     String apiVersion = text(reference, "apiVersion");
     if (!hasVersion(apiVersion)) {
       errors.add(
@@ -90,7 +85,7 @@ final class OwnerReferenceRules {
         && !GroupVersionKind.of(apiVersion, "").version().isEmpty();
   }
 
-  private static void checkKind(List<FieldError> errors, String path, ObjectValue reference) {
+  private static void checkKind(FieldErrorList errors, String path, ObjectValue reference) {
     // Events are too many and too short-lived to own anything.
     if (text(reference, "apiVersion").equals("v1") && text(reference, "kind").equals("Event")) {
       errors.add(

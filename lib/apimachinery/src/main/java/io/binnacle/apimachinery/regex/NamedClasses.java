@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.regex;
 
 import static java.util.Map.entry;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.lang.Character.UnicodeScript;
 import java.util.HashMap;
 import java.util.Map;
@@ -104,7 +105,7 @@ final class NamedClasses {
           classes.put(canonical(script.name()), c -> UnicodeScript.of(c) == script);
         }
       }
-      return Map.copyOf(classes);
+      return HashTables.copyOf(classes);
     }
 
     private static int typeMask(String category) {

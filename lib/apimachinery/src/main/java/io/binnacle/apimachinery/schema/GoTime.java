@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.HexFormat;
 
 /// Parses times as Go's `time.Parse`, with its error messages. Like Go, it accepts hours of one
 /// digit, and fractions of a second that the layout does not have. Confined to one call.
@@ -212,7 +213,7 @@ public final class GoTime {
       if (b == '"' || b == '\\') {
         quoted.append('\\').append((char) b);
       } else if (b < ' ') {
-        quoted.append("\\x").append("%02x".formatted(b & 0xff));
+        quoted.append("\\x").append(HexFormat.of().toHexDigits(b));
       } else {
         quoted.append((char) b);
       }

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +10,7 @@ public final class SchemaSet {
   private final Map<String, StructSchema> byName;
 
   SchemaSet(Map<String, StructSchema> byName) {
-    this.byName = Map.copyOf(byName);
+    this.byName = HashTables.copyOf(byName);
   }
 
   public Optional<StructSchema> find(String name) {

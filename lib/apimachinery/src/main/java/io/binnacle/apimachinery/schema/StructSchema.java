@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.schema;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Arrays;
@@ -46,8 +47,8 @@ public final class StructSchema implements Schema {
         named.put(field.name(), field);
       }
       fields = List.copyOf(declared);
-      byName = Map.copyOf(named);
-      positions = Map.copyOf(numbered);
+      byName = HashTables.copyOf(named);
+      positions = HashTables.copyOf(numbered);
       writtenWhenUnset =
           IntStream.range(0, declared.size())
               .filter(position -> declared.get(position).presence().isWrittenWhenUnset())

@@ -1,8 +1,10 @@
 package io.binnacle.apimachinery.selector;
 
 import io.binnacle.apimachinery.error.GoInteger;
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,8 +42,8 @@ public record LabelRequirement(String key, Operator operator, List<String> value
       };
     }
     return switch (operator) {
-      case IN, EQUALS, DOUBLE_EQUALS -> values.contains(value(labels));
-      case NOT_IN, NOT_EQUALS -> !values.contains(value(labels));
+      case IN, EQUALS, DOUBLE_EQUALS -> Collections.binarySearch(values, value(labels)) >= 0;
+      case NOT_IN, NOT_EQUALS -> Collections.binarySearch(values, value(labels)) < 0;
       case EXISTS -> true;
       case DOES_NOT_EXIST -> false;
       case GREATER -> compareAsIntegers(labels) > 0;
@@ -78,5 +80,10 @@ public record LabelRequirement(String key, Operator operator, List<String> value
       case EXISTS -> key;
       case DOES_NOT_EXIST -> "!" + key;
     };
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(key, operator, values);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.validation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -87,7 +88,7 @@ public sealed interface FieldType {
       for (String name : names) {
         all.put(name, type);
       }
-      return new Struct(Map.copyOf(all));
+      return new Struct(HashTables.copyOf(all));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.BoolValue;
@@ -16,6 +17,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -308,6 +310,11 @@ public final class ValidatedField {
     return value.orElse(NullValue.NULL) instanceof TextValue text ? text.text() : "";
   }
 
+  /// The first item of a list with each `name`.
+  public Map<String, ValidatedField> itemsByName() {
+    return HashTables.firstBy(items(), item -> item.field("name").text());
+  }
+
   /// The strings of a list; none when the list is absent.
   public List<String> texts() {
     return items().stream().map(ValidatedField::text).toList();
@@ -388,6 +395,11 @@ public final class ValidatedField {
     return found.isEmpty();
   }
 
+  /// Whether another error would be kept. Check this before building a large message for each item.
+  public boolean hasRoomForErrors() {
+    return validation.errors().hasRoom();
+  }
+
   public void report(FieldError error) {
     validation.errors().add(error);
   }
@@ -429,7 +441,7 @@ public final class ValidatedField {
 
   /// Reports the value as invalid.
   public void reportInvalid(String detail) {
-    if (validation.errors().hasRoom()) {
+    if (hasRoomForErrors()) {
       reportInvalid(detail, goText());
     }
   }
@@ -439,12 +451,16 @@ public final class ValidatedField {
   /// @param shown the value that the message prints, if [#goText] is not what upstream prints: for
   ///   an absent string, for example, Go often prints an empty one
   public void reportInvalid(String detail, String shown) {
-    report(FieldError.invalid(path(), shown, detail));
+    if (hasRoomForErrors()) {
+      report(FieldError.invalid(path(), shown, detail));
+    }
   }
 
   /// Reports a `string` as invalid. An absent one is printed as an empty one.
   public void reportInvalidString(String detail) {
-    reportInvalid(detail, FieldError.quote(text()));
+    if (hasRoomForErrors()) {
+      reportInvalid(detail, FieldError.quote(text()));
+    }
   }
 
   /// Reports the value as invalid, once for each message; not at all if there are none.
@@ -491,13 +507,13 @@ public final class ValidatedField {
   }
 
   public void reportDuplicate() {
-    if (validation.errors().hasRoom()) {
+    if (hasRoomForErrors()) {
       report(FieldError.duplicate(path(), goText()));
     }
   }
 
   public void reportNotFound() {
-    if (validation.errors().hasRoom()) {
+    if (hasRoomForErrors()) {
       report(FieldError.notFound(path(), goText()));
     }
   }
@@ -512,7 +528,7 @@ public final class ValidatedField {
 
   /// Reports a value that is not one of the supported ones. A string is printed like an enum.
   public void reportNotSupported(List<String> supported) {
-    if (validation.errors().hasRoom()) {
+    if (hasRoomForErrors()) {
       boolean text = value.orElse(NullValue.NULL) instanceof TextValue;
       report(FieldError.notSupported(path(), text ? jsonText() : goText(), supported));
     }

@@ -1,5 +1,6 @@
 package io.binnacle.cel.library;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +25,6 @@ public final class Functions {
     SemverLibrary.addTo(all);
     NamedFormatLibrary.addTo(all);
     AuthorizationLibrary.addTo(all);
-    return Map.copyOf(all);
+    return HashTables.copyOf(all);
   }
 }

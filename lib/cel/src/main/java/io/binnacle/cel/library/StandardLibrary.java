@@ -1,5 +1,6 @@
 package io.binnacle.cel.library;
 
+import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.cel.library.Implementation.Binary;
 import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.library.Implementation.Variadic;
@@ -45,7 +46,7 @@ final class StandardLibrary {
     functions.put("type", new Unary(value -> new TypeValue(value.typeName())));
     functions.put("dyn", new Unary(value -> value));
     addConversions(functions);
-    addTest(functions, "contains_string", String::contains);
+    addTest(functions, "contains_string", TextSearch::contains);
     addTest(functions, "starts_with_string", String::startsWith);
     addTest(functions, "ends_with_string", String::endsWith);
     functions.put(

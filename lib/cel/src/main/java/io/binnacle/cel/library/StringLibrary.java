@@ -1,6 +1,7 @@
 package io.binnacle.cel.library;
 
 import io.binnacle.apimachinery.codec.GoStrings;
+import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.cel.library.Implementation.Binary;
 import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.library.Implementation.Variadic;
@@ -36,7 +37,10 @@ final class StringLibrary {
         new Variadic(args -> indexOf(version, text(args[0]), text(args[1]), number(args[2]))));
     functions.put(
         "string_last_index_of_string",
-        new Binary((t, part) -> toPosition(text(t), text(t).lastIndexOf(text(part)))));
+        new Binary(
+            (t, part) ->
+                toPosition(
+                    text(t), TextSearch.lastIndexOf(text(t), text(part), text(t).length()))));
     functions.put(
         "string_last_index_of_string_int",
         new Variadic(args -> lastIndexOf(version, text(args[0]), text(args[1]), number(args[2]))));
@@ -124,7 +128,7 @@ final class StringLibrary {
     if (from >= length(text)) {
       return new CelInt(-1);
     }
-    return toPosition(text, text.indexOf(part, text.offsetByCodePoints(0, (int) from)));
+    return toPosition(text, TextSearch.indexOf(text, part, text.offsetByCodePoints(0, (int) from)));
   }
 
   private static CelValue lastIndexOf(
@@ -137,7 +141,8 @@ final class StringLibrary {
     }
     return from >= length(text)
         ? new CelInt(-1)
-        : toPosition(text, text.lastIndexOf(part, text.offsetByCodePoints(0, (int) from)));
+        : toPosition(
+            text, TextSearch.lastIndexOf(text, part, text.offsetByCodePoints(0, (int) from)));
   }
 
   private static CelValue positionOfEmptyText(KubernetesVersion version, String text, long from) {
@@ -201,7 +206,7 @@ final class StringLibrary {
           found = text.offsetByCodePoints(from, 1);
         }
       } else {
-        found = text.indexOf(part, from);
+        found = TextSearch.indexOf(text, part, from);
         if (found < 0) {
           break;
         }
@@ -229,7 +234,9 @@ final class StringLibrary {
     int from = 0;
     while (limit < 0 || parts.size() < limit - 1) {
       int end =
-          separator.isEmpty() ? text.offsetByCodePoints(from, 1) : text.indexOf(separator, from);
+          separator.isEmpty()
+              ? text.offsetByCodePoints(from, 1)
+              : TextSearch.indexOf(text, separator, from);
       if (end < 0 || (separator.isEmpty() && end == text.length())) {
         break;
       }

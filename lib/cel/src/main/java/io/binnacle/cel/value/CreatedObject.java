@@ -1,5 +1,6 @@
 package io.binnacle.cel.value;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.Map;
 
 /// An object that an expression creates by the name of its type: a part of a patch, such as
@@ -10,7 +11,7 @@ public final class CreatedObject extends OpaqueValue {
 
   public CreatedObject(String type, Map<String, CelValue> fields) {
     this.type = type;
-    this.fields = Map.copyOf(fields);
+    this.fields = HashTables.copyOf(fields);
   }
 
   public Map<String, CelValue> fields() {

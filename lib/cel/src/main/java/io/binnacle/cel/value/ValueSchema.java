@@ -1,6 +1,7 @@
 package io.binnacle.cel.value;
 
 import io.binnacle.apimachinery.codec.GoValues;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -108,7 +109,7 @@ public final class ValueSchema {
         yield new ValueSchema(
             kind,
             nullable,
-            Map.copyOf(fields),
+            HashTables.copyOf(fields),
             Optional.empty(),
             List.of(),
             /* hasCelElements= */ false);

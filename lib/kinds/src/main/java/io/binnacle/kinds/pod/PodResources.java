@@ -1,11 +1,16 @@
 package io.binnacle.kinds.pod;
 
+import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,6 +39,12 @@ public final class PodResources {
   /// Whether a resize counts with the greater of the pod's totals, not of each container's amounts.
   private final boolean comparesTotals;
 
+  private final Lazy<Map<String, ObjectValue>> statuses;
+  private final Lazy<Map<String, ObjectValue>> initStatuses;
+
+  /// Whether the node rejected a resize for good.
+  private final Lazy<Boolean> isResizeInfeasible;
+
   private PodResources(ObjectValue pod, Purpose purpose) {
     this(pod, purpose, /* comparesTotals= */ false);
   }
@@ -42,6 +53,14 @@ public final class PodResources {
     this.pod = pod;
     this.purpose = purpose;
     this.comparesTotals = comparesTotals;
+    this.statuses = new Lazy<>(() -> statusesByName(pod, "containerStatuses"));
+    this.initStatuses = new Lazy<>(() -> statusesByName(pod, "initContainerStatuses"));
+    this.isResizeInfeasible =
+        new Lazy<>(
+            () ->
+                resizePending(pod)
+                    .filter(condition -> condition.hasTextAt("Infeasible", "reason"))
+                    .isPresent());
   }
 
   /// The resources in the pod's spec, without overhead and pod-level huge pages.
@@ -161,13 +180,16 @@ public final class PodResources {
     ResourceList declared = podLevel(field);
     Optional<ObjectValue> status =
         purpose == Purpose.NODE ? pod.object("status") : Optional.empty();
-    if (comparesTotals && !declared.isEmpty()) {
-      return total.withOverrides(onlyPodLevel(duringResize(declared, status, field)));
+    if (declared.isEmpty()) {
+      return total;
     }
-    for (String name : declared.names()) {
-      total = total.with(name, duringResize(declared, status, field).quantity(name));
-    }
-    return total;
+    ResourceList current = duringResize(declared, status, field);
+    return total.withOverrides(
+        comparesTotals
+            ? onlyPodLevel(current)
+            : ResourceList.of(
+                declared.names().stream()
+                    .collect(HashTables.toMap(name -> name, current::quantity))));
   }
 
   private ResourceList total(
@@ -181,7 +203,7 @@ public final class PodResources {
   /// resize is infeasible.
   private ResourceList greatestTotal(String field, ResourceList defaults) {
     ResourceList current = currentTotal(field, defaults);
-    return isResizeInfeasible()
+    return isResizeInfeasible.get()
         ? current
         : total(defaults, container -> ResourceList.at(container, "resources", field)).max(current);
   }
@@ -205,14 +227,13 @@ public final class PodResources {
   /// desired amounts unless they are infeasible.
   private ResourceList reported(ObjectValue container, String field, List<List<String>> paths) {
     String name = container.text("name").orElse("");
-    Optional<ObjectValue> status =
-        status("containerStatuses", name).or(() -> status("initContainerStatuses", name));
+    Optional<ObjectValue> status = status(statuses, name).or(() -> status(initStatuses, name));
     return paths.stream()
         .flatMap(path -> amounts(status, path).stream())
         .findFirst()
         .orElseGet(
             () ->
-                isResizeInfeasible()
+                isResizeInfeasible.get()
                     ? ResourceList.none()
                     : ResourceList.at(container, "resources", field));
   }
@@ -238,23 +259,31 @@ public final class PodResources {
 
   private static ResourceList aggregate(
       ObjectValue spec, Function<ObjectValue, ResourceList> resourcesOf) {
-    ResourceList sum = ResourceList.none();
+    // Mutable, since a copy for each container would cost the product of containers and resources.
+    Map<String, Quantity> sum = new HashMap<>();
     for (ObjectValue container : spec.objects("containers")) {
-      sum = sum.plus(resourcesOf.apply(container));
+      resourcesOf
+          .apply(container)
+          .byName()
+          .forEach((name, own) -> sum.merge(name, own, Quantity::plus));
     }
-    ResourceList sidecars = ResourceList.none();
-    ResourceList maxOfInit = ResourceList.none();
+    Map<String, Quantity> sidecars = new HashMap<>();
+    Map<String, Quantity> maxOfInit = new HashMap<>();
     for (ObjectValue container : spec.objects("initContainers")) {
-      ResourceList own = resourcesOf.apply(container);
-      if (isSidecar(container)) {
-        sum = sum.plus(own);
-        sidecars = sidecars.plus(own);
-        maxOfInit = maxOfInit.max(sidecars);
-      } else {
-        maxOfInit = maxOfInit.max(own.plus(sidecars));
+      ResourceList resources = resourcesOf.apply(container);
+      for (String name : resources.names()) {
+        Quantity own = resources.quantity(name);
+        Quantity running;
+        if (isSidecar(container)) {
+          sum.merge(name, own, Quantity::plus);
+          running = sidecars.merge(name, own, Quantity::plus);
+        } else {
+          running = Optional.ofNullable(sidecars.get(name)).map(own::plus).orElse(own);
+        }
+        maxOfInit.merge(name, running, ResourceList::greater);
       }
     }
-    return sum.max(maxOfInit);
+    return ResourceList.of(sum).max(ResourceList.of(maxOfInit));
   }
 
   private static boolean isSidecar(ObjectValue container) {
@@ -268,17 +297,21 @@ public final class PodResources {
     }
     // Of the init containers, only sidecars can be resized.
     String name = container.text("name").orElse("");
-    Optional<ObjectValue> status = status("containerStatuses", name);
+    Optional<ObjectValue> status = status(statuses, name);
     if (status.isEmpty() && isSidecar(container)) {
-      status = status("initContainerStatuses", name);
+      status = status(initStatuses, name);
     }
     return duringResize(desired, status, field);
   }
 
-  private Optional<ObjectValue> status(String list, String container) {
-    return pod.objects("status", list).stream()
-        .filter(status -> status.hasTextAt(container, "name"))
-        .findFirst();
+  private static Map<String, ObjectValue> statusesByName(ObjectValue pod, String list) {
+    return HashTables.firstBy(
+        pod.objects("status", list), status -> status.text("name").orElse(""));
+  }
+
+  private static Optional<ObjectValue> status(
+      Lazy<Map<String, ObjectValue>> byName, String container) {
+    return Optional.ofNullable(byName.get().get(container));
   }
 
   /// Returns the greater of the desired and the current quantity of each resource, or only the
@@ -295,14 +328,7 @@ public final class PodResources {
         field.equals(REQUESTS)
             ? actual.max(ResourceList.at(status.get(), "allocatedResources"))
             : actual;
-    return isResizeInfeasible() ? current : desired.max(current);
-  }
-
-  /// Whether the node rejected a resize for good.
-  private boolean isResizeInfeasible() {
-    return resizePending(pod)
-        .filter(condition -> condition.hasTextAt("Infeasible", "reason"))
-        .isPresent();
+    return isResizeInfeasible.get() ? current : desired.max(current);
   }
 
   private static Optional<ObjectValue> resizePending(ObjectValue pod) {

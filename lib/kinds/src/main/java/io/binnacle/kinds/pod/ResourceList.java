@@ -1,5 +1,6 @@
 package io.binnacle.kinds.pod;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -31,7 +32,7 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
   }
 
   public static ResourceList of(Map<String, Quantity> amounts) {
-    return new ResourceList(new TreeMap<>(amounts));
+    return amounts.isEmpty() ? NONE : new ResourceList(new TreeMap<>(amounts));
   }
 
   /// The resource list at `path` of an object, without invalid quantities.
@@ -90,7 +91,11 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
 
   /// The maximum of each resource.
   public ResourceList max(ResourceList other) {
-    return combine(other, (mine, theirs) -> theirs.compareTo(mine) > 0 ? theirs : mine);
+    return combine(other, ResourceList::greater);
+  }
+
+  static Quantity greater(Quantity first, Quantity second) {
+    return second.compareTo(first) > 0 ? second : first;
   }
 
   private ResourceList combine(ResourceList other, BinaryOperator<Quantity> combine) {
@@ -118,7 +123,8 @@ public record ResourceList(SortedMap<String, Quantity> byName) {
   }
 
   public ResourceList only(Collection<String> names) {
-    return filtered(entry -> names.contains(entry.getKey()));
+    Set<String> kept = names instanceof Set<String> set ? set : HashTables.setOf(names);
+    return filtered(entry -> kept.contains(entry.getKey()));
   }
 
   public ResourceList withoutZeros() {

@@ -1,5 +1,6 @@
 package io.binnacle.kinds.pod;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
 import java.math.BigDecimal;
@@ -7,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The resources that a container on a hollow node, or the node itself, pretends to use. The hollow
 /// kubelet and the Metrics API both report these values.
@@ -30,11 +32,11 @@ public record SimulatedUsage(BigDecimal cpu, BigDecimal memory) {
   public static Map<String, SimulatedUsage> ofContainers(ObjectValue pod) {
     Map<String, SimulatedUsage> usages = new LinkedHashMap<>();
     for (String type : List.of("container", "initContainer", "ephemeralContainer")) {
-      List<String> running =
+      Set<String> running =
           pod.objects("status", type + "Statuses").stream()
               .filter(status -> status.object("state", "running").isPresent())
               .flatMap(status -> status.text("name").stream())
-              .toList();
+              .collect(HashTables.toSet());
       for (ObjectValue spec : pod.objects("spec", type + "s")) {
         String name = spec.text("name").orElse("");
         if (running.contains(name)) {

@@ -1,5 +1,6 @@
 package io.binnacle.kinds.pod;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -148,5 +149,10 @@ public record Toleration(
       used.add(match.get());
     }
     return Optional.of(used);
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(key, operator, value, effect, seconds.toString());
   }
 }

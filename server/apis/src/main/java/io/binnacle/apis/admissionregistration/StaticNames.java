@@ -3,11 +3,11 @@ package io.binnacle.apis.admissionregistration;
 import static io.binnacle.apimachinery.features.FeatureGate.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.List;
 import java.util.Optional;
 
 /// Reserves a suffix of names for the webhook configurations, policies and bindings that a server
@@ -65,7 +65,7 @@ public final class StaticNames {
     };
   }
 
-  static void warn(ValidatedField object, List<String> warnings) {
+  static void warn(ValidatedField object, WarningList warnings) {
     if (name(object).endsWith(SUFFIX) && object.features().version().isAtLeast(1, 36)) {
       warnings.add("metadata.name: " + RESERVED);
     }

@@ -2,11 +2,11 @@ package io.binnacle.apis.admissionregistration;
 
 import static io.binnacle.apimachinery.features.FeatureGate.EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kinds.admission.ReviewResources;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /// The warnings about webhook configurations.
@@ -15,7 +15,7 @@ final class WebhookWarnings {
 
   private WebhookWarnings() {}
 
-  private static void warn(ValidatedField configuration, List<String> warnings) {
+  private static void warn(ValidatedField configuration, WarningList warnings) {
     StaticNames.warn(configuration, warnings);
     if (configuration.isEnabled(EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES)) {
       for (ValidatedField webhook : configuration.field("webhooks").items()) {
@@ -25,7 +25,7 @@ final class WebhookWarnings {
   }
 
   /// A rule with a wildcard is not meant for reviews in particular.
-  private static void warnOfReviews(ValidatedField rule, List<String> warnings) {
+  private static void warnOfReviews(ValidatedField rule, WarningList warnings) {
     Set<String> groups = new LinkedHashSet<>(rule.field("apiGroups").texts());
     Set<String> resources = new LinkedHashSet<>(rule.field("resources").texts());
     if (groups.contains("*") || resources.contains("*")) {

@@ -2,13 +2,16 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.GoUnicode;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,7 +45,8 @@ record CrdSpecRules(
             schemaOptionsFor(spec, preservesUnknownFields),
             new RuleCompilations(spec.features().version(), new StoredExpressions(old)),
             old.isEmpty());
-    checkVersions(spec, schemas);
+    Set<String> unchanged = versionsWithUnchangedSchema(spec);
+    checkVersions(spec, schemas, unchanged);
     ValidatedField names = spec.field("names");
     for (String name : List.of("plural", "singular", "kind", "listKind")) {
       names.field(name).requireNonEmpty();
@@ -53,7 +57,7 @@ record CrdSpecRules(
             || spec.field("versions").items().stream()
                 .anyMatch(version -> version.field("subresources", "status").isPresent());
     schemas.check(
-        spec.field("validation"), hasStatus, isSchemaUnchanged(spec, spec.field("version").text()));
+        spec.field("validation"), hasStatus, unchanged.contains(spec.field("version").text()));
     ColumnAndSubresourceRules.checkSubresources(spec.field("subresources"));
     spec.field("additionalPrinterColumns").items().forEach(ColumnAndSubresourceRules::checkColumn);
     ValidatedField oldSpec = spec.other(old).field("spec");
@@ -102,23 +106,30 @@ record CrdSpecRules(
         : schemaOptions;
   }
 
-  /// Whether the stored CRD has the same schema for a version.
-  private boolean isSchemaUnchanged(ValidatedField spec, String version) {
-    Optional<ObjectValue> before = schemaOf(spec.other(old).field("spec"), version);
-    return before.isPresent() && before.equals(schemaOf(spec, version));
+  /// Returns the versions for which the stored CRD has the same schema.
+  private Set<String> versionsWithUnchangedSchema(ValidatedField spec) {
+    Map<String, ObjectValue> before = schemasOf(spec.other(old).field("spec"));
+    return schemasOf(spec).entrySet().stream()
+        .filter(schema -> schema.getValue().equals(before.get(schema.getKey())))
+        .map(Map.Entry::getKey)
+        .collect(HashTables.toSet());
   }
 
-  /// The schema of a version; an empty schema when it has none, and nothing when there is no such
-  /// version.
-  private static Optional<ObjectValue> schemaOf(ValidatedField spec, String version) {
-    return spec.field("versions").items().stream()
-        .filter(v -> v.field("name").is(version))
-        .findFirst()
-        .map(v -> v.field("schema").isPresent() ? v.field("schema") : spec.field("validation"))
-        .map(ValidatedField::object);
+  /// The schema of each version; an empty schema when it has none.
+  private static Map<String, ObjectValue> schemasOf(ValidatedField spec) {
+    Map<String, ObjectValue> schemas = new HashMap<>();
+    for (ValidatedField version : spec.field("versions").items()) {
+      ValidatedField own = version.field("schema");
+      schemas.putIfAbsent(
+          version.field("name").text(),
+          (own.isPresent() ? own : spec.field("validation")).object());
+    }
+    return schemas;
   }
 
-  private void checkVersions(ValidatedField spec, SchemaRules schemas) {
+  private void checkVersions(ValidatedField spec, SchemaRules schemas, Set<String> unchanged) {
+    Map<String, ValidatedField> oldVersions =
+        spec.other(old).field("spec", "versions").itemsByName();
     ValidatedField versions = spec.field("versions");
     boolean sharedSubresources =
         versions.items().stream().noneMatch(v -> v.field("subresources").isPresent());
@@ -135,7 +146,7 @@ record CrdSpecRules(
       schemas.check(
           version.field("schema"),
           subresources.field("status").isPresent(),
-          isSchemaUnchanged(spec, version.field("name").text()));
+          unchanged.contains(version.field("name").text()));
       ColumnAndSubresourceRules.checkSubresources(version.field("subresources"));
       version
           .field("additionalPrinterColumns")
@@ -146,7 +157,7 @@ record CrdSpecRules(
           version.field("schema", "openAPIV3Schema").isPresent()
               ? version.field("schema")
               : version.field("absent"), // No version has such a field.
-          oldVersion(version.field("name").text()),
+          oldVersions.getOrDefault(version.field("name").text(), spec.other(ObjectValue.empty())),
           "may only be set when `version.schema.openAPIV3Schema` is not included");
     }
     if (!unique) {
@@ -169,13 +180,6 @@ record CrdSpecRules(
     if (!errors.isEmpty()) {
       name.reportInvalidString(String.join(",", errors));
     }
-  }
-
-  private ValidatedField oldVersion(String version) {
-    return ValidatedField.ignoringErrors(old).field("spec", "versions").items().stream()
-        .filter(v -> v.field("name").is(version))
-        .findFirst()
-        .orElseGet(() -> ValidatedField.ignoringErrors(ObjectValue.empty()));
   }
 
   private static void checkSelectableFields(

@@ -1,5 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.schema.StringFormats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
@@ -25,12 +26,12 @@ final class SchemaFormatWarnings implements KindWarnings {
       List.of("properties", "patternProperties", "definitions", "dependencies");
 
   @Override
-  public void onCreate(ValidatedField object, List<String> warnings) {
+  public void onCreate(ValidatedField object, WarningList warnings) {
     unknownFormats(object).forEach(format -> warnings.add(warning(format)));
   }
 
   @Override
-  public void onUpdate(ValidatedField object, ValidatedField old, List<String> warnings) {
+  public void onUpdate(ValidatedField object, ValidatedField old, WarningList warnings) {
     Set<String> oldFormats = unknownFormats(old);
     unknownFormats(object).stream()
         .filter(format -> !oldFormats.contains(format))

@@ -1,5 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.value.ObjectValue;
@@ -9,18 +10,18 @@ import java.util.List;
 /// warnings. Pure.
 record SetItemWarnings(KindWarnings others) implements KindWarnings {
   @Override
-  public void onCreate(ValidatedField object, List<String> warnings) {
+  public void onCreate(ValidatedField object, WarningList warnings) {
     others.onCreate(object, warnings);
     addWarnings(object.object(), ObjectValue.empty(), warnings);
   }
 
   @Override
-  public void onUpdate(ValidatedField object, ValidatedField old, List<String> warnings) {
+  public void onUpdate(ValidatedField object, ValidatedField old, WarningList warnings) {
     others.onUpdate(object, old, warnings);
     addWarnings(object.object(), old.object(), warnings);
   }
 
-  private static void addWarnings(ObjectValue crd, ObjectValue old, List<String> warnings) {
+  private static void addWarnings(ObjectValue crd, ObjectValue old, WarningList warnings) {
     for (String type : List.of("array", "object")) {
       if (hasSetOf(type, crd) && !hasSetOf(type, old)) {
         warnings.add(

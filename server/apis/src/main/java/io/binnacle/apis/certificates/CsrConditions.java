@@ -6,7 +6,10 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Sets the times of the conditions of CertificateSigningRequests, and keeps updates of `/status`
 /// from changing `Approved` and `Denied`. Pure.
@@ -20,31 +23,38 @@ public final class CsrConditions {
   /// Sets the missing times of conditions: the update time to `now`, the transition time to the
   /// stored one if the condition's status did not change, else also to `now`.
   public static ObjectValue withTimes(ObjectValue request, ObjectValue old, Instant now) {
+    Map<List<Optional<Value>>, Value> storedTimes = new HashMap<>();
+    for (ObjectValue before : conditions(old)) {
+      if (!lacks(before, TRANSITION_TIME)) {
+        storedTimes.putIfAbsent(typeAndStatus(before), before.get(TRANSITION_TIME).orElseThrow());
+      }
+    }
     List<Value> conditions = new ArrayList<>();
     for (Value value : request.items("status", "conditions")) {
       conditions.add(
-          value instanceof ObjectValue condition ? withMissingTimes(condition, old, now) : value);
+          value instanceof ObjectValue condition
+              ? withMissingTimes(condition, storedTimes, now)
+              : value);
     }
     return conditions.isEmpty() ? request : withConditions(request, conditions);
   }
 
-  private static ObjectValue withMissingTimes(ObjectValue condition, ObjectValue old, Instant now) {
+  private static ObjectValue withMissingTimes(
+      ObjectValue condition, Map<List<Optional<Value>>, Value> storedTimes, Instant now) {
     ObjectValue dated = condition;
     if (lacks(condition, UPDATE_TIME)) {
       dated = dated.with(UPDATE_TIME, Value.of(now.toString()));
     }
     if (lacks(condition, TRANSITION_TIME)) {
       Value transitionTime =
-          conditions(old).stream()
-              .filter(before -> before.get(TYPE).equals(condition.get(TYPE)))
-              .filter(before -> before.get("status").equals(condition.get("status")))
-              .filter(before -> !lacks(before, TRANSITION_TIME))
-              .findFirst()
-              .flatMap(before -> before.get(TRANSITION_TIME))
-              .orElse(Value.of(now.toString()));
+          storedTimes.getOrDefault(typeAndStatus(condition), Value.of(now.toString()));
       dated = dated.with(TRANSITION_TIME, transitionTime);
     }
     return dated;
+  }
+
+  private static List<Optional<Value>> typeAndStatus(ObjectValue condition) {
+    return List.of(condition.get(TYPE), condition.get("status"));
   }
 
   private static boolean lacks(ObjectValue condition, String member) {

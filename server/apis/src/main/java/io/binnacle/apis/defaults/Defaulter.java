@@ -4,6 +4,7 @@ import static io.binnacle.apis.defaults.MissingFields.isSet;
 import static io.binnacle.apis.defaults.MissingFields.isZero;
 
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.schema.Field;
 import io.binnacle.apimachinery.schema.ListSchema;
 import io.binnacle.apimachinery.schema.MapSchema;
@@ -127,7 +128,7 @@ public final class Defaulter {
     return new StructDefaults(
         constants.getOrDefault(schema.name(), List.of()),
         rules.getOrDefault(schema.name(), UnaryOperator.identity()),
-        Map.copyOf(nested));
+        HashTables.copyOf(nested));
   }
 
   /// Returns whether a struct, or any struct that it can contain, has defaults. Structs can contain

@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
@@ -68,7 +69,7 @@ public final class EndpointSliceKind {
 
   private static final class EndpointSliceWarnings implements KindWarnings {
     @Override
-    public void onCreate(ValidatedField slice, List<String> warnings) {
+    public void onCreate(ValidatedField slice, WarningList warnings) {
       if (slice.field("addressType").is("FQDN")) {
         // Upstream's message names `spec`, which an EndpointSlice does not have.
         warnings.add("spec.addressType: FQDN endpoints are deprecated");
@@ -77,11 +78,11 @@ public final class EndpointSliceKind {
     }
 
     @Override
-    public void onUpdate(ValidatedField slice, ValidatedField old, List<String> warnings) {
+    public void onUpdate(ValidatedField slice, ValidatedField old, WarningList warnings) {
       checkAddresses(slice, warnings);
     }
 
-    private static void checkAddresses(ValidatedField slice, List<String> warnings) {
+    private static void checkAddresses(ValidatedField slice, WarningList warnings) {
       ValidatedField manager = slice.field("metadata", "labels").entry(MANAGED_BY);
       if (manager.is("endpointslice-controller.k8s.io")
           || manager.is("endpointslicemirroring-controller.k8s.io")) {

@@ -108,7 +108,7 @@ final class EndpointSliceRules implements KindRules {
       ValidatedField addresses, ValidatedField address, String type, boolean allowLoopback) {
     switch (type) {
       case "IPv4" -> {
-        if (AddressRules.checkLegacyIp(address, List.of())) {
+        if (AddressRules.checkLegacyIp(address, Set.of())) {
           if (AddressRules.isIpv6(address.text())) {
             addresses.reportInvalid("must be an IPv4 address", address.goText());
           }

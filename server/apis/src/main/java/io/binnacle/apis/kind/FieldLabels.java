@@ -1,6 +1,7 @@
 package io.binnacle.apis.kind;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +24,7 @@ public record FieldLabels(Map<String, String> fields, UnaryOperator<String> erro
                       + " \"metadata.namespace\"");
 
   public FieldLabels {
-    fields = Map.copyOf(fields);
+    fields = HashTables.copyOf(fields);
   }
 
   /// Returns labels that each stand for the field of the same name.

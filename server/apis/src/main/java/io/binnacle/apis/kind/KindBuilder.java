@@ -12,6 +12,7 @@ import static io.binnacle.kernel.operation.Verb.WATCH;
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.OptionalApis;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.schema.StructSchema;
@@ -381,7 +382,7 @@ public final class KindBuilder {
             features.version(), namespaced, nameRule, qualifiedFinalizers, metadataChecks),
         rules,
         warnings,
-        withDefaults(Map.copyOf(resetFields), traits),
+        withDefaults(HashTables.copyOf(resetFields), traits),
         fieldLabels,
         printer.apply(features.version()),
         namespaced && OptionalApis.isDormant(features, address())

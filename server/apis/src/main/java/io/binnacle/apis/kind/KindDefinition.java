@@ -2,6 +2,8 @@ package io.binnacle.apis.kind;
 
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.WarningList;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.conversion.Conversion;
@@ -64,7 +66,7 @@ public record KindDefinition(
     Map<Route, Function<ApiDependencies, Operation>> operations) {
   public KindDefinition {
     defaults = List.copyOf(defaults);
-    operations = Map.copyOf(operations);
+    operations = HashTables.copyOf(operations);
   }
 
   public static KindBuilder namespaced(String apiVersion, String kind, String plural) {
@@ -153,16 +155,16 @@ public record KindDefinition(
 
   /// Returns the warnings for a client that creates an object.
   public List<String> createWarnings(ObjectValue object) {
-    List<String> found = new ArrayList<>();
+    WarningList found = new WarningList();
     warnings.onCreate(ValidatedField.ignoringErrors(object).in(features), found);
-    return found;
+    return found.texts();
   }
 
   /// Returns the warnings for a client that updates an object.
   ///
   /// @param subresource the subresource that is updated; empty for the object itself
   public List<String> updateWarnings(String subresource, ObjectValue object, ObjectValue old) {
-    List<String> found = new ArrayList<>();
+    WarningList found = new WarningList();
     ValidatedField updated = ValidatedField.ignoringErrors(object).in(features);
     switch (subresource) {
       case "", "scale" -> warnings.onUpdate(updated, updated.other(old), found);
@@ -171,6 +173,6 @@ public record KindDefinition(
         // The other subresources have no warnings.
       }
     }
-    return found;
+    return found.texts();
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.apis.kind;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.metadata.FinalizerRules;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
@@ -31,7 +32,7 @@ public record MetadataRules(
   }
 
   public MetadataRules {
-    updateChecks = Map.copyOf(updateChecks);
+    updateChecks = HashTables.copyOf(updateChecks);
   }
 
   /// Validates the metadata of a new object before its other fields, after its name has been

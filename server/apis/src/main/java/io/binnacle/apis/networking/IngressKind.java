@@ -5,6 +5,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
@@ -66,7 +67,7 @@ public final class IngressKind {
     private static final String CLASS = "kubernetes.io/ingress.class";
 
     @Override
-    public void onCreate(ValidatedField ingress, List<String> warnings) {
+    public void onCreate(ValidatedField ingress, WarningList warnings) {
       if (ingress.field("metadata", "annotations").entry(CLASS).isPresent()
           && !ingress.field("spec", "ingressClassName").isPresent()) {
         warnings.add(
@@ -77,7 +78,7 @@ public final class IngressKind {
     }
 
     @Override
-    public void onStatusUpdate(ValidatedField ingress, List<String> warnings) {
+    public void onStatusUpdate(ValidatedField ingress, WarningList warnings) {
       AddressWarnings.checkLoadBalancerStatus(ingress, warnings);
     }
   }

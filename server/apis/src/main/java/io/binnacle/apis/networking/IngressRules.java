@@ -14,6 +14,7 @@ import io.binnacle.apis.validation.PortRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -103,7 +104,7 @@ final class IngressRules implements KindRules {
 
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
-    List<String> known = LoadBalancerStatusRules.storedAddresses(old);
+    Set<String> known = LoadBalancerStatusRules.storedAddresses(old);
     for (ValidatedField entry : object.field("status", "loadBalancer", "ingress").items()) {
       if (!entry.field("ip").isEmpty()) {
         AddressRules.checkLegacyIp(entry.field("ip"), known);

@@ -5,6 +5,7 @@ import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -16,7 +17,6 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.List;
 
 /// The kind NetworkPolicy of `networking.k8s.io/v1`.
 public final class NetworkPolicyKind {
@@ -39,7 +39,7 @@ public final class NetworkPolicyKind {
             o -> row(o.name(), o.selector("spec", "podSelector"), o.age()));
   }
 
-  private static void checkNetworkPolicy(ValidatedField policy, List<String> warnings) {
+  private static void checkNetworkPolicy(ValidatedField policy, WarningList warnings) {
     for (ValidatedField rule : policy.field("spec", "ingress").items()) {
       rule.field("from").items().forEach(peer -> checkPeer(peer, warnings));
     }
@@ -48,7 +48,7 @@ public final class NetworkPolicyKind {
     }
   }
 
-  private static void checkPeer(ValidatedField peer, List<String> warnings) {
+  private static void checkPeer(ValidatedField peer, WarningList warnings) {
     ValidatedField block = peer.field("ipBlock");
     AddressWarnings.checkNetwork(block.field("cidr"), warnings);
     block

@@ -8,9 +8,10 @@ import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.PortRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Validates NetworkPolicies, as `ValidateNetworkPolicy` of Kubernetes does.
@@ -19,7 +20,7 @@ final class NetworkPolicyRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    checkSpec(object.field("spec"), List.of(), /* allowAnyLabelValue= */ false);
+    checkSpec(object.field("spec"), Set.of(), /* allowAnyLabelValue= */ false);
   }
 
   @Override
@@ -38,8 +39,8 @@ final class NetworkPolicyRules implements KindRules {
     ipBlocks(object.field("spec")).forEach(block -> block.field("cidr").requireNonEmpty());
   }
 
-  private static List<String> cidrs(ValidatedField spec) {
-    List<String> cidrs = new ArrayList<>();
+  private static Set<String> cidrs(ValidatedField spec) {
+    Set<String> cidrs = new HashSet<>();
     for (ValidatedField block : ipBlocks(spec)) {
       cidrs.add(block.field("cidr").text());
       cidrs.addAll(block.field("except").texts());
@@ -58,7 +59,7 @@ final class NetworkPolicyRules implements KindRules {
   }
 
   private static void checkSpec(
-      ValidatedField spec, List<String> storedCidrs, boolean allowAnyLabelValue) {
+      ValidatedField spec, Set<String> storedCidrs, boolean allowAnyLabelValue) {
     SelectorRules.check(spec.field("podSelector"), allowAnyLabelValue);
     for (ValidatedField rule : spec.field("ingress").items()) {
       rule.field("ports").items().forEach(NetworkPolicyRules::checkPort);
@@ -102,7 +103,7 @@ final class NetworkPolicyRules implements KindRules {
   }
 
   private static void checkPeer(
-      ValidatedField peer, List<String> storedCidrs, boolean allowAnyLabelValue) {
+      ValidatedField peer, Set<String> storedCidrs, boolean allowAnyLabelValue) {
     int kinds = 0;
     for (String member : List.of("podSelector", "namespaceSelector")) {
       ValidatedField selector = peer.field(member);
@@ -123,7 +124,7 @@ final class NetworkPolicyRules implements KindRules {
     }
   }
 
-  private static void checkIpBlock(ValidatedField block, List<String> storedCidrs) {
+  private static void checkIpBlock(ValidatedField block, Set<String> storedCidrs) {
     ValidatedField network = block.field("cidr");
     if (!network.requireNonEmpty()) {
       return;

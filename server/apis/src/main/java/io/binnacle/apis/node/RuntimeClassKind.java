@@ -4,13 +4,13 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
-import java.util.List;
 
 /// The kind RuntimeClass of `node.k8s.io/v1`.
 public final class RuntimeClassKind {
@@ -26,7 +26,7 @@ public final class RuntimeClassKind {
         .table(RuntimeClassKind.class, o -> row(o.name(), o.text("handler"), o.age()));
   }
 
-  private static void checkRuntimeClass(ValidatedField object, List<String> warnings) {
+  private static void checkRuntimeClass(ValidatedField object, WarningList warnings) {
     ValidatedField selector = object.field("scheduling", "nodeSelector");
     for (String label : selector.keys()) {
       NodeLabelWarnings.deprecation(label)

@@ -20,7 +20,12 @@ public final class AddressCells {
   }
 
   public static String firstFew(List<String> all) {
-    String shown = all.stream().limit(MAX_SHOWN).collect(Collectors.joining(","));
-    return all.size() > MAX_SHOWN ? shown + " + " + (all.size() - MAX_SHOWN) + " more..." : shown;
+    return firstFew(all, all.size());
+  }
+
+  /// @param first at least the addresses that are shown
+  public static String firstFew(List<String> first, long total) {
+    String shown = first.stream().limit(MAX_SHOWN).collect(Collectors.joining(","));
+    return total > MAX_SHOWN ? shown + " + " + (total - MAX_SHOWN) + " more..." : shown;
   }
 }

@@ -48,7 +48,7 @@ record ResourceClaimStrategy(
   @Override
   public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
     ObjectValue claim = Strategy.super.prepareForStatus(object, old, context);
-    Set<List<String>> freed = new HashSet<>();
+    Set<List<Value>> freed = new HashSet<>();
     allocationResults(old).forEach(result -> freed.add(deviceId(result)));
     allocationResults(claim).forEach(result -> freed.remove(deviceId(result)));
     List<Value> kept =
@@ -61,9 +61,10 @@ record ResourceClaimStrategy(
   }
 
   /// What identifies a device, in a result of the allocation and in `status.devices`.
-  static List<String> deviceId(Value device) {
+  static List<Value> deviceId(Value device) {
     return Stream.of("driver", "pool", "device", "shareID")
         .map(field -> device instanceof ObjectValue fields ? fields.text(field).orElse("") : "")
+        .<Value>map(Value::of)
         .toList();
   }
 

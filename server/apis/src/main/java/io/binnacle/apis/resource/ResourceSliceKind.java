@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -99,7 +100,7 @@ public final class ResourceSliceKind {
         o.age());
   }
 
-  private static void checkResourceSlice(ValidatedField slice, List<String> warnings) {
+  private static void checkResourceSlice(ValidatedField slice, WarningList warnings) {
     ValidatedField driver = slice.field("spec", "driver");
     if (slice.features().version().isAtLeast(1, 35)
         && !driver.text().equals(driver.text().toLowerCase(Locale.ROOT))) {
@@ -116,13 +117,13 @@ public final class ResourceSliceKind {
     if (mappings.isEmpty()) {
       return device;
     }
-    ObjectValue result = mappings.get();
+    ObjectValue.Builder result = ObjectValue.builder().putAll(mappings.get());
     for (String name : mappings.get().names()) {
-      if (result.get(name).orElse(NullValue.NULL) instanceof ObjectValue mapping
+      if (mappings.get().get(name).orElse(NullValue.NULL) instanceof ObjectValue mapping
           && !mapping.has("allocationMultiplier")) {
-        result = result.with(name, mapping.with("allocationMultiplier", Value.of("1")));
+        result.put(name, mapping.with("allocationMultiplier", Value.of("1")));
       }
     }
-    return device.with("nodeAllocatableResourceMappings", result);
+    return device.with("nodeAllocatableResourceMappings", result.build());
   }
 }

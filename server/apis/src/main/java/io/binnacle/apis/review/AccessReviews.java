@@ -1,7 +1,7 @@
 package io.binnacle.apis.review;
 
-import java.util.stream.Stream;
 import io.binnacle.apimachinery.error.AggregateError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.schema.Times;
 import io.binnacle.apimachinery.selector.SelectorReader;
 import io.binnacle.apimachinery.value.TextLists;
@@ -24,8 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Answers the reviews of `authentication.k8s.io` and `authorization.k8s.io`: who a user is, and
 /// what the user may do. The reviews must have passed [AccessReviewValidation]. Thread-safe.
@@ -141,7 +141,7 @@ public final class AccessReviews {
                 List.of(),
                 Map.of(),
                 InetAddress.getLoopbackAddress(),
-                Set.copyOf(audiences)),
+                HashTables.setOf(audiences)),
             context,
             rejections::add);
     ObjectValue.Builder status = ObjectValue.builder();

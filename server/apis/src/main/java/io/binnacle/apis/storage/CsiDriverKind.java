@@ -5,6 +5,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.UNSET;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -81,7 +82,7 @@ public final class CsiDriverKind {
 
   private static final class CsiDriverWarnings implements KindWarnings {
     @Override
-    public void onCreate(ValidatedField driver, List<String> warnings) {
+    public void onCreate(ValidatedField driver, WarningList warnings) {
       if (driver.isEnabled(FeatureGate.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS)
           && !driver.field("spec", "tokenRequests").isEmpty()
           && !driver.field("spec", "serviceAccountTokenInSecrets").isPresent()) {
@@ -92,7 +93,7 @@ public final class CsiDriverKind {
     }
 
     @Override
-    public void onUpdate(ValidatedField driver, ValidatedField old, List<String> warnings) {
+    public void onUpdate(ValidatedField driver, ValidatedField old, WarningList warnings) {
       String[] requests = {"spec", "tokenRequests"};
       if (!driver.field(requests).value().equals(old.field(requests).value())) {
         onCreate(driver, warnings);

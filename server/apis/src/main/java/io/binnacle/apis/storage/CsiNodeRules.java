@@ -10,7 +10,10 @@ import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Validates CSINodes, as `ValidateCSINode` of Kubernetes does.
 final class CsiNodeRules implements KindRules {
@@ -26,11 +29,13 @@ final class CsiNodeRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     ValidatedField drivers = object.field("spec", "drivers");
+    Map<String, List<ValidatedField>> byName =
+        drivers.items().stream()
+            .collect(Collectors.groupingBy(driver -> driver.field("name").text()));
     for (ValidatedField before : object.other(old).field("spec", "drivers").items()) {
-      for (ValidatedField driver : drivers.items()) {
+      for (ValidatedField driver : byName.getOrDefault(before.field("name").text(), List.of())) {
         ObjectValue immutable = immutablePart(driver);
-        if (driver.field("name").is(before.field("name").text())
-            && !immutable.equals(immutablePart(before))) {
+        if (!immutable.equals(immutablePart(before))) {
           drivers.reportInvalid("field is immutable", JsonWriter.text(goStruct(immutable)));
         }
       }

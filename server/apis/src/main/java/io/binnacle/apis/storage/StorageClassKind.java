@@ -4,6 +4,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -11,7 +12,6 @@ import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.KubernetesFeatures;
-import java.util.List;
 
 /// The kind StorageClass of `storage.k8s.io/v1`.
 public final class StorageClassKind {
@@ -30,7 +30,7 @@ public final class StorageClassKind {
         .table(StorageClassKind.class, new StorageClassCells(features.version().isAtLeast(1, 37)));
   }
 
-  private static void checkStorageClass(ValidatedField object, List<String> warnings) {
+  private static void checkStorageClass(ValidatedField object, WarningList warnings) {
     for (ValidatedField topology : object.field("allowedTopologies").items()) {
       for (ValidatedField expression : topology.field("matchLabelExpressions").items()) {
         ValidatedField key = expression.field("key");

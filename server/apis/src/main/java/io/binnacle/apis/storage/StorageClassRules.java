@@ -6,10 +6,11 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -100,21 +101,20 @@ final class StorageClassRules implements KindRules {
   private static void checkTopologies(ValidatedField topologies) {
     // Upstream begins with one empty term for each topology, so that it reports every empty term as
     // a duplicate. It never prints the term.
-    List<Map<String, Set<String>>> seen =
-        new ArrayList<>(Collections.nCopies(topologies.size(), Map.of()));
+    Map<ObjectValue, Integer> counts =
+        new HashMap<>(Map.of(ObjectValue.empty(), topologies.size()));
     for (ValidatedField term : topologies.items()) {
       ValidatedField expressions = term.field("matchLabelExpressions");
-      Map<String, Set<String>> values = checkTerm(expressions);
-      for (int i = Collections.frequency(seen, values); i > 0; i--) {
+      int count = counts.merge(checkTerm(expressions), 1, Integer::sum);
+      for (int i = 1; i < count && expressions.hasRoomForErrors(); i++) {
         expressions.report(FieldError.duplicate(expressions.path(), "\"\""));
       }
-      seen.add(values);
     }
   }
 
   /// Validates the expressions of a topology term and returns their values by key.
-  private static Map<String, Set<String>> checkTerm(ValidatedField expressions) {
-    Map<String, Set<String>> found = new TreeMap<>();
+  private static ObjectValue checkTerm(ValidatedField expressions) {
+    Map<String, Value> found = new TreeMap<>();
     for (ValidatedField expression : expressions.items()) {
       Set<String> values = new TreeSet<>();
       expression.field("values").requireNonEmpty();
@@ -125,10 +125,11 @@ final class StorageClassRules implements KindRules {
       }
       ValidatedField key = expression.field("key");
       SelectorRules.checkKey(key);
-      if (found.put(key.text(), values) != null) {
+      if (found.put(key.text(), new ListValue(values.stream().<Value>map(Value::of).toList()))
+          != null) {
         key.reportDuplicate();
       }
     }
-    return found;
+    return ObjectValue.of(found);
   }
 }

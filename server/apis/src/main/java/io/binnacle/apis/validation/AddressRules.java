@@ -5,9 +5,9 @@ import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Validates IP addresses and CIDRs, as `util/validation/ip.go` of apimachinery does. Fields that
 /// are older than the strict rules accept ambiguous notations while `StrictIPCIDRValidation` is
@@ -20,7 +20,7 @@ public final class AddressRules {
   ///
   /// @param stored the addresses of the stored object, which are accepted in any notation
   /// @return whether it is valid
-  public static boolean checkLegacyIp(ValidatedField field, Collection<String> stored) {
+  public static boolean checkLegacyIp(ValidatedField field, Set<String> stored) {
     return stored.contains(field.text())
         || (!isStrict(field) && IpAddress.parse(field.text()).isPresent())
         || parseIp(field).isPresent();
@@ -121,7 +121,7 @@ public final class AddressRules {
   ///
   /// @param text the CIDR: the text of the field, or a part of it
   /// @param stored the CIDRs of the stored object, which are accepted in any notation
-  public static void checkLegacyCidr(ValidatedField field, String text, Collection<String> stored) {
+  public static void checkLegacyCidr(ValidatedField field, String text, Set<String> stored) {
     if (!stored.contains(text) && (isStrict(field) || Cidr.parse(text).isEmpty())) {
       checkCidr(field, text);
     }

@@ -1,6 +1,7 @@
 package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.DeepEquality;
@@ -155,6 +156,11 @@ public final class DeclarativeValidation {
 
     Problem ofAnyRule() {
       return new Problem(type, path, "");
+    }
+
+    @Override
+    public int hashCode() {
+      return SeededHash.of(type, path, rule);
     }
   }
 }

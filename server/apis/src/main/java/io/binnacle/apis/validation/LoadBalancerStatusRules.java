@@ -1,11 +1,13 @@
 package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Set;
 
 /// Validates the load balancer status of a Service, as `ValidateLoadBalancerStatus` of Kubernetes
 /// 1.36 does.
@@ -18,7 +20,7 @@ public final class LoadBalancerStatusRules {
       entries.reportForbidden("may only be used when `spec.type` is 'LoadBalancer'");
       return;
     }
-    List<String> stored = storedAddresses(old);
+    Set<String> stored = storedAddresses(old);
     for (ValidatedField entry : entries.items()) {
       ValidatedField address = entry.field("ip");
       if (!address.isEmpty()) {
@@ -30,11 +32,11 @@ public final class LoadBalancerStatusRules {
   }
 
   /// Returns the load balancer addresses in a stored status.
-  public static List<String> storedAddresses(ObjectValue old) {
+  public static Set<String> storedAddresses(ObjectValue old) {
     return old.items("status", "loadBalancer", "ingress").stream()
         .map((Value entry) -> entry instanceof ObjectValue o ? o.text("ip").orElse("") : "")
         .filter(address -> !address.isEmpty())
-        .toList();
+        .collect(HashTables.toSet());
   }
 
   private static void checkMode(ValidatedField mode, ValidatedField address) {

@@ -1,7 +1,6 @@
 package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.List;
 
 /// Validates paths in volumes and mounts.
 public final class PathRules {
@@ -15,7 +14,10 @@ public final class PathRules {
   }
 
   public static boolean hasBacksteps(String path) {
-    return List.of(path.split("/", -1)).contains("..");
+    return path.equals("..")
+        || path.startsWith("../")
+        || path.endsWith("/..")
+        || path.contains("/../");
   }
 
   /// Checks that a path is relative and has no `..` (`validateLocalDescendingPath`).

@@ -2,15 +2,15 @@ package io.binnacle.apis.warning;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.List;
 import java.util.Optional;
 
 /// Warns of IP addresses and CIDRs in notations that some programs parse differently. Pure.
 public final class AddressWarnings {
   private AddressWarnings() {}
 
-  public static void checkAddress(ValidatedField address, List<String> warnings) {
+  public static void checkAddress(ValidatedField address, WarningList warnings) {
     String path = address.path();
     String text = address.text();
     Optional<IpAddress> parsed = IpAddress.parse(text);
@@ -31,7 +31,7 @@ public final class AddressWarnings {
     }
   }
 
-  public static void checkNetwork(ValidatedField network, List<String> warnings) {
+  public static void checkNetwork(ValidatedField network, WarningList warnings) {
     String text = network.text();
     Optional<Cidr> parsed = Cidr.parse(text);
     if (parsed.isEmpty()) {
@@ -81,7 +81,7 @@ public final class AddressWarnings {
 
   /// Checks the addresses in `status.loadBalancer` of Services and Ingresses. As in upstream, the
   /// reported path lacks `.ip`.
-  public static void checkLoadBalancerStatus(ValidatedField object, List<String> warnings) {
+  public static void checkLoadBalancerStatus(ValidatedField object, WarningList warnings) {
     for (ValidatedField ingress : object.field("status", "loadBalancer", "ingress").items()) {
       checkAddress(ingress.field("ip").withPath(ingress.path()), warnings);
     }

@@ -1,7 +1,7 @@
 package io.binnacle.apis.warning;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.List;
 
 /// Creates the warnings about deprecated annotations. Pure.
 public final class AnnotationWarnings {
@@ -10,7 +10,7 @@ public final class AnnotationWarnings {
   private AnnotationWarnings() {}
 
   public static void checkDeprecatedAnnotation(
-      ValidatedField annotations, String key, String why, List<String> warnings) {
+      ValidatedField annotations, String key, String why, WarningList warnings) {
     if (annotations.entry(key).isPresent()) {
       warnings.add(annotations.entry(key).path() + ": " + why);
     }

@@ -1,9 +1,9 @@
 package io.binnacle.apis.warning;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.model.Quantity;
-import java.util.List;
 
 /// Warns of quantities with fractions of a byte. Pure.
 public final class FractionalByteWarnings {
@@ -13,7 +13,7 @@ public final class FractionalByteWarnings {
   ///
   /// @param amounts a resource list, such as the `requests` of a container
   /// @param resource the name of the resource, such as `memory`
-  public static void check(ValidatedField amounts, String resource, List<String> warnings) {
+  public static void check(ValidatedField amounts, String resource, WarningList warnings) {
     ValidatedField amount = amounts.entry(resource);
     Quantity.parse(amount.text())
         .filter(_ -> ResourceRules.isFractional(amount.text()))
@@ -27,7 +27,7 @@ public final class FractionalByteWarnings {
   }
 
   /// Checks the specification of a PersistentVolumeClaim.
-  public static void checkClaim(ValidatedField spec, List<String> warnings) {
+  public static void checkClaim(ValidatedField spec, WarningList warnings) {
     check(spec.field("resources", "requests"), "storage", warnings);
     check(spec.field("resources", "limits"), "storage", warnings);
   }

@@ -1,7 +1,7 @@
 package io.binnacle.apis.warning;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.List;
 
 /// Creates the warnings about objects of one kind. Pure.
 @FunctionalInterface
@@ -12,23 +12,23 @@ public interface KindWarnings {
   static KindWarnings onCreateAndUpdate(KindWarnings creation) {
     return new KindWarnings() {
       @Override
-      public void onCreate(ValidatedField object, List<String> warnings) {
+      public void onCreate(ValidatedField object, WarningList warnings) {
         creation.onCreate(object, warnings);
       }
 
       @Override
-      public void onUpdate(ValidatedField object, ValidatedField old, List<String> warnings) {
+      public void onUpdate(ValidatedField object, ValidatedField old, WarningList warnings) {
         creation.onCreate(object, warnings);
       }
     };
   }
 
   /// Adds the warnings about a new object.
-  void onCreate(ValidatedField object, List<String> warnings);
+  void onCreate(ValidatedField object, WarningList warnings);
 
   /// Adds the warnings about a changed object; most kinds have none.
-  default void onUpdate(ValidatedField object, ValidatedField old, List<String> warnings) {}
+  default void onUpdate(ValidatedField object, ValidatedField old, WarningList warnings) {}
 
   /// Adds the warnings about a changed status.
-  default void onStatusUpdate(ValidatedField object, List<String> warnings) {}
+  default void onStatusUpdate(ValidatedField object, WarningList warnings) {}
 }

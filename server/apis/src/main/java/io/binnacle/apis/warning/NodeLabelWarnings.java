@@ -1,8 +1,8 @@
 package io.binnacle.apis.warning;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,12 +34,12 @@ public final class NodeLabelWarnings {
   }
 
   /// Checks the keys in the expressions of a node affinity term.
-  public static void checkKeys(ValidatedField term, List<String> warnings) {
+  public static void checkKeys(ValidatedField term, WarningList warnings) {
     term.field("matchExpressions").items().forEach(expression -> checkKey(expression, warnings));
   }
 
   /// Checks the keys and the label values in the expressions of a node affinity term.
-  public static void checkKeysAndValues(ValidatedField term, List<String> warnings) {
+  public static void checkKeysAndValues(ValidatedField term, WarningList warnings) {
     for (ValidatedField expression : term.field("matchExpressions").items()) {
       checkKey(expression, warnings);
       for (ValidatedField value : expression.field("values").items()) {
@@ -50,14 +50,14 @@ public final class NodeLabelWarnings {
     }
   }
 
-  private static void checkKey(ValidatedField expression, List<String> warnings) {
+  private static void checkKey(ValidatedField expression, WarningList warnings) {
     ValidatedField key = expression.field("key");
     deprecation(key.text())
         .ifPresent(why -> warnings.add(key.path() + ": " + key.text() + " is " + why));
   }
 
   /// Checks a label selector for nodes.
-  public static void checkSelector(ValidatedField selector, List<String> warnings) {
+  public static void checkSelector(ValidatedField selector, WarningList warnings) {
     checkKeys(selector, warnings);
     ValidatedField labels = selector.field("matchLabels");
     for (String label : labels.keys()) {

@@ -3,12 +3,15 @@ package io.binnacle.apis.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.metadata.FinalizerRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -49,5 +52,21 @@ class FieldErrorListTest {
     IntStream.range(0, 10_000).forEach(i -> checked.reportInvalid("wrong " + i));
     assertThat(errors).hasSize(10_000);
     assertThat(errors.getLast().toString()).isEqualTo("a: Invalid value: \"b\": wrong 9999");
+  }
+
+  @Test
+  void errorsThatRepeatALongFieldManagerAreLimited() {
+    assertThat(QueryParameters.fieldManagerErrors("\t".repeat(10_000))).hasSizeBetween(100, 200);
+  }
+
+  @Test
+  void errorsInMetadataAreLimited() {
+    ObjectValue object =
+        ObjectValue.empty()
+            .withAt(
+                new ListValue(Collections.nCopies(100_000, Value.of("a"))),
+                "metadata",
+                "finalizers");
+    assertThat(FinalizerRules.check(object).getLast().body()).startsWith("too many errors");
   }
 }

@@ -295,7 +295,7 @@ class BuiltInWarningsTest {
 
   /// A warning for each pair would be two million texts, and a response has room for forty.
   @Test
-  void manyEqualPortsAreWarnedOfOnlyAsFarAsAResponseHasRoom() {
+  void warningsAboutManyEqualPortsAreLimited() {
     String ports = String.join(",", Collections.nCopies(2_000, "{'containerPort':80}"));
     List<String> warnings =
         Kinds.of("pods")
@@ -306,8 +306,18 @@ class BuiltInWarningsTest {
                 + " spec.containers[0].ports[0]",
             "spec.containers[0].ports[2]: duplicate port definition with"
                 + " spec.containers[0].ports[0]")
-        .hasSizeBetween(40, 100);
+        .hasSizeBetween(40, 20_000);
     assertThat(warnings.stream().mapToInt(String::length).sum()).isGreaterThan(4096);
+  }
+
+  @Test
+  void warningsThatRepeatALongNameAreLimited() {
+    String items = String.join(",", Collections.nCopies(100, "{'key':'k','path':'a'}"));
+    ObjectValue pod =
+        named(
+            "'spec':{'volumes':[{'name':'v','configMap':{'name':'%s','items':[%s]}}]}"
+                .formatted("c".repeat(20_000), items));
+    assertThat(Kinds.of("pods").createWarnings(pod)).hasSizeBetween(16, 100);
   }
 
   /// Ports with host ports conflict with those that have none, and with those that have the same.

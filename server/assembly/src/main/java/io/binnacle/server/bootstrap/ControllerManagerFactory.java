@@ -1,6 +1,7 @@
 package io.binnacle.server.bootstrap;
 
 import io.binnacle.apimachinery.features.OptionalApis;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.controllermanager.ControllerDependencies;
@@ -192,6 +193,6 @@ final class ControllerManagerFactory {
         definition.namespaced(),
         DormantResources.isDormant(catalog, definition.address())
             ? OptionalApis.DORMANT_VERBS
-            : Set.copyOf(served.discoveryVerbs()));
+            : HashTables.setOf(served.discoveryVerbs()));
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.server.health;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
@@ -72,7 +73,7 @@ public final class HealthReporter {
   }
 
   private Response report(HealthEndpoint endpoint, List<HealthCheck> checks, Query query) {
-    Set<String> excluded = Set.copyOf(query.all("exclude"));
+    Set<String> excluded = HashTables.setOf(query.all("exclude"));
     Set<String> unknown = new TreeSet<>(excluded);
     StringBuilder lines = new StringBuilder();
     boolean failed = false;

@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.customresources.ServedCrds;
 import io.binnacle.dashboard.DashboardStore;
@@ -24,7 +25,7 @@ public record OpenStore(
     RequestComponents requests) {
 
   public OpenStore {
-    defaults = Set.copyOf(defaults);
+    defaults = HashTables.setOf(defaults);
   }
 
   public boolean follows(ClusterDefault clusterDefault) {

@@ -1,5 +1,6 @@
 package io.binnacle.clients.webhook;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
@@ -39,7 +40,7 @@ public final class WebhookUsers {
     }
     Optional<KubeconfigEntry> context = file.findCurrentContext();
     return new WebhookUsers(
-        Map.copyOf(users), context.isPresent() ? context.get().text("user").orElse("") : "");
+        HashTables.copyOf(users), context.isPresent() ? context.get().text("user").orElse("") : "");
   }
 
   /// Returns the credentials for a webhook by the rules of kube-apiserver. Takes the first of these

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public record ClockOffsets(Map<String, Bounds> byServer) {
   public static final ClockOffsets NONE = new ClockOffsets(Map.of());
 
   public ClockOffsets {
-    byServer = Map.copyOf(byServer);
+    byServer = HashTables.copyOf(byServer);
   }
 
   /// The least and the most by which a clock is ahead, in milliseconds.

@@ -1,11 +1,11 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,7 @@ final class FindingLog {
               Check.API_SERVICE,
               Check.INSECURE_SETTING)
           .map(Check::id)
-          .collect(Collectors.toUnmodifiableSet());
+          .collect(HashTables.toSet());
 
   private final Map<Finding.Identity, Finding> open = new HashMap<>();
 

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Map;
@@ -26,8 +27,8 @@ public record SharedSettings(
   public static final SharedSettings UNKNOWN = new SharedSettings(Map.of(), "", Map.of());
 
   public SharedSettings {
-    values = Map.copyOf(values);
-    digests = Map.copyOf(digests);
+    values = HashTables.copyOf(values);
+    digests = HashTables.copyOf(digests);
   }
 
   SharedSettings withoutKubernetes() {
@@ -55,7 +56,7 @@ public record SharedSettings(
     ObjectValue digests = json.object("digests").orElse(ObjectValue.empty());
     return new SharedSettings(
         values.names().stream()
-            .collect(Collectors.toMap(name -> name, name -> Set.copyOf(values.texts(name)))),
+            .collect(Collectors.toMap(name -> name, name -> HashTables.setOf(values.texts(name)))),
         json.text("digestKey").orElse(""),
         digests.names().stream()
             .collect(Collectors.toMap(name -> name, name -> digests.text(name).orElse(""))));

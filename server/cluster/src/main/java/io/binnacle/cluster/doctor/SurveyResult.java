@@ -1,5 +1,6 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Set;
@@ -13,7 +14,7 @@ record SurveyResult(long request, ClockOffsets clocks, Set<String> silent) {
   static final SurveyResult NONE = new SurveyResult(0, ClockOffsets.NONE, Set.of());
 
   SurveyResult {
-    silent = Set.copyOf(silent);
+    silent = HashTables.setOf(silent);
   }
 
   ObjectValue toJson() {
@@ -28,6 +29,6 @@ record SurveyResult(long request, ClockOffsets clocks, Set<String> silent) {
     return new SurveyResult(
         json.integer("request").orElse(0L),
         ClockOffsets.of(json.object("clocks").orElse(ObjectValue.empty())),
-        Set.copyOf(json.texts("silent")));
+        HashTables.setOf(json.texts("silent")));
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.rotation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A key that each server computes from `ca.key` when it first needs it, and that must be the same
@@ -35,7 +35,7 @@ public enum DerivedKey {
   static Set<DerivedKey> presentIn(Path directory) {
     return Stream.of(values())
         .filter(key -> Files.exists(directory.resolve(key.file)))
-        .collect(Collectors.toUnmodifiableSet());
+        .collect(HashTables.toSet());
   }
 
   void createIfMissing(Path directory) throws SpiException {
@@ -64,7 +64,7 @@ public enum DerivedKey {
   static Set<DerivedKey> fromJson(List<Value> files) {
     return Stream.of(values())
         .filter(key -> files.contains(Value.of(key.file)))
-        .collect(Collectors.toUnmodifiableSet());
+        .collect(HashTables.toSet());
   }
 
   static ListValue toJson(Set<DerivedKey> keys) {

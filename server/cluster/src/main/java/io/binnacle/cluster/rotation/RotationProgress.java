@@ -1,5 +1,6 @@
 package io.binnacle.cluster.rotation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ListValue;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// A rotation, and how far the servers are with its current phase.
 record RotationProgress(RotationRecord record, List<ServerProgress> servers) {
@@ -83,7 +83,7 @@ record RotationProgress(RotationRecord record, List<ServerProgress> servers) {
     return servers.stream()
         .flatMap(server -> server.report().stream())
         .flatMap(report -> report.derivedKeys().stream())
-        .collect(Collectors.toUnmodifiableSet());
+        .collect(HashTables.toSet());
   }
 
   /// Returns the subjects of the old CA's certificates that were shown since a time.

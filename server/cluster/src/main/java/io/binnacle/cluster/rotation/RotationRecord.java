@@ -1,5 +1,6 @@
 package io.binnacle.cluster.rotation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.CaRotation;
@@ -28,7 +29,7 @@ record RotationRecord(
     Optional<String> sealed,
     Set<DerivedKey> derivedKeys) {
   RotationRecord {
-    derivedKeys = Set.copyOf(derivedKeys);
+    derivedKeys = HashTables.setOf(derivedKeys);
   }
 
   static RotationRecord of(CaRotation rotation, PkiRotation pki, Instant now) throws SpiException {

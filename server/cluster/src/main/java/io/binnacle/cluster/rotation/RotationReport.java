@@ -1,5 +1,6 @@
 package io.binnacle.cluster.rotation;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.RotationPhase;
 import java.time.Instant;
@@ -28,8 +29,8 @@ record RotationReport(
   private static final int MAX_CLIENTS = 20;
 
   RotationReport {
-    derivedKeys = Set.copyOf(derivedKeys);
-    oldClients = Map.copyOf(oldClients);
+    derivedKeys = HashTables.setOf(derivedKeys);
+    oldClients = HashTables.copyOf(oldClients);
   }
 
   static RotationReport entered(RotationRecord record, Set<DerivedKey> derivedKeys) {

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.release.ClusterVersion;
 import io.binnacle.cluster.release.ServerVersions;
@@ -25,7 +26,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -125,7 +125,7 @@ public record VersionChangeHandler(
         new VersionStep(
             current.release(),
             target,
-            Set.copyOf(query.all(IGNORE_SERVER)),
+            HashTables.setOf(query.all(IGNORE_SERVER)),
             query.all(IGNORE_KUBELET_SKEW).equals(List.of("true")));
     List<PreflightSurvey.Answer> answers = survey.ask(target);
     List<PreflightFinding> concerns = new ArrayList<>(ServerPreflightChecks.of(step, answers));

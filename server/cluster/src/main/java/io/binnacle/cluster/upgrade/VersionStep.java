@@ -1,6 +1,7 @@
 package io.binnacle.cluster.upgrade;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.hash.HashTables;
 import java.util.Set;
 
 /// A requested change of the Kubernetes version by one minor release.
@@ -13,7 +14,7 @@ record VersionStep(
     Set<String> ignoredServers,
     boolean ignoresKubeletSkew) {
   VersionStep {
-    ignoredServers = Set.copyOf(ignoredServers);
+    ignoredServers = HashTables.setOf(ignoredServers);
   }
 
   boolean isUpgrade() {

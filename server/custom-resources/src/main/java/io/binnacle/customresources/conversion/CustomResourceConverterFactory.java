@@ -1,6 +1,7 @@
 package io.binnacle.customresources.conversion;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
@@ -8,7 +9,6 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Creates the converters of CustomResourceDefinitions. Thread-safe.
 public final class CustomResourceConverterFactory {
@@ -24,7 +24,7 @@ public final class CustomResourceConverterFactory {
     Set<String> versions =
         crd.items("spec", "versions").stream()
             .map(version -> group + "/" + ((ObjectValue) version).text("name").orElse(""))
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(HashTables.toSet());
     CustomResourceConverter converter =
         crd.text("spec", "conversion", "strategy").orElse("None").equals("Webhook")
             ? new WebhookConverter(

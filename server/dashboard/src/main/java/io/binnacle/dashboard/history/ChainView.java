@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.history;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.dashboard.objects.Dependents;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
@@ -82,8 +83,8 @@ public final class ChainView {
             ObjectStore.keyOf(request.resource(), request.key()),
             objects.may("get", request.resource(), request.key()),
             first,
-            Set.copyOf(watchable.keySet()),
-            Set.copyOf(allowed(objects, "list", namespace).keySet()),
+            HashTables.setOf(watchable.keySet()),
+            HashTables.setOf(allowed(objects, "list", namespace).keySet()),
             namespace.isEmpty() || isActive(objects, namespace));
     Slot slot = slot(identity);
     lock(slot, deadline);

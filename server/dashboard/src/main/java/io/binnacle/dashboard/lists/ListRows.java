@@ -1,11 +1,12 @@
 package io.binnacle.dashboard.lists;
 
-import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.Health;
+import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.dashboard.objects.SummaryCache;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -64,7 +65,7 @@ final class ListRows {
   /// @param text in lowercase
   Predicate<ObjectVersion> search(String text) {
     Predicate<ObjectVersion> inName =
-        object -> object.key().name().toLowerCase(Locale.ROOT).contains(text);
+        object -> TextSearch.contains(object.key().name().toLowerCase(Locale.ROOT), text);
     if (text.isEmpty() || !areEvents()) {
       return inName;
     }
@@ -78,7 +79,7 @@ final class ListRows {
                     })
             .toList();
     Function<ObjectVersion, String> words = cached("words", event -> words(event, searched));
-    return inName.or(event -> words.apply(event).contains(text));
+    return inName.or(event -> TextSearch.contains(words.apply(event), text));
   }
 
   private String words(ObjectValue object, List<ListColumn> columns) {

@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.objects;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.List;
@@ -61,12 +62,12 @@ record SearchQuery(List<String> qualifiers, String name) {
 
   Optional<Match> match(ObjectKey key) {
     String candidate = key.name().toLowerCase(Locale.ROOT);
-    int position = candidate.indexOf(name);
+    int position = TextSearch.indexOf(candidate, name, 0);
     if (position < 0) {
       return Optional.empty();
     }
     for (String word : qualifiers) {
-      if (!key.namespace().startsWith(word) && !candidate.contains(word)) {
+      if (!key.namespace().startsWith(word) && !TextSearch.contains(candidate, word)) {
         return Optional.empty();
       }
     }

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.consul;
 
+import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.spi.storage.Entry;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -40,7 +41,8 @@ final class KvJson {
         .map(entry -> entry.key().utf8())
         .map(
             key -> {
-              int found = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
+              int found =
+                  separator.isEmpty() ? -1 : TextSearch.indexOf(key, separator, prefix.length());
               return found < 0 ? key : key.substring(0, found + separator.length());
             })
         .distinct()

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.snapshot;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Map;
 /// @param leases the time to live of each lease in seconds, by its id
 public record EtcdSnapshot(long revision, List<Entry> entries, Map<Long, Long> leases, Auth auth) {
   public EtcdSnapshot {
-    leases = Map.copyOf(leases);
+    leases = HashTables.copyOf(leases);
   }
 
   /// @param revision counts the changes of users and roles
@@ -23,8 +24,8 @@ public record EtcdSnapshot(long revision, List<Entry> entries, Map<Long, Long> l
     public static final Auth NONE = new Auth(/* isEnabled= */ false, 1, Map.of(), Map.of());
 
     public Auth {
-      users = Map.copyOf(users);
-      roles = Map.copyOf(roles);
+      users = HashTables.copyOf(users);
+      roles = HashTables.copyOf(roles);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.snapshot;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.storage.Entry;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,6 @@ import java.util.Map;
 public record StoreState(long revision, List<Entry> entries, Map<Long, Long> leaseMillis) {
   public StoreState {
     entries = List.copyOf(entries);
-    leaseMillis = Map.copyOf(leaseMillis);
+    leaseMillis = HashTables.copyOf(leaseMillis);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.common.claim;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.views.MapView;
 import io.binnacle.views.core.v1.AzureFilePersistentVolumeSource;
@@ -98,5 +99,10 @@ public record CsiVolume(String driver, String handle) {
         .or(() -> Optional.of(volume.spec().claimRef().namespace()))
         .filter(namespace -> !namespace.isEmpty())
         .map(namespace -> prefix + "#" + namespace);
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(driver, handle);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.common.claim;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.core.v1.Pod;
@@ -7,6 +8,7 @@ import io.binnacle.views.core.v1.PodResourceClaim;
 import io.binnacle.views.core.v1.PodResourceClaimStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// An entry of a pod's `spec.resourceClaims`, together with its entry in the pod's status.
@@ -19,17 +21,19 @@ public record PodDeviceClaim(
     String name, Optional<String> template, Optional<String> claim, boolean isUnneeded) {
 
   public static List<PodDeviceClaim> of(Pod pod) {
-    return pod.spec().resourceClaims().stream().map(entry -> parse(pod, entry)).toList();
+    Map<String, PodResourceClaimStatus> statuses =
+        HashTables.firstBy(pod.status().resourceClaimStatuses(), PodResourceClaimStatus::name);
+    return pod.spec().resourceClaims().stream().map(entry -> parse(entry, statuses)).toList();
   }
 
-  private static PodDeviceClaim parse(Pod pod, PodResourceClaim entry) {
+  private static PodDeviceClaim parse(
+      PodResourceClaim entry, Map<String, PodResourceClaimStatus> statuses) {
     String name = entry.name();
     Optional<String> template = entry.resourceClaimTemplateName();
     if (template.isEmpty()) {
       return new PodDeviceClaim(name, template, entry.resourceClaimName(), /* isUnneeded= */ false);
     }
-    Optional<PodResourceClaimStatus> status =
-        pod.status().resourceClaimStatuses().find(created -> created.name().equals(name));
+    Optional<PodResourceClaimStatus> status = Optional.ofNullable(statuses.get(name));
     Optional<String> claim = status.flatMap(PodResourceClaimStatus::resourceClaimName);
     return new PodDeviceClaim(name, template, claim, status.isPresent() && claim.isEmpty());
   }

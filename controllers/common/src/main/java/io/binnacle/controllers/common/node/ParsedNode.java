@@ -1,5 +1,6 @@
 package io.binnacle.controllers.common.node;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Taint;
@@ -51,7 +52,7 @@ public record ParsedNode(
         Taint.of(node.json()),
         Resources.of(allocatable),
         Resources.amount(allocatable, "pods", 0),
-        Map.copyOf(images),
+        HashTables.copyOf(images),
         node.label(REGION).orElse("") + "/" + node.label(ZONE).orElse(""),
         node.label(HOSTNAME_LABEL),
         node.label(ZONE));

@@ -1,10 +1,14 @@
 package io.binnacle.controllers.common.pod;
 
+import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerPort;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// A port of its node that a pod uses (`hostPort`).
 ///
@@ -27,11 +31,21 @@ public record HostPort(String address, String protocol, int port) {
     return List.copyOf(ports);
   }
 
-  public boolean conflictsWith(HostPort other) {
-    return port == other.port
-        && protocol.equals(other.protocol)
-        && (address.equals(other.address)
-            || address.equals(ALL_ADDRESSES)
-            || other.address.equals(ALL_ADDRESSES));
+  /// Returns a test for ports that conflict with any of the given ones.
+  public static Predicate<HostPort> conflictsWithAny(List<HostPort> ports) {
+    Set<HostPort> exact = HashTables.setOf(ports);
+    Set<HostPort> widened =
+        ports.stream().map(HostPort::onAllAddresses).collect(HashTables.toSet());
+    return other ->
+        widened.contains(other) || exact.contains(other) || exact.contains(other.onAllAddresses());
+  }
+
+  private HostPort onAllAddresses() {
+    return new HostPort(ALL_ADDRESSES, protocol, port);
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(address, protocol, port);
   }
 }

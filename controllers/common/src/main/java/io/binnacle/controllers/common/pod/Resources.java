@@ -1,5 +1,6 @@
 package io.binnacle.controllers.common.pod;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.value.ObjectValue;
@@ -28,7 +29,7 @@ public record Resources(
   private static final BigDecimal MAX_AMOUNT = BigDecimal.valueOf(1L << 55);
 
   public Resources {
-    others = Map.copyOf(others);
+    others = HashTables.copyOf(others);
   }
 
   /// Returns what a pod requests of its node.

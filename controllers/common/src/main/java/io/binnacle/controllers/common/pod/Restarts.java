@@ -1,10 +1,12 @@
 package io.binnacle.controllers.common.pod;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.Pod;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /// Compares pods by how often their containers have restarted.
 public final class Restarts {
@@ -21,7 +23,8 @@ public final class Restarts {
   }
 
   private static int ofSidecars(Pod pod) {
-    List<String> names = Pods.containersAndSidecars(pod).stream().map(Container::name).toList();
+    Set<String> names =
+        Pods.containersAndSidecars(pod).stream().map(Container::name).collect(HashTables.toSet());
     return highest(
         pod.status().initContainerStatuses().filter(status -> names.contains(status.name())));
   }

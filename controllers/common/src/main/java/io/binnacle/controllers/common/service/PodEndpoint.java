@@ -1,5 +1,7 @@
 package io.binnacle.controllers.common.service;
 
+import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.controllers.common.IpText;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.views.IntOrString;
@@ -9,11 +11,39 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodIP;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.core.v1.ServicePort;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A pod as an endpoint of a Service that selects it.
-public record PodEndpoint(Service service, Pod pod) {
+public final class PodEndpoint {
+  private final Service service;
+  private final Pod pod;
+
+  /// The pod's ports by `NAME/PROTOCOL`.
+  private final Lazy<Map<String, ContainerPort>> ports;
+
+  public PodEndpoint(Service service, Pod pod) {
+    this.service = service;
+    this.pod = pod;
+    this.ports = new Lazy<>(() -> portsOf(pod));
+  }
+
+  private static Map<String, ContainerPort> portsOf(Pod pod) {
+    return HashTables.firstBy(
+        Pods.containersAndSidecars(pod).stream()
+            .flatMap(container -> container.ports().stream())
+            .toList(),
+        port -> port.name() + "/" + port.protocol());
+  }
+
+  public Service service() {
+    return service;
+  }
+
+  public Pod pod() {
+    return pod;
+  }
 
   /// Returns the addresses of one family.
   public Stream<String> addresses(boolean ipv6) {
@@ -44,11 +74,8 @@ public record PodEndpoint(Service service, Pod pod) {
   }
 
   private Optional<Integer> namedPort(String name, String protocol) {
-    return Pods.containersAndSidecars(pod).stream()
-        .flatMap(container -> container.ports().stream())
-        .filter(port -> port.name().equals(name) && port.protocol().equals(protocol))
-        .map(ContainerPort::containerPort)
-        .findFirst();
+    return Optional.ofNullable(ports.get().get(name + "/" + protocol))
+        .map(ContainerPort::containerPort);
   }
 
   /// Returns the reference from the endpoint to the pod.

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate.crypto;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -157,7 +157,8 @@ public final class SigningCa {
     DistinguishedName issued =
         DistinguishedName.subjectOf(Certificates.parse(certificate).getFirst());
     if (!issued.commonName().equals(approved.commonName())
-        || !Set.copyOf(issued.organizations()).equals(Set.copyOf(approved.organizations()))) {
+        || !HashTables.setOf(issued.organizations())
+            .equals(HashTables.setOf(approved.organizations()))) {
       throw new CertificateException("its subject would differ from that of the request");
     }
   }

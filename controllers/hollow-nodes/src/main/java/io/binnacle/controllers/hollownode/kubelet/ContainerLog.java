@@ -51,7 +51,7 @@ record ContainerLog(
             () ->
                 container.mayRunCommand()
                     ? processes
-                        .outcome(container.pod(), container.spec(), start, new PodDataLimit())
+                        .outcome(container, start, new PodDataLimit())
                         .map(Processes.Outcome::output)
                         .filter(output -> !output.isEmpty())
                     : Optional.empty())

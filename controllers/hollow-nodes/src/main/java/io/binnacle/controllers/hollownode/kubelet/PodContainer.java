@@ -1,14 +1,17 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.views.ListView;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
-import io.binnacle.views.core.v1.EphemeralContainer;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// A container of a pod, with its status.
 ///
@@ -37,16 +40,15 @@ public record PodContainer(Pod pod, Kind kind, Container spec, ContainerStatus s
       };
     }
 
-    private ContainerStatus status(Pod pod, String name) {
+    private Function<String, ContainerStatus> statuses(Pod pod) {
       ListView<ContainerStatus> statuses =
           switch (this) {
             case INIT -> pod.status().initContainerStatuses();
             case MAIN -> pod.status().containerStatuses();
             case EPHEMERAL -> pod.status().ephemeralContainerStatuses();
           };
-      return statuses
-          .find(status -> status.name().equals(name))
-          .orElse(ContainerStatus.TYPE.zero());
+      Map<String, ContainerStatus> byName = HashTables.firstBy(statuses, ContainerStatus::name);
+      return name -> byName.getOrDefault(name, ContainerStatus.TYPE.zero());
     }
   }
 
@@ -54,8 +56,9 @@ public record PodContainer(Pod pod, Kind kind, Container spec, ContainerStatus s
   public static List<PodContainer> of(Pod pod, Kind... kinds) {
     List<PodContainer> containers = new ArrayList<>();
     for (Kind kind : kinds) {
+      Function<String, ContainerStatus> statuses = kind.statuses(pod);
       for (Container spec : kind.specs(pod)) {
-        containers.add(new PodContainer(pod, kind, spec, kind.status(pod, spec.name())));
+        containers.add(new PodContainer(pod, kind, spec, statuses.apply(spec.name())));
       }
     }
     return containers;
@@ -78,9 +81,13 @@ public record PodContainer(Pod pod, Kind kind, Container spec, ContainerStatus s
     return spec.name();
   }
 
-  /// Returns the status of this container in another version of its pod.
-  public ContainerStatus statusIn(Pod other) {
-    return kind.status(other, name());
+  /// Returns a lookup for the status that a container has in another version of its pod.
+  public static Function<PodContainer, ContainerStatus> statusIn(Pod other) {
+    Map<Kind, Function<String, ContainerStatus>> byKind = new HashMap<>();
+    return container ->
+        byKind
+            .computeIfAbsent(container.kind, kind -> kind.statuses(other))
+            .apply(container.name());
   }
 
   /// Returns how Events refer to the container, e.g. `spec.initContainers{setup}`.
@@ -101,8 +108,8 @@ public record PodContainer(Pod pod, Kind kind, Container spec, ContainerStatus s
     return kind != Kind.INIT;
   }
 
-  static boolean isEphemeral(Pod pod, Container spec) {
-    return pod.spec().ephemeralContainers().contains(EphemeralContainer.of(spec.json()));
+  boolean isEphemeral() {
+    return kind == Kind.EPHEMERAL;
   }
 
   /// Returns the ID of the current run; empty if the container has never started.

@@ -55,32 +55,34 @@ public final class Processes {
   ///
   /// @param start the time that `date` prints
   /// @param limit if the command needs more, it is not simulated
-  public Optional<Outcome> outcome(
-      Pod pod, Container container, Instant start, PodDataLimit limit) {
-    boolean hasClient = endsWithClient(pod, container);
-    if (!hasClient && !(runsCommands && mayFinish(pod, container))) {
+  public Optional<Outcome> outcome(PodContainer container, Instant start, PodDataLimit limit) {
+    boolean hasClient = endsWithClient(container);
+    if (!hasClient && !(runsCommands && mayFinish(container))) {
       return Optional.empty();
     }
-    List<String> command = command(container);
+    List<String> command = command(container.spec());
     Optional<Outcome> outcome =
-        run(pod, container, command.isEmpty() && hasClient ? SHELL : command, start, limit);
+        run(
+            container.pod(),
+            container.spec(),
+            command.isEmpty() && hasClient ? SHELL : command,
+            start,
+            limit);
     // The client waits for the end, even of a program that the shell does not know. For
     // `kubectl debug`, such a program is usually another shell, so the client gets this one.
-    return hasClient && outcome.isEmpty() && !PodContainer.isEphemeral(pod, container)
+    return hasClient && outcome.isEmpty() && !container.isEphemeral()
         ? Optional.of(new Outcome("", Optional.of(Duration.ZERO), 0, /* readsInput= */ false))
         : outcome;
   }
 
-  private static boolean mayFinish(Pod pod, Container container) {
-    String policy = container.restartPolicy().orElse(pod.spec().restartPolicy());
-    return PodContainer.isEphemeral(pod, container)
-        || !(policy.isEmpty() || policy.equals("Always"));
+  private static boolean mayFinish(PodContainer container) {
+    String policy = container.spec().restartPolicy().orElse(container.pod().spec().restartPolicy());
+    return container.isEphemeral() || !(policy.isEmpty() || policy.equals("Always"));
   }
 
-  private static boolean endsWithClient(Pod pod, Container container) {
-    return container.stdin()
-        && (PodContainer.isEphemeral(pod, container)
-            || (container.stdinOnce() && mayFinish(pod, container)));
+  private static boolean endsWithClient(PodContainer container) {
+    return container.spec().stdin()
+        && (container.isEphemeral() || (container.spec().stdinOnce() && mayFinish(container)));
   }
 
   /// The image's entrypoint is unknown, so `args` alone count as a command, as in busybox.
@@ -132,10 +134,8 @@ public final class Processes {
 
   /// Whether a client that attaches with input gets a process that reads it.
   boolean takesInput(PodContainer container, Instant now) {
-    return !endsWithClient(container.pod(), container.spec())
-        || outcome(container.pod(), container.spec(), now, new PodDataLimit())
-            .map(Outcome::readsInput)
-            .orElse(true);
+    return !endsWithClient(container)
+        || outcome(container, now, new PodDataLimit()).map(Outcome::readsInput).orElse(true);
   }
 
   /// Connects a client to the process of a container until that process exits.
@@ -155,7 +155,7 @@ public final class Processes {
                   : shellWithoutObjects(pod, spec, clock).start(SHELL, console))
               .orElse(0);
     } finally {
-      if (container.mayRunCommand() && endsWithClient(pod, spec)) {
+      if (container.mayRunCommand() && endsWithClient(container)) {
         exits.computeIfAbsent(pod.key(), _ -> new ConcurrentHashMap<>()).put(container.id(), code);
         onExit.accept(pod.key());
       }

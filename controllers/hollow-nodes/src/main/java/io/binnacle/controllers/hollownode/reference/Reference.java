@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.reference;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.View;
@@ -113,5 +114,10 @@ public record Reference(Kind kind, ObjectKey key) {
       case CONFIG_MAP -> "configmap references non-existent config key: " + name;
       case SECRET -> "references non-existent secret key: " + name;
     };
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(kind, key.namespace(), key.name());
   }
 }

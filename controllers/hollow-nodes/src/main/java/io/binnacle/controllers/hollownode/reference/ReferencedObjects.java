@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.reference;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.Reference.Use;
 import io.binnacle.spi.model.ObjectKey;
@@ -86,9 +87,9 @@ public final class ReferencedObjects {
         objects.put(use.reference(), copy);
       }
     }
-    Map<String, Run> byName = new HashMap<>(runs.getOrDefault(pod.key(), Map.of()));
-    Run replaced = byName.put(container.name(), new Run(pod.uid(), restarts, Map.copyOf(objects)));
-    runs.put(pod.key(), Map.copyOf(byName));
+    Map<String, Run> byName = runs.computeIfAbsent(pod.key(), _ -> new ConcurrentHashMap<>(1));
+    Run replaced =
+        byName.put(container.name(), new Run(pod.uid(), restarts, HashTables.copyOf(objects)));
     Optional.ofNullable(replaced).ifPresent(this::release);
   }
 

@@ -104,7 +104,9 @@ public final class VolumeFiles {
             .map(VolumeMount::name)
             .filter(name -> !name.startsWith(API_ACCESS))
             .collect(Collectors.toSet());
-    return pod.spec().volumes().stream().filter(volume -> mounted.contains(volume.name())).toList();
+    return mounted.isEmpty()
+        ? List.of()
+        : pod.spec().volumes().stream().filter(volume -> mounted.contains(volume.name())).toList();
   }
 
   private static List<VolumeProjection> sources(Volume volume) {

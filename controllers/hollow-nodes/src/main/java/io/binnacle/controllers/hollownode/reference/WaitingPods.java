@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.reference;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +25,7 @@ public final class WaitingPods {
           reference, (_, pods) -> pods.remove(pod) && pods.isEmpty() ? null : pods);
     }
     references.forEach(each -> byObject.computeIfAbsent(each, _ -> new HashSet<>()).add(pod));
-    byPod.compute(pod, (_, _) -> references.isEmpty() ? null : Set.copyOf(references));
+    byPod.compute(pod, (_, _) -> references.isEmpty() ? null : HashTables.setOf(references));
     return !before.containsAll(references);
   }
 

@@ -158,7 +158,7 @@ class ProcessesTest {
 
     assertThatExceptionOfType(PodDataLimit.Exceeded.class)
         .isThrownBy(() -> objects.files(POD, reader));
-    assertThat(processes.outcome(POD, reader, Instant.EPOCH, new PodDataLimit())).isEmpty();
+    assertThat(processes.outcome(regular(reader), Instant.EPOCH, new PodDataLimit())).isEmpty();
   }
 
   @Test
@@ -176,7 +176,9 @@ class ProcessesTest {
     stored.put("login", TestCluster.parse("data: {word: bmV3}"));
 
     assertThat(
-            processes.outcome(POD, reader, Instant.EPOCH, new PodDataLimit()).map(Outcome::output))
+            processes
+                .outcome(regular(reader), Instant.EPOCH, new PodDataLimit())
+                .map(Outcome::output))
         .contains("pw");
   }
 
@@ -231,7 +233,7 @@ class ProcessesTest {
     PodContainer container = container(policy, spec);
     assertThat(
             new Processes(runsCommands, objects, exited::add)
-                .outcome(container.pod(), container.spec(), Instant.EPOCH, new PodDataLimit())
+                .outcome(container, Instant.EPOCH, new PodDataLimit())
                 .map(ProcessesTest::describe)
                 .orElse("not simulated"))
         .isEqualTo(outcome);
@@ -310,5 +312,9 @@ class ProcessesTest {
     public boolean pause(Duration time) throws IOException {
       return output.pause(time);
     }
+  }
+
+  private static PodContainer regular(Container spec) {
+    return new PodContainer(POD, PodContainer.Kind.MAIN, spec, new ContainerStatus());
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.value.ObjectValue;
@@ -39,7 +41,7 @@ public record AffinityTerm(
     return new AffinityTerm(
         term.namespaces().isEmpty() && !term.namespaceSelector().isPresent()
             ? Set.of(namespace)
-            : Set.copyOf(term.namespaces()),
+            : HashTables.setOf(term.namespaces()),
         Selectors.of(term.namespaceSelector()),
         Selectors.of(term.labelSelector()),
         term.topologyKey(),
@@ -66,5 +68,10 @@ public record AffinityTerm(
           .forEach(names::add);
     }
     return new PodSelector(names, selectsAll, List.of(selector));
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(namespaces, namespaceSelector, selector, topologyKey, weight);
   }
 }

@@ -5,14 +5,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The affinity and anti-affinity terms of assigned pods, indexed by the pods that they select. Not
 /// thread-safe.
 public final class ExistingAffinityTerms {
   private final Map<Use, Entry> entries = new HashMap<>();
-  private final LabelIndex<Use> index = new LabelIndex<>();
+  private final LabelIndex<Entry> index = new LabelIndex<>();
 
   /// The list of a pod's `affinity` that a term is in.
   public enum Kind {
@@ -38,7 +37,16 @@ public final class ExistingAffinityTerms {
 
   private record Use(Kind kind, AffinityTerm term) {}
 
-  private record Entry(List<IndexKey> keys, Map<String, Integer> byNode) {}
+  private static final class Entry {
+    private final Use use;
+    private final List<IndexKey> keys;
+    private final Map<String, Integer> byNode = new HashMap<>();
+
+    Entry(Use use, List<IndexKey> keys) {
+      this.use = use;
+      this.keys = keys;
+    }
+  }
 
   /// @param change 1 for a pod that is added, -1 for one that is removed
   void count(PodInfo pod, int change) {
@@ -46,10 +54,10 @@ public final class ExistingAffinityTerms {
       for (AffinityTerm term : kind.of(pod.affinity())) {
         Use use = new Use(kind, term);
         Entry entry = entries.computeIfAbsent(use, this::addToIndex);
-        Counters.add(entry.byNode(), pod.node(), change);
-        if (entry.byNode().isEmpty()) {
+        Counters.add(entry.byNode, pod.node(), change);
+        if (entry.byNode.isEmpty()) {
           entries.remove(use);
-          index.remove(entry.keys(), use);
+          index.remove(entry.keys, entry);
         }
       }
     }
@@ -64,8 +72,9 @@ public final class ExistingAffinityTerms {
             !term.namespaceSelector().selectsNothing(),
             List.of(term.selector()));
     List<IndexKey> keys = IndexKey.ofSelectors(List.of(widest), index::count);
-    index.add(keys, use);
-    return new Entry(keys, new HashMap<>());
+    Entry entry = new Entry(use, keys);
+    index.add(keys, entry);
+    return entry;
   }
 
   public boolean isEmpty() {
@@ -84,11 +93,8 @@ public final class ExistingAffinityTerms {
     return index
         .get(IndexKey.ofPod(pod.namespace(), pod.labels()))
         .map(
-            use ->
+            entry ->
                 new Match(
-                    use.kind(),
-                    use.term(),
-                    Collections.unmodifiableMap(
-                        Objects.requireNonNull(entries.get(use)).byNode())));
+                    entry.use.kind(), entry.use.term(), Collections.unmodifiableMap(entry.byNode)));
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.apimachinery.hash.SeededHash;
 import io.binnacle.apimachinery.selector.LabelRequirement;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.spi.value.ObjectValue;
@@ -20,6 +21,8 @@ import java.util.function.ToIntFunction;
 record IndexKey(String namespace, String label, String value) {
   /// Neither a namespace nor the key of a label is empty.
   private static final String ANY = "";
+
+  private static final int MAX_NAMESPACES = 16;
 
   /// Returns all keys of a pod.
   static List<IndexKey> ofPod(String namespace, ObjectValue labels) {
@@ -50,9 +53,12 @@ record IndexKey(String namespace, String label, String value) {
         if (labels.selectsNothing()) {
           return List.of();
         }
+        // Each requirement in each of many namespaces would give more keys than the selector has
+        // bytes.
+        Set<String> labelScopes = scopes.size() > MAX_NAMESPACES ? Set.of(ANY) : scopes;
         labels.requirements().stream()
             .filter(IndexKey::listsAllValues)
-            .forEach(each -> byLabel.add(combinations(scopes, each.key(), each.values())));
+            .forEach(each -> byLabel.add(combinations(labelScopes, each.key(), each.values())));
       }
     }
     return Collections.min(
@@ -76,5 +82,10 @@ record IndexKey(String namespace, String label, String value) {
       values.forEach(value -> keys.add(new IndexKey(scope, label, value)));
     }
     return keys;
+  }
+
+  @Override
+  public int hashCode() {
+    return SeededHash.of(namespace, label, value);
   }
 }

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Sets of entries by [IndexKey]. Not thread-safe.
+///
+/// @param <T> should be compared by identity, since an entry is hashed and compared for each key
 final class LabelIndex<T> {
   private final Map<IndexKey, Set<T>> entries = new HashMap<>();
 

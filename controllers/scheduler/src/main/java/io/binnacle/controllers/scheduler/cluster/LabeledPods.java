@@ -11,44 +11,46 @@ import java.util.stream.Stream;
 ///
 /// The pods of most workloads have equal labels, so the index has one entry for all of them.
 final class LabeledPods {
-  private final Map<Group, Map<String, PodInfo>> podsByGroup = new HashMap<>();
+  private final Map<Labels, Group> byLabels = new HashMap<>();
   private final LabelIndex<Group> groups = new LabelIndex<>();
 
-  private record Group(String namespace, ObjectValue labels) {
+  private record Labels(String namespace, ObjectValue labels) {
     List<IndexKey> keys() {
       return IndexKey.ofPod(namespace, labels);
     }
   }
 
+  private static final class Group {
+    private final Map<String, PodInfo> byUid = HashMap.newHashMap(1);
+  }
+
   void add(PodInfo pod) {
-    podsByGroup
-        .computeIfAbsent(
-            new Group(pod.namespace(), pod.labels()),
-            group -> {
-              groups.add(group.keys(), group);
-              return HashMap.newHashMap(1);
-            })
+    byLabels
+        .computeIfAbsent(new Labels(pod.namespace(), pod.labels()), this::addToIndex)
+        .byUid
         .put(pod.uid(), pod);
   }
 
-  void remove(PodInfo pod) {
-    Group group = new Group(pod.namespace(), pod.labels());
-    Map<String, PodInfo> pods = podsOf(group);
-    pods.remove(pod.uid());
-    if (pods.isEmpty()) {
-      podsByGroup.remove(group);
-      groups.remove(group.keys(), group);
-    }
+  private Group addToIndex(Labels labels) {
+    Group group = new Group();
+    groups.add(labels.keys(), group);
+    return group;
   }
 
-  private Map<String, PodInfo> podsOf(Group group) {
-    return Objects.requireNonNull(podsByGroup.get(group));
+  void remove(PodInfo pod) {
+    Labels labels = new Labels(pod.namespace(), pod.labels());
+    Group group = Objects.requireNonNull(byLabels.get(labels));
+    group.byUid.remove(pod.uid());
+    if (group.byUid.isEmpty()) {
+      byLabels.remove(labels);
+      groups.remove(labels.keys(), group);
+    }
   }
 
   /// Returns each pod once that all selectors select, and usually few others.
   Stream<PodInfo> candidates(List<PodSelector> selectors) {
     return groups
         .get(IndexKey.ofSelectors(selectors, groups::count))
-        .flatMap(group -> podsOf(group).values().stream());
+        .flatMap(group -> group.byUid.values().stream());
   }
 }

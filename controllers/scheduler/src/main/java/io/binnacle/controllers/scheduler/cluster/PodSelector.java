@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.cluster;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,7 @@ public record PodSelector(
     Set<String> namespaces, boolean hasAllNamespaces, List<LabelSelector> labels) {
 
   public PodSelector {
-    namespaces = Set.copyOf(namespaces);
+    namespaces = HashTables.setOf(namespaces);
     labels = List.copyOf(labels);
   }
 

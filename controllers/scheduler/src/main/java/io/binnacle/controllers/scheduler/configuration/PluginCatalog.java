@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.configuration;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
@@ -157,7 +158,7 @@ final class PluginCatalog {
             .object("scoringStrategy")
             .map(ResourceScore::of)
             .orElse(ResourceScore.LEAST_ALLOCATED),
-        Set.copyOf(ignored),
+        HashTables.setOf(ignored),
         devices::hasDeviceClass,
         devices::deviceCounter);
   }

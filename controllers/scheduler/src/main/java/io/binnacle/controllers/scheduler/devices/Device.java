@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.NodeMatcher;
 import io.binnacle.controllers.common.node.ParsedNode;
@@ -58,7 +59,7 @@ record Device(
         counters.put(consumed.counterSet(), ResourcePool.amounts(consumed.counters()));
       }
       Reach reach = isPerDevice ? Reach.of(ResourceSliceSpec.of(spec.json())) : shared;
-      devices.add(new Device(pool, spec.name(), spec, reach, Map.copyOf(counters)));
+      devices.add(new Device(pool, spec.name(), spec, reach, HashTables.copyOf(counters)));
     }
     return devices;
   }

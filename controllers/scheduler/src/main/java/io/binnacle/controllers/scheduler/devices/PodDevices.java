@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.controllers.common.node.ParsedNode;
@@ -51,7 +52,7 @@ record PodDevices(
         new PodDevices(
             pod,
             List.copyOf(claims.values()),
-            Map.copyOf(extended),
+            HashTables.copyOf(extended),
             extended.isEmpty() ? Optional.empty() : objects.extendedClaimOf(pod)));
   }
 

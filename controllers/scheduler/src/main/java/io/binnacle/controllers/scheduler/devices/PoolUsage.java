@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
 import java.util.HashMap;
@@ -46,7 +47,8 @@ record PoolUsage(
             .forEach((set, used) -> free.computeIfPresent(set, (_, all) -> all.minusClamped(used)));
       }
     }
-    return new PoolUsage(Set.copyOf(exclusive), Map.copyOf(shared), Map.copyOf(free));
+    return new PoolUsage(
+        HashTables.setOf(exclusive), HashTables.copyOf(shared), HashTables.copyOf(free));
   }
 
   /// Whether a request without admin access cannot get a device.

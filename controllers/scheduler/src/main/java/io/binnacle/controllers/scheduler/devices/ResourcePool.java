@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
@@ -90,7 +91,7 @@ record ResourcePool(
         id,
         isJudged ? ifComplete : State.INCOMPLETE,
         devices,
-        Map.copyOf(counterSets),
+        HashTables.copyOf(counterSets),
         specs.stream().map(Device.Reach::of).toList());
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.extender;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -25,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// An extender that is called over HTTP or HTTPS. Thread-safe.
@@ -61,7 +61,7 @@ public final class HttpExtender implements Extender {
     this.managedResources =
         config.objects("managedResources").stream()
             .flatMap(resource -> resource.text("name").stream())
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(HashTables.toSet());
     this.requests = new ExtenderRequests(config.flag("nodeCacheCapable"));
   }
 

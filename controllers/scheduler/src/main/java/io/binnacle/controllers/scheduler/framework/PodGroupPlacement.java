@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.framework;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.util.ArrayList;
@@ -96,6 +97,6 @@ public record PodGroupPlacement(
   public Set<String> rejectingPlugins() {
     return rejected.values().stream()
         .flatMap(failure -> failure.diagnosis().plugins().stream())
-        .collect(Collectors.toUnmodifiableSet());
+        .collect(HashTables.toSet());
   }
 }

@@ -11,6 +11,7 @@ import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Excludes nodes on which other pods use the host ports that a pod needs.
 public final class NodePorts implements SchedulingPlugin {
@@ -33,19 +34,14 @@ public final class NodePorts implements SchedulingPlugin {
   private record FreePorts(List<HostPort> ports) implements NodeFilter.Local {
     @Override
     public Optional<Rejection> check(NodeInfo node) {
-      return node.pods().stream().anyMatch(other -> conflict(ports, other))
-          ? TAKEN
-          : Optional.empty();
+      return conflict(ports, node.pods().stream()) ? TAKEN : Optional.empty();
     }
   }
 
-  private static boolean conflict(List<HostPort> ports, PodInfo other) {
-    for (HostPort taken : other.ports()) {
-      if (ports.stream().anyMatch(taken::conflictsWith)) {
-        return true;
-      }
-    }
-    return false;
+  private static boolean conflict(List<HostPort> ports, Stream<PodInfo> others) {
+    return others
+        .flatMap(other -> other.ports().stream())
+        .anyMatch(HostPort.conflictsWithAny(ports));
   }
 
   @Override
@@ -53,8 +49,7 @@ public final class NodePorts implements SchedulingPlugin {
     return switch (change) {
       case ClusterChange.OfNode(var before, var after) -> before.isEmpty() && after.isPresent();
       case ClusterChange.OfPod changed ->
-          changed.isRemoval()
-              && changed.before().filter(old -> conflict(pod.ports(), old)).isPresent();
+          changed.isRemoval() && conflict(pod.ports(), changed.before().stream());
       case ClusterChange.OfObject _ -> false;
     };
   }

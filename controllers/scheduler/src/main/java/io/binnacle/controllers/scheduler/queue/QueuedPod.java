@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.queue;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ public record QueuedPod(
       Comparator.comparing(QueuedPod::backoffEnd).thenComparing(BY_PRIORITY);
 
   public QueuedPod {
-    rejectedBy = Set.copyOf(rejectedBy);
+    rejectedBy = HashTables.setOf(rejectedBy);
   }
 
   static QueuedPod untried(PodInfo pod, long position) {

@@ -1,9 +1,10 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.kinds.volume.VolumeFields;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.node.NodeMatcher;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.views.core.v1.NodeSelector;
 import io.binnacle.views.core.v1.ObjectReference;
 import io.binnacle.views.core.v1.PersistentVolume;
@@ -85,7 +86,7 @@ final class VolumeMatching {
     var selector = claim.spec().selector();
     return volume.status().phase().equals("Available")
         && (!selector.isPresent() || Selectors.of(selector).selects(volume.json()))
-        && Set.copyOf(volume.spec().accessModes()).containsAll(claim.spec().accessModes());
+        && HashTables.setOf(volume.spec().accessModes()).containsAll(claim.spec().accessModes());
   }
 
   /// Returns a volume bound to a claim.

@@ -10,10 +10,7 @@ import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
-import io.binnacle.views.core.v1.Volume;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,8 +23,6 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
           Rejection.resolvable(
               "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
                   + " already in-use by another pod"));
-  private static final List<String> DISKS =
-      List.of("gcePersistentDisk", "awsElasticBlockStore", "iscsi", "rbd");
 
   @Override
   public String name() {
@@ -50,17 +45,10 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
       }
     }
     int users = exclusive.stream().mapToInt(cluster::usesOfClaim).sum();
-    List<Volume> disks = disks(pod);
+    InlineDisks disks = new InlineDisks(pod);
     return users == 0 && disks.isEmpty()
         ? PreFilterResult.skip()
         : PreFilterResult.filter(new Filter(disks, exclusive, users));
-  }
-
-  private static List<Volume> disks(PodInfo pod) {
-    return pod.object()
-        .spec()
-        .volumes()
-        .filter(volume -> DISKS.stream().anyMatch(volume.json()::has));
   }
 
   private static int uses(PodInfo pod, Set<ObjectKey> claims) {
@@ -69,16 +57,12 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
   }
 
   /// @param users how often other pods use the exclusive claims
-  private record Filter(List<Volume> disks, Set<ObjectKey> exclusive, int users)
+  private record Filter(InlineDisks disks, Set<ObjectKey> exclusive, int users)
       implements NodeFilter {
     @Override
     public Optional<Rejection> check(NodeInfo node) {
-      for (Volume disk : disks) {
-        for (PodInfo other : node.pods()) {
-          if (VolumeRestrictions.disks(other).stream().anyMatch(used -> conflict(disk, used))) {
-            return DISK;
-          }
-        }
+      if (!disks.isEmpty() && node.pods().stream().anyMatch(disks::conflictWith)) {
+        return DISK;
       }
       return users > 0 ? IN_USE : Optional.empty();
     }
@@ -92,23 +76,6 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
     public NodeFilter withoutPod(PodInfo other, NodeInfo node) {
       return new Filter(disks, exclusive, users - uses(other, exclusive));
     }
-  }
-
-  /// Whether two volumes are the same disk and cannot be used on one node by two pods.
-  private static boolean conflict(Volume one, Volume other) {
-    return isSame(one.awsElasticBlockStore().volumeID(), other.awsElasticBlockStore().volumeID())
-        || (isSame(one.gcePersistentDisk().pdName(), other.gcePersistentDisk().pdName())
-            && !(one.gcePersistentDisk().readOnly() && other.gcePersistentDisk().readOnly()))
-        || (isSame(one.iscsi().iqn(), other.iscsi().iqn())
-            && !(one.iscsi().readOnly() && other.iscsi().readOnly()))
-        || (isSame(one.rbd().image(), other.rbd().image())
-            && isSame(one.rbd().pool(), other.rbd().pool())
-            && !Collections.disjoint(one.rbd().monitors(), other.rbd().monitors())
-            && !(one.rbd().readOnly() && other.rbd().readOnly()));
-  }
-
-  private static boolean isSame(String one, String other) {
-    return !one.isEmpty() && one.equals(other);
   }
 
   @Override

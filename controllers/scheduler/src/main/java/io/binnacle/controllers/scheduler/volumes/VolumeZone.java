@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.volumes;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -71,7 +72,7 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
     for (String label : LABELS.keySet()) {
       labels
           .find(label)
-          .map(value -> Set.copyOf(List.of(value.split("__", -1))))
+          .map(value -> HashTables.setOf(List.of(value.split("__", -1))))
           // kube-scheduler ignores a label with an empty entry.
           .filter(values -> !values.contains(""))
           .ifPresent(values -> zones.add(new Zone(label, values)));

@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.namespace;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -37,8 +38,8 @@ record NamespaceContent(
   private static final Set<String> ENDED_PHASES = Set.of("Succeeded", "Failed");
 
   NamespaceContent {
-    byResource = Map.copyOf(byResource);
-    byFinalizer = Map.copyOf(byFinalizer);
+    byResource = HashTables.copyOf(byResource);
+    byFinalizer = HashTables.copyOf(byFinalizer);
     failures = failures.stream().sorted().toList();
     staleVersions = staleVersions.stream().sorted().toList();
   }

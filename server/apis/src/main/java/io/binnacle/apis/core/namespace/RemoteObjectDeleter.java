@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.namespace;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -24,7 +25,7 @@ public interface RemoteObjectDeleter {
       List<String> failures,
       List<String> staleVersions) {
     public Remaining {
-      objects = Map.copyOf(objects);
+      objects = HashTables.copyOf(objects);
       failures = List.copyOf(failures);
       staleVersions = List.copyOf(staleVersions);
     }

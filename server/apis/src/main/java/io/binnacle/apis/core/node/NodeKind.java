@@ -12,6 +12,7 @@ import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
@@ -120,7 +121,7 @@ public final class NodeKind {
         .orElse(NONE);
   }
 
-  private static void checkNode(ValidatedField node, List<String> warnings) {
+  private static void checkNode(ValidatedField node, WarningList warnings) {
     if (node.field("spec", "configSource").isPresent()) {
       warnings.add("spec.configSource: the feature is removed");
     }

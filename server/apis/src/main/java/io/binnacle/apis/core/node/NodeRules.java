@@ -93,7 +93,7 @@ final class NodeRules implements KindRules {
 
   private static void checkPodRanges(ValidatedField ranges) {
     List<ValidatedField> all = ranges.items();
-    all.forEach(range -> AddressRules.checkLegacyCidr(range, range.text(), List.of()));
+    all.forEach(range -> AddressRules.checkLegacyCidr(range, range.text(), Set.of()));
     if (all.size() < 2) {
       return;
     }

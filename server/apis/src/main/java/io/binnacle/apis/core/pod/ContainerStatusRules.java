@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Validates the users and the health of devices that a kubelet reports for containers.
 final class ContainerStatusRules {
@@ -75,9 +76,14 @@ final class ContainerStatusRules {
     }
     String noClaim =
         statuses.features().version().isAtLeast(1, 37) ? NO_CLAIM : NO_CLAIM_UNTIL_1_36;
+    Map<String, List<ValidatedField>> mappings =
+        extendedClaim.field("requestMappings").items().stream()
+            .collect(Collectors.groupingBy(mapping -> mapping.field("containerName").text()));
     Map<String, Predicate<String>> declaredBy = new HashMap<>();
     for (ValidatedField container : containers.items()) {
-      declaredBy.putIfAbsent(container.field("name").text(), declaredIn(container, extendedClaim));
+      declaredBy.computeIfAbsent(
+          container.field("name").text(),
+          name -> declaredIn(container, extendedClaim, mappings.getOrDefault(name, List.of())));
     }
     for (ValidatedField status : statuses.items()) {
       // The status of an unknown container may have any resource.
@@ -96,24 +102,24 @@ final class ContainerStatusRules {
 
   /// Accepts the names of a container's requests and claims. No valid request has a claim's prefix.
   private static Predicate<String> declaredIn(
-      ValidatedField container, ValidatedField extendedClaim) {
+      ValidatedField container, ValidatedField extendedClaim, List<ValidatedField> mappings) {
     ValidatedField requirements = container.field("resources");
     Set<String> names = new HashSet<>(requirements.field("requests").object().names());
     requirements.field("claims").items().forEach(claim -> names.add(nameOf(claim)));
     if (container.features().version().isAtLeast(1, 37)) {
-      names.addAll(extendedRequests(container, extendedClaim));
+      names.addAll(extendedRequests(container, extendedClaim, mappings));
     }
     return names::contains;
   }
 
   /// Returns the names of the requests that the scheduler has derived from the extended resources
   /// of a container.
-  private static List<String> extendedRequests(ValidatedField container, ValidatedField claim) {
+  private static List<String> extendedRequests(
+      ValidatedField container, ValidatedField claim, List<ValidatedField> mappings) {
     ResourceList requested =
         ResourceList.at(container.object(), "resources", "requests").withoutZeros();
     String prefix = CLAIM_PREFIX + claim.field("resourceClaimName").text() + "/";
-    return claim.field("requestMappings").items().stream()
-        .filter(mapping -> mapping.field("containerName").is(container.field("name").text()))
+    return mappings.stream()
         .filter(mapping -> requested.has(mapping.field("resourceName").text()))
         .map(mapping -> prefix + mapping.field("requestName").text())
         .toList();

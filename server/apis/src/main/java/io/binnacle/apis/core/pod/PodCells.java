@@ -2,12 +2,15 @@ package io.binnacle.apis.core.pod;
 
 import static io.binnacle.apimachinery.table.PrintedObject.NONE;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Prints the table cells of a pod and derives the status that `kubectl get pods` shows. Confined
 /// to one call.
@@ -80,12 +83,14 @@ final class PodCells {
   /// Reads the statuses of the init containers; returns whether one has not finished.
   private boolean readInitContainerStatuses() {
     List<ObjectValue> statuses = pod.children("status", "initContainerStatuses");
+    Set<String> sidecars =
+        initContainers.stream()
+            .filter(PodCells::isSidecar)
+            .map(container -> text(container, "name"))
+            .collect(HashTables.toSet());
     for (int i = 0; i < statuses.size(); i++) {
       ObjectValue status = statuses.get(i);
-      boolean sidecar =
-          initContainers.stream()
-              .filter(container -> text(container, "name").equals(text(status, "name")))
-              .anyMatch(PodCells::isSidecar);
+      boolean sidecar = sidecars.contains(text(status, "name"));
       long count = status.integer("restartCount").orElse(0L);
       String finished = text(status, "lastState", "terminated", "finishedAt");
       restarts += count;
@@ -149,11 +154,12 @@ final class PodCells {
 
   private String readinessGates() {
     List<ObjectValue> gates = pod.children("spec", "readinessGates");
+    Map<String, ObjectValue> conditions =
+        HashTables.firstBy(pod.children("status", "conditions"), each -> text(each, "type"));
     long passed =
         gates.stream()
-            .filter(
-                gate ->
-                    pod.condition(text(gate, "conditionType")).filter("True"::equals).isPresent())
+            .map(gate -> conditions.getOrDefault(text(gate, "conditionType"), ObjectValue.empty()))
+            .filter(condition -> condition.hasTextAt("True", "status"))
             .count();
     return gates.isEmpty() ? NONE : passed + "/" + gates.size();
   }

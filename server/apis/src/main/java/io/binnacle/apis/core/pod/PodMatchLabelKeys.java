@@ -16,6 +16,9 @@ final class PodMatchLabelKeys {
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
+  /// A pod with a longer label is invalid anyway, and each key would repeat the value.
+  private static final int MAX_MERGED_LENGTH = 256;
+
   private PodMatchLabelKeys() {}
 
   static ObjectValue mergeIntoSelectors(ObjectValue pod) {
@@ -66,7 +69,9 @@ final class PodMatchLabelKeys {
       ObjectValue term, String keys, String operator, ObjectValue labels) {
     List<Value> requirements = new ArrayList<>();
     for (Value key : term.items(keys)) {
-      if (key instanceof TextValue name && labels.get(name.text()).isPresent()) {
+      if (key instanceof TextValue name
+          && labels.get(name.text()).isPresent()
+          && labels.text(name.text()).orElse("").length() <= MAX_MERGED_LENGTH) {
         requirements.add(
             ObjectValue.builder()
                 .put("key", name)

@@ -123,10 +123,10 @@ final class PodResizeRules {
 
   private static void checkNoneRemoved(
       ValidatedField now, ValidatedField old, String requestsMessage, String limitsMessage) {
-    if (!now.field("requests").keys().containsAll(old.field("requests").keys())) {
+    if (!old.field("requests").keys().stream().allMatch(now.field("requests").object()::has)) {
       now.field("requests").reportForbidden(requestsMessage);
     }
-    if (!now.field("limits").keys().containsAll(old.field("limits").keys())) {
+    if (!old.field("limits").keys().stream().allMatch(now.field("limits").object()::has)) {
       now.field("limits").reportForbidden(limitsMessage);
     }
   }

@@ -3,7 +3,9 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +58,7 @@ final class PodResourceClaimStatusRules {
     if (mappings.size() == 0) {
       mappings.reportRequired("at least one request mapping is required");
     }
-    Set<List<String>> seen = new HashSet<>();
+    Set<ListValue> seen = new HashSet<>();
     for (ValidatedField mapping : mappings.items()) {
       ValidatedField container = mapping.field("containerName");
       ValidatedField resource = mapping.field("resourceName");
@@ -75,7 +77,9 @@ final class PodResourceClaimStatusRules {
       ValidatedField reported = request.withPath(extended.path() + ".requestName");
       NameRules.dnsLabel(request.text())
           .forEach(error -> reported.reportInvalid(error, FieldError.quote(request.text())));
-      if (!seen.add(List.of(container.text(), resource.text(), request.text()))) {
+      if (!seen.add(
+          ListValue.of(
+              Value.of(container.text()), Value.of(resource.text()), Value.of(request.text())))) {
         container.reportDuplicate();
         resource.reportDuplicate();
         request.reportDuplicate();

@@ -11,9 +11,11 @@ import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Validates the status that a kubelet reports, as upstream's `ValidatePodStatusUpdate` does.
 final class PodStatusRules {
@@ -107,19 +109,22 @@ final class PodStatusRules {
       return;
     }
     List<ValidatedField> before = old.items();
+    Map<String, ValidatedField> statuses = now.itemsByName();
+    Map<String, ValidatedField> containers = spec.field(list).itemsByName();
     for (int i = 0; i < before.size(); i++) {
       ValidatedField terminated = before.get(i).field("state", "terminated");
       String name = before.get(i).field("name").text();
       boolean runsAgain =
           terminated.isPresent()
-              && now.items().stream()
-                  .filter(status -> status.field("name").is(name))
-                  .findFirst()
+              && Optional.ofNullable(statuses.get(name))
                   .filter(status -> !status.field("state", "terminated").isPresent())
                   .isPresent();
       if (runsAgain
           && (list.isEmpty()
-              || !mayRestart(spec, list, name, terminated.field("exitCode").integer().orElse(0)))) {
+              || !mayRestart(
+                  spec,
+                  Optional.ofNullable(containers.get(name)),
+                  terminated.field("exitCode").integer().orElse(0)))) {
         now.withPath(now.path() + "[" + i + "].state")
             .reportForbidden("may not be transitioned to non-terminated state");
       }
@@ -132,9 +137,8 @@ final class PodStatusRules {
         .anyMatch(rule -> rule.field("action").is("RestartAllContainers"));
   }
 
-  private static boolean mayRestart(ValidatedField spec, String list, String name, long code) {
-    Optional<ValidatedField> container =
-        spec.field(list).items().stream().filter(c -> c.field("name").is(name)).findFirst();
+  private static boolean mayRestart(
+      ValidatedField spec, Optional<ValidatedField> container, long code) {
     if (container.isEmpty()) {
       return !spec.isEnabled(FeatureGate.CONTAINER_RESTART_RULES)
           && restartsAfter(spec.field("restartPolicy"), code);
@@ -168,7 +172,7 @@ final class PodStatusRules {
     if (addresses.isEmpty()) {
       return;
     }
-    List<String> stored = new ArrayList<>();
+    Set<String> stored = new HashSet<>();
     old.items().forEach(address -> stored.add(address.field("ip").text()));
     boolean hasIpv4 = false;
     boolean hasIpv6 = false;

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.apis.core.podspec.ContainerRules;
@@ -14,6 +15,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -129,11 +131,12 @@ final class PodUpdateRules {
   static void checkEphemeralContainers(ValidatedField spec, ValidatedField old) {
     GoPodStructs structs = GoPodStructs.forVersionOf(spec);
     ValidatedField containers = spec.field("ephemeralContainers");
+    // Like upstream, takes the last container that has a name.
+    Map<String, ValidatedField> byName =
+        HashTables.firstBy(containers.items().reversed(), c -> c.field("name").text());
     for (ValidatedField before : old.field("ephemeralContainers").items()) {
       String name = before.field("name").text();
-      // Like upstream, takes the last container that has the name.
-      Optional<ValidatedField> now =
-          containers.items().stream().filter(c -> c.field("name").is(name)).reduce((_, b) -> b);
+      Optional<ValidatedField> now = Optional.ofNullable(byName.get(name));
       String what = "existing ephemeral containers " + FieldError.quote(name);
       if (now.isEmpty()) {
         containers.reportForbidden(what + " may not be removed\n");

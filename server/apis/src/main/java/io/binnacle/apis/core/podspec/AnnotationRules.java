@@ -1,11 +1,14 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /// Validates annotations that configure pods, as upstream's `ValidateAnnotations`,
 /// `ValidatePodSpecificAnnotations` and `ValidatePodSpecificAnnotationUpdates` do.
@@ -63,9 +66,15 @@ public final class AnnotationRules {
         checkSeccomp(entry.withPath(annotations.path() + "." + key));
       }
     }
+    Lazy<Set<String>> names =
+        new Lazy<>(
+            () ->
+                Containers.all(spec).stream()
+                    .map(c -> c.field("name").text())
+                    .collect(HashTables.toSet()));
     for (String key : annotations.keys()) {
       if (key.startsWith(APP_ARMOR)) {
-        checkAppArmor(annotations.entry(key), spec, key.substring(APP_ARMOR.length()));
+        checkAppArmor(annotations.entry(key), names.get(), key.substring(APP_ARMOR.length()));
       }
     }
   }
@@ -107,8 +116,8 @@ public final class AnnotationRules {
     }
   }
 
-  private static void checkAppArmor(ValidatedField profile, ValidatedField spec, String container) {
-    if (Containers.all(spec).stream().noneMatch(c -> c.field("name").is(container))) {
+  private static void checkAppArmor(ValidatedField profile, Set<String> names, String container) {
+    if (!names.contains(container)) {
       profile.reportInvalid("container not found", FieldError.quote(container));
     }
     String text = profile.text();

@@ -1,6 +1,8 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.apis.warning.FractionalByteWarnings;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +13,7 @@ import java.util.Set;
 final class ContainerWarnings {
   private ContainerWarnings() {}
 
-  static void check(ValidatedField container, List<String> warnings) {
+  static void check(ValidatedField container, WarningList warnings) {
     ValidatedField resources = container.field("resources");
     for (String resource : List.of("memory", "ephemeral-storage")) {
       FractionalByteWarnings.check(resources.field("limits"), resource, warnings);
@@ -37,6 +39,6 @@ final class ContainerWarnings {
     String value = variable.field("value").text();
     return variable.field("valueFrom").isPresent()
         || value.equals(reference)
-        || !value.contains(reference);
+        || !TextSearch.contains(value, reference);
   }
 }

@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
 import java.util.List;
+import java.util.Set;
 
 /// Validates DNS settings and host aliases, as upstream's `validatePodDNSConfig` and
 /// `ValidateHostAliases` do.
@@ -31,7 +32,7 @@ final class DnsRules {
       servers.reportInvalid("must not have more than 3 nameservers");
     }
     for (ValidatedField server : servers.items()) {
-      AddressRules.checkLegacyIp(server, List.of());
+      AddressRules.checkLegacyIp(server, Set.of());
     }
     checkSearches(config.field("searches"));
     for (ValidatedField option : config.field("options").items()) {
@@ -63,7 +64,7 @@ final class DnsRules {
 
   static void checkHostAliases(ValidatedField aliases) {
     for (ValidatedField alias : aliases.items()) {
-      AddressRules.checkLegacyIp(alias.field("ip"), List.of());
+      AddressRules.checkLegacyIp(alias.field("ip"), Set.of());
       for (ValidatedField name : alias.field("hostnames").items()) {
         name.check(NameRules::dnsSubdomain);
       }

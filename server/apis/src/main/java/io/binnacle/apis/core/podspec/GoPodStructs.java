@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -61,7 +62,7 @@ public final class GoPodStructs {
         types.put(line, members);
       }
     }
-    return Map.copyOf(types);
+    return HashTables.copyOf(types);
   }
 
   /// Formats a part of a pod as its internal type, as one line of JSON.

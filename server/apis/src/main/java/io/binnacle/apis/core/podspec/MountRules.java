@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ final class MountRules {
     ValidatedField mounts = container.field("volumeMounts");
     Map<String, String> devices = paths(container.field("volumeDevices"), "devicePath");
     boolean privileged = container.field("securityContext", "privileged").isTrue();
+    Set<String> devicePaths = HashTables.setOf(devices.values());
     Set<String> mountPaths = new HashSet<>();
     for (ValidatedField mount : mounts.items()) {
       ValidatedField name = mount.field("name");
@@ -33,7 +35,7 @@ final class MountRules {
       if (devices.containsKey(name.text())) {
         name.reportInvalidString("must not already exist in volumeDevices");
       }
-      if (devices.containsValue(path.text())) {
+      if (devicePaths.contains(path.text())) {
         path.reportInvalidString("must not already exist as a path in volumeDevices");
       }
       checkSubPaths(mounts, mount);
@@ -90,6 +92,7 @@ final class MountRules {
 
   static void checkDevices(ValidatedField container, Map<String, ValidatedField> volumes) {
     Map<String, String> mounts = paths(container.field("volumeMounts"), "mountPath");
+    Set<String> mountPaths = HashTables.setOf(mounts.values());
     Set<String> paths = new HashSet<>();
     Set<String> names = new HashSet<>();
     for (ValidatedField device : container.field("volumeDevices").items()) {
@@ -120,7 +123,7 @@ final class MountRules {
       if (mounts.containsKey(name.text())) {
         name.reportInvalidString("must not already exist in volumeMounts");
       }
-      if (mounts.containsValue(path.text())) {
+      if (mountPaths.contains(path.text())) {
         path.reportInvalidString("must not already exist as a path in volumeMounts");
       }
       if (!name.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.FractionalByteWarnings;
@@ -19,9 +20,9 @@ public final class PodWarnings {
   private final ValidatedField spec;
   private final ValidatedField annotations;
   private final boolean isTemplate;
-  private final List<String> warnings;
+  private final WarningList warnings;
 
-  private PodWarnings(ValidatedField pod, boolean isTemplate, List<String> warnings) {
+  private PodWarnings(ValidatedField pod, boolean isTemplate, WarningList warnings) {
     this.spec = pod.field("spec");
     this.annotations = pod.field("metadata", "annotations");
     this.isTemplate = isTemplate;
@@ -58,11 +59,11 @@ public final class PodWarnings {
     return deprecations;
   }
 
-  public static void checkPod(ValidatedField pod, List<String> warnings) {
+  public static void checkPod(ValidatedField pod, WarningList warnings) {
     new PodWarnings(pod, /* isTemplate= */ false, warnings).check();
   }
 
-  static void checkTemplate(ValidatedField template, List<String> warnings) {
+  static void checkTemplate(ValidatedField template, WarningList warnings) {
     new PodWarnings(template, /* isTemplate= */ true, warnings).check();
   }
 

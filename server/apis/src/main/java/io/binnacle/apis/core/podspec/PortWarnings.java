@@ -1,38 +1,29 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Warns of duplicate ports in one pod. Pure.
 final class PortWarnings {
-  /// The maximum total length of the warnings in a response: the server omits further ones. Since
-  /// each pair of ports can cause a warning, this class stops when the length is reached.
-  private static final int MAX_LENGTH = 4096;
-
-  private static final int MAX_TRUNCATED_LENGTH = 256;
-  private static final int MIN_WARNING_LENGTH = 64;
-
   private PortWarnings() {}
 
-  static void check(List<ValidatedField> containers, List<String> warnings) {
+  static void check(List<ValidatedField> containers, WarningList warnings) {
     checkNumbers(containers, warnings);
     checkNames(containers, warnings);
   }
 
-  private static void checkNumbers(List<ValidatedField> containers, List<String> warnings) {
+  private static void checkNumbers(List<ValidatedField> containers, WarningList warnings) {
     Map<String, CheckedPorts> checked = new HashMap<>();
-    int length = 0;
     int index = 0;
     for (ValidatedField container : containers) {
       for (ValidatedField field : container.field("ports").items()) {
         Port port = new Port(index++, field, hostPort(field), hostIp(field));
-        int before = warnings.size();
         if (!port.hostIp().isEmpty() && port.hostPort() == 0) {
           warnings.add(field.path() + ": hostIP set without hostPort: " + goText(field));
         }
@@ -40,16 +31,10 @@ final class PortWarnings {
             field.field("containerPort").integer().orElse(0) + "/" + field.field("protocol").text();
         CheckedPorts others = checked.computeIfAbsent(key, _ -> new CheckedPorts());
         for (Port other : others.conflicting(port)) {
-          conflictWarning(port, other).ifPresent(warnings::add);
-          if (warnings.size() - before > MAX_LENGTH / MIN_WARNING_LENGTH) {
-            return;
-          }
+          warnings.add(conflictWarning(port, other));
         }
         others.add(port);
-        for (String warning : warnings.subList(before, warnings.size())) {
-          length += Math.min(warning.length(), MAX_TRUNCATED_LENGTH);
-        }
-        if (length > MAX_LENGTH) {
+        if (!warnings.hasRoom()) {
           return;
         }
       }
@@ -62,42 +47,45 @@ final class PortWarnings {
   private static final class CheckedPorts {
     private final List<Port> ports = new ArrayList<>();
     private final Map<Long, List<Port>> byHostPort = new HashMap<>();
+    private final Map<String, List<Port>> byAddress = new HashMap<>();
 
     void add(Port port) {
       ports.add(port);
       byHostPort.computeIfAbsent(port.hostPort(), _ -> new ArrayList<>()).add(port);
+      byAddress
+          .computeIfAbsent(port.hostIp() + ":" + port.hostPort(), _ -> new ArrayList<>())
+          .add(port);
     }
 
-    /// Returns the ports that may conflict with the given one, in order. Ports with different host
-    /// ports never conflict.
+    /// Returns the ports that conflict with the given one, in order.
     List<Port> conflicting(Port port) {
       if (port.hostPort() == 0) {
         return ports;
       }
       List<Port> withoutHostPort = byHostPort.getOrDefault(0L, List.of());
-      List<Port> withSameHostPort = byHostPort.getOrDefault(port.hostPort(), List.of());
-      return withoutHostPort.isEmpty()
-          ? withSameHostPort
-          : Stream.concat(withoutHostPort.stream(), withSameHostPort.stream())
-              .sorted(Comparator.comparingInt(Port::index))
-              .toList();
+      Stream<Port> withSameHostPort =
+          port.hostIp().isEmpty()
+              ? byHostPort.getOrDefault(port.hostPort(), List.of()).stream()
+              : Stream.of("", port.hostIp())
+                  .flatMap(
+                      ip -> byAddress.getOrDefault(ip + ":" + port.hostPort(), List.of()).stream());
+      return Stream.concat(withoutHostPort.stream(), withSameHostPort)
+          .sorted(Comparator.comparingInt(Port::index))
+          .toList();
     }
   }
 
-  private static Optional<String> conflictWarning(Port port, Port other) {
+  private static String conflictWarning(Port port, Port other) {
     boolean samePort = port.hostPort() == other.hostPort();
     String problem;
     if (samePort && port.hostIp().equals(other.hostIp())) {
       problem = "duplicate";
     } else if (port.hostPort() == 0 || other.hostPort() == 0) {
       problem = "overlapping";
-    } else if (samePort && port.hostIp().isEmpty() != other.hostIp().isEmpty()) {
-      problem = "dangerously ambiguous";
     } else {
-      return Optional.empty();
+      problem = "dangerously ambiguous";
     }
-    return Optional.of(
-        port.field().path() + ": " + problem + " port definition with " + other.field().path());
+    return port.field().path() + ": " + problem + " port definition with " + other.field().path();
   }
 
   private static String hostIp(ValidatedField port) {
@@ -123,7 +111,7 @@ final class PortWarnings {
         + "}";
   }
 
-  private static void checkNames(List<ValidatedField> containers, List<String> warnings) {
+  private static void checkNames(List<ValidatedField> containers, WarningList warnings) {
     Map<String, String> checked = new HashMap<>();
     for (ValidatedField container : containers) {
       for (ValidatedField port : container.field("ports").items()) {

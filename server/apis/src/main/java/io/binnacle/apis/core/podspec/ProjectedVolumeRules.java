@@ -66,7 +66,7 @@ final class ProjectedVolumeRules {
   ///   otherwise the name of the ConfigMap or Secret
   private static void requireUniquePath(
       ValidatedField volume, String path, String shown, Set<String> paths) {
-    if (!path.isEmpty() && !paths.add(path)) {
+    if (!path.isEmpty() && !paths.add(path) && volume.hasRoomForErrors()) {
       volume.reportInvalid("conflicting duplicate paths", FieldError.quote(shown));
     }
   }

@@ -10,6 +10,7 @@ import io.binnacle.spi.model.Quantity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
@@ -107,7 +108,7 @@ public final class ResourceRequirementRules {
   }
 
   private static void checkClaims(ValidatedField claims, Set<String> known) {
-    Set<String> names = new HashSet<>();
+    SortedSet<String> names = new TreeSet<>();
     for (ValidatedField claim : claims.items()) {
       String name = claim.field("name").text();
       if (name.isEmpty()) {
@@ -125,13 +126,12 @@ public final class ResourceRequirementRules {
         if (names.contains(key)) {
           reportDuplicate(claim, key);
         } else if (request.isEmpty()) {
-          names.stream()
-              .filter(other -> other.startsWith(name + "/"))
-              .forEach(_ -> reportDuplicate(claim, name));
+          // '0' is the character after '/'.
+          names.subSet(name + "/", name + "0").forEach(_ -> reportDuplicate(claim, name));
         }
         names.add(key);
       }
-      if (!known.contains(name)) {
+      if (!known.contains(name) && claim.hasRoomForErrors()) {
         claim.report(
             new FieldError(
                 FieldError.Type.NOT_FOUND,

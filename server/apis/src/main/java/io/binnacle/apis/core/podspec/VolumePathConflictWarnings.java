@@ -1,20 +1,13 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /// Warns of files with conflicting paths in the same volume. Pure.
 final class VolumePathConflictWarnings {
-  /// After this many warnings no further files are checked: the client receives only about 4096
-  /// characters of warnings.
-  private static final int MAX_WARNINGS = 4096;
-
   private VolumePathConflictWarnings() {}
 
   /// A file, or a directory of files.
@@ -22,48 +15,31 @@ final class VolumePathConflictWarnings {
   /// @param source where the file comes from, as warnings print it; empty if the warning already
   ///   names it
   private record VolumeFile(String path, String source) {
+    VolumeFile {
+      path = withoutSlashes(path);
+    }
+
     @Override
     public String toString() {
       return quoted(path) + (source.isEmpty() ? "" : " (" + source + ")");
     }
   }
 
-  /// A tree of the paths in a volume. It finds the paths that conflict with a new one. Confined to
-  /// one thread.
-  private static final class PathTree {
-    private final List<VolumeFile> addedFiles = new ArrayList<>();
-    private final Folder root = new Folder();
+  /// The files of one volume. Confined to one thread.
+  private static final class VolumeFiles {
+    private final List<VolumeFile> added = new ArrayList<>();
+    private final PathOverlaps overlaps;
 
-    private static final class Folder {
-      private final List<Integer> files = new ArrayList<>();
-      private final Map<String, Folder> subfolders = new HashMap<>();
+    /// @param files all that will be added
+    VolumeFiles(Stream<VolumeFile> files) {
+      overlaps = new PathOverlaps(files.map(VolumeFile::path).toList());
     }
 
-    /// Adds a path.
-    ///
-    /// @return the paths that contain it or that it contains, in the order of their addition
-    List<VolumeFile> addPath(VolumeFile file) {
-      List<Integer> others = new ArrayList<>();
-      if (!file.path().isEmpty()) {
-        Folder folder = root;
-        for (String step : file.path().split("/", -1)) {
-          others.addAll(folder.files);
-          folder = folder.subfolders.computeIfAbsent(step, _ -> new Folder());
-        }
-        addAllWithin(folder, others);
-        folder.files.add(addedFiles.size());
-      }
-      addedFiles.add(file);
-      Collections.sort(others);
-      return others.stream().map(addedFiles::get).toList();
-    }
-
-    private static void addAllWithin(Folder folder, List<Integer> found) {
-      Deque<Folder> remaining = new ArrayDeque<>();
-      for (Folder next = folder; next != null; next = remaining.poll()) {
-        found.addAll(next.files);
-        remaining.addAll(next.subfolders.values());
-      }
+    /// Returns the files added before that conflict with this one, in order.
+    List<VolumeFile> add(VolumeFile file) {
+      List<Integer> others = overlaps.add(file.path(), added.size());
+      added.add(file);
+      return others.stream().map(added::get).toList();
     }
   }
 
@@ -71,7 +47,7 @@ final class VolumePathConflictWarnings {
     return "\"" + text + "\"";
   }
 
-  static void check(List<ValidatedField> volumes, List<String> warnings) {
+  static void check(List<ValidatedField> volumes, WarningList warnings) {
     for (ValidatedField volume : volumes) {
       String name = volume.field("name").text();
       ValidatedField map = volume.field("configMap");
@@ -84,8 +60,11 @@ final class VolumePathConflictWarnings {
   }
 
   private static void checkItems(
-      String volume, String sourceName, ValidatedField source, List<String> warnings) {
-    addWarnings(volume, sourceName, new PathTree(), itemFiles(source, ""), warnings);
+      String volume, String sourceName, ValidatedField source, WarningList warnings) {
+    List<VolumeFile> files = itemFiles(source, "");
+    if (files.size() > 1) {
+      addWarnings(volume, sourceName, new VolumeFiles(files.stream()), files, warnings);
+    }
   }
 
   private static List<VolumeFile> itemFiles(ValidatedField source, String sourceName) {
@@ -95,14 +74,17 @@ final class VolumePathConflictWarnings {
   }
 
   private static void checkProjected(
-      String volume, ValidatedField projected, List<String> warnings) {
-    PathTree tree = new PathTree();
-    for (ValidatedField source : projected.field("sources").items()) {
-      if (source.object().isEmpty()) {
+      String volume, ValidatedField projected, WarningList warnings) {
+    List<ValidatedField> sources = projected.field("sources").items();
+    List<List<VolumeFile>> files =
+        sources.stream().map(VolumePathConflictWarnings::filesOf).toList();
+    VolumeFiles checked = new VolumeFiles(files.stream().flatMap(List::stream));
+    for (int i = 0; i < sources.size(); i++) {
+      if (sources.get(i).object().isEmpty()) {
         warnings.add("volume " + quoted(volume) + " (Projected) has no sources provided");
         continue;
       }
-      addWarnings(volume, "Projected", tree, filesOf(source), warnings);
+      addWarnings(volume, "Projected", checked, files.get(i), warnings);
     }
   }
 
@@ -149,15 +131,15 @@ final class VolumePathConflictWarnings {
   private static void addWarnings(
       String volume,
       String sourceName,
-      PathTree tree,
+      VolumeFiles checked,
       List<VolumeFile> files,
-      List<String> warnings) {
-    for (VolumeFile given : files) {
-      if (warnings.size() > MAX_WARNINGS) {
-        return;
-      }
-      VolumeFile file = new VolumeFile(withoutSlashes(given.path()), given.source());
-      for (VolumeFile other : tree.addPath(file)) {
+      WarningList warnings) {
+    for (int i = 0; i < files.size() && warnings.hasRoom(); i++) {
+      VolumeFile file = files.get(i);
+      for (VolumeFile other : checked.add(file)) {
+        if (!warnings.hasRoom()) {
+          return;
+        }
         warnings.add(
             "volume "
                 + quoted(volume)

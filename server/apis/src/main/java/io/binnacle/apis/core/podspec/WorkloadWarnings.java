@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.FractionalByteWarnings;
@@ -21,7 +22,7 @@ public record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, Lis
   /// Warns of a name that is no DNS label.
   ///
   /// @param where the use of the name, as the warning prints it, such as `the Pod's hostname`
-  public static void checkName(ValidatedField object, String where, List<String> warnings) {
+  public static void checkName(ValidatedField object, String where, WarningList warnings) {
     List<String> errors = NameRules.dnsLabel(object.field("metadata", "name").text());
     if (!errors.isEmpty()) {
       warnings.add(
@@ -34,7 +35,7 @@ public record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, Lis
   }
 
   @Override
-  public void onCreate(ValidatedField object, List<String> warnings) {
+  public void onCreate(ValidatedField object, WarningList warnings) {
     if (namesPods) {
       checkName(object, "Pod names and hostnames", warnings);
     }
@@ -43,7 +44,7 @@ public record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, Lis
   }
 
   @Override
-  public void onUpdate(ValidatedField object, ValidatedField old, List<String> warnings) {
+  public void onUpdate(ValidatedField object, ValidatedField old, WarningList warnings) {
     if (!object
         .field("metadata", "generation")
         .integer()
@@ -61,7 +62,7 @@ public record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, Lis
     checkOtherFields(object, warnings);
   }
 
-  private void checkTemplate(ValidatedField object, List<String> warnings) {
+  private void checkTemplate(ValidatedField object, WarningList warnings) {
     ValidatedField spec = path.isEmpty() ? object : object.field(path.toArray(String[]::new));
     boolean indexed = spec.field("completionMode").is("Indexed");
     if (indexed
@@ -80,7 +81,7 @@ public record WorkloadWarnings(boolean namesPods, boolean checksOldTemplate, Lis
 
   /// Checks `revisionHistoryLimit` and `volumeClaimTemplates`, which are not part of the pod
   /// template.
-  private static void checkOtherFields(ValidatedField object, List<String> warnings) {
+  private static void checkOtherFields(ValidatedField object, WarningList warnings) {
     if (object.field("spec", "revisionHistoryLimit").integer().orElse(0) < 0) {
       warnings.add(
           "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value"

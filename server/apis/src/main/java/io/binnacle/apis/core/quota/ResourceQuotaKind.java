@@ -2,6 +2,7 @@ package io.binnacle.apis.core.quota;
 
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
@@ -45,7 +46,7 @@ public final class ResourceQuotaKind {
     return row(o.name(), String.join(", ", requests), String.join(", ", limits), o.age());
   }
 
-  private static void checkQuota(ValidatedField quota, List<String> warnings) {
+  private static void checkQuota(ValidatedField quota, WarningList warnings) {
     ValidatedField hard = quota.field("spec", "hard");
     for (String resource : List.of("cpu", "memory", "storage", "ephemeral-storage")) {
       boolean mayOmitPrefix = resource.equals("cpu") || resource.equals("memory");

@@ -6,6 +6,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
@@ -36,21 +37,25 @@ public final class EndpointsKind {
   }
 
   private static String endpoints(PrintedObject o) {
-    List<String> all = new ArrayList<>();
+    List<String> first = new ArrayList<>();
+    long total = 0;
     for (ObjectValue subset : o.children("subsets")) {
       List<String> addresses =
           subset.objects("addresses").stream()
               .map(address -> address.text("ip").orElse(""))
               .toList();
       List<ObjectValue> ports = subset.objects("ports");
+      total += (long) addresses.size() * Math.max(1, ports.size());
       if (ports.isEmpty()) {
-        all.addAll(addresses);
+        first.addAll(addresses);
       }
       for (ObjectValue port : ports) {
-        addresses.forEach(address -> all.add(hostAndPort(address, port)));
+        if (first.size() < AddressCells.MAX_SHOWN) {
+          addresses.forEach(address -> first.add(hostAndPort(address, port)));
+        }
       }
     }
-    return o.children("subsets").isEmpty() ? NONE : AddressCells.firstFew(all);
+    return o.children("subsets").isEmpty() ? NONE : AddressCells.firstFew(first, total);
   }
 
   private static String hostAndPort(String address, ObjectValue port) {
@@ -58,7 +63,7 @@ public final class EndpointsKind {
     return host + ":" + port.integer("port").orElse(0L);
   }
 
-  private static void checkEndpoints(ValidatedField endpoints, List<String> warnings) {
+  private static void checkEndpoints(ValidatedField endpoints, WarningList warnings) {
     if (endpoints
         .field("metadata", "labels")
         .entry("endpoints.kubernetes.io/managed-by")

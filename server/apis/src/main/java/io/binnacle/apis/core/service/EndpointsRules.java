@@ -7,6 +7,7 @@ import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.PortRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Set;
 
 /// Validates Endpoints, as `ValidateEndpoints` of Kubernetes does.
 final class EndpointsRules implements KindRules {
@@ -42,7 +43,7 @@ final class EndpointsRules implements KindRules {
 
   private static void checkAddress(ValidatedField address, boolean allowLoopback) {
     ValidatedField ip = address.field("ip");
-    AddressRules.checkLegacyIp(ip, List.of());
+    AddressRules.checkLegacyIp(ip, Set.of());
     address.field("hostname").checkIfNotEmpty(NameRules::dnsLabel);
     address.field("nodeName").checkIfPresent(NameRules::dnsSubdomain);
     AddressRules.checkEndpointIp(ip, allowLoopback);

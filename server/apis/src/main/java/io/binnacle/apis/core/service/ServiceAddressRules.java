@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.spi.model.KubernetesFeatures;
@@ -33,7 +34,7 @@ public final class ServiceAddressRules {
     List<ValidatedField> all = addresses.items();
     requireMatchingFirst(spec.field("clusterIP"), addresses);
     checkFamilies(spec);
-    if (!checkNotation(addresses, old.texts("spec", "clusterIPs"))) {
+    if (!checkNotation(addresses, HashTables.setOf(old.texts("spec", "clusterIPs")))) {
       return;
     }
     if (all.size() > 1
@@ -69,7 +70,7 @@ public final class ServiceAddressRules {
     policy.checkEnumIfPresent(List.of("PreferDualStack", "RequireDualStack", "SingleStack"));
   }
 
-  private static boolean checkNotation(ValidatedField addresses, List<String> storedAddresses) {
+  private static boolean checkNotation(ValidatedField addresses, Set<String> storedAddresses) {
     boolean valid = true;
     List<ValidatedField> all = addresses.items();
     for (int i = 0; i < all.size(); i++) {

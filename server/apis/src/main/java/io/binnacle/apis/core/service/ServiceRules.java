@@ -2,6 +2,7 @@ package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
@@ -64,7 +65,7 @@ final class ServiceRules implements KindRules {
     ports.items().forEach(port -> checkPort(port, ports.size() > 1, names));
     SelectorRules.checkLabels(spec.field("selector"));
     checkAffinity(spec);
-    List<String> storedAddresses = old.texts("spec", "externalIPs");
+    Set<String> storedAddresses = HashTables.setOf(old.texts("spec", "externalIPs"));
     for (ValidatedField address : spec.field("externalIPs").items()) {
       if (AddressRules.checkLegacyIp(address, storedAddresses)) {
         AddressRules.checkEndpointIp(address);

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.allocation.Services;
@@ -9,6 +10,7 @@ import io.binnacle.apis.validation.PortRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Validates traffic policies, source ranges and health check ports: the second half of
 /// `validateService` of Kubernetes.
@@ -54,8 +56,10 @@ final class ServiceTrafficRules {
       if (!isLoadBalancer) {
         ranges.reportForbidden(LOAD_BALANCER_ONLY);
       }
-      List<String> storedRanges =
-          old.texts("spec", "loadBalancerSourceRanges").stream().map(String::strip).toList();
+      Set<String> storedRanges =
+          old.texts("spec", "loadBalancerSourceRanges").stream()
+              .map(String::strip)
+              .collect(HashTables.toSet());
       ranges.items().forEach(r -> AddressRules.checkLegacyCidr(r, r.text().strip(), storedRanges));
     } else if (annotation.isPresent()) {
       if (!isLoadBalancer) {
@@ -64,7 +68,7 @@ final class ServiceTrafficRules {
       Optional<String> before = old.text("metadata", "annotations", SOURCE_RANGES);
       if (!before.equals(Optional.of(annotation.text())) && !annotation.text().isBlank()) {
         for (String range : annotation.text().strip().split(",", -1)) {
-          AddressRules.checkLegacyCidr(annotation, range.strip(), List.of());
+          AddressRules.checkLegacyCidr(annotation, range.strip(), Set.of());
         }
       }
     }

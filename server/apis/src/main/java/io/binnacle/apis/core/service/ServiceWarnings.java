@@ -1,27 +1,27 @@
 package io.binnacle.apis.core.service;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.model.KubernetesVersion;
-import java.util.List;
 
 /// Warns of deprecated fields and likely mistakes in a Service. Pure.
 final class ServiceWarnings implements KindWarnings {
   private static final String EXTERNAL_NAME = "ExternalName";
 
   @Override
-  public void onUpdate(ValidatedField service, ValidatedField old, List<String> warnings) {
+  public void onUpdate(ValidatedField service, ValidatedField old, WarningList warnings) {
     onCreate(service, warnings);
   }
 
   @Override
-  public void onStatusUpdate(ValidatedField service, List<String> warnings) {
+  public void onStatusUpdate(ValidatedField service, WarningList warnings) {
     AddressWarnings.checkLoadBalancerStatus(service, warnings);
   }
 
   @Override
-  public void onCreate(ValidatedField service, List<String> warnings) {
+  public void onCreate(ValidatedField service, WarningList warnings) {
     if (service
         .field("metadata", "annotations")
         .entry("service.kubernetes.io/topology-aware-hints")
@@ -64,7 +64,7 @@ final class ServiceWarnings implements KindWarnings {
     }
   }
 
-  private static void checkHeadless(ValidatedField spec, List<String> warnings) {
+  private static void checkHeadless(ValidatedField spec, WarningList warnings) {
     if (!spec.field("loadBalancerIP").isEmpty()) {
       warnings.add("spec.loadBalancerIP is ignored for headless services");
     }

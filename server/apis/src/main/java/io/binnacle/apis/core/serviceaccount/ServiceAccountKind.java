@@ -6,6 +6,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -20,7 +21,6 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.List;
 import java.util.function.Consumer;
 
 /// The kind ServiceAccount of `v1`.
@@ -56,7 +56,7 @@ public final class ServiceAccountKind {
 
   private static final class ServiceAccountWarnings implements KindWarnings {
     @Override
-    public void onCreate(ValidatedField account, List<String> warnings) {
+    public void onCreate(ValidatedField account, WarningList warnings) {
       AnnotationWarnings.checkDeprecatedAnnotation(
           account.field("metadata", "annotations"),
           ENFORCE_MOUNTABLE_SECRETS,
@@ -65,7 +65,7 @@ public final class ServiceAccountKind {
     }
 
     @Override
-    public void onUpdate(ValidatedField account, ValidatedField old, List<String> warnings) {
+    public void onUpdate(ValidatedField account, ValidatedField old, WarningList warnings) {
       if (!old.field("metadata", "annotations").entry(ENFORCE_MOUNTABLE_SECRETS).isPresent()) {
         onCreate(account, warnings);
       }

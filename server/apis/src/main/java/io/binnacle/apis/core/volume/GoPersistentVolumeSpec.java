@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.volume;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.apis.validation.GoNodeSelector;
 import io.binnacle.apis.validation.GoStruct;
@@ -108,7 +109,7 @@ public final class GoPersistentVolumeSpec {
     for (int i = 0; i < namesAndFields.length; i += 2) {
       fields.put(namesAndFields[i], namesAndFields[i + 1]);
     }
-    return Map.copyOf(fields);
+    return HashTables.copyOf(fields);
   }
 
   /// Converts the whole specification, in which Go prints the volume source between other fields.

@@ -6,6 +6,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.GatedFields;
@@ -56,7 +57,7 @@ public final class PersistentVolumeClaimKind {
         o.textOr(UNSET, "spec", "volumeMode"));
   }
 
-  private static void checkClaim(ValidatedField claim, List<String> warnings) {
+  private static void checkClaim(ValidatedField claim, WarningList warnings) {
     AnnotationWarnings.checkDeprecatedAnnotation(
         claim.field("metadata", "annotations"),
         AnnotationWarnings.BETA_CLASS_ANNOTATION,

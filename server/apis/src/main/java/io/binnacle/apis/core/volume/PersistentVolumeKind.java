@@ -7,6 +7,7 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.kind.KindBuilder;
@@ -64,7 +65,7 @@ public final class PersistentVolumeKind {
         o.textOr(UNSET, "spec", "volumeMode"));
   }
 
-  private static void checkPersistentVolume(ValidatedField volume, List<String> warnings) {
+  private static void checkPersistentVolume(ValidatedField volume, WarningList warnings) {
     ValidatedField annotations = volume.field("metadata", "annotations");
     AnnotationWarnings.checkDeprecatedAnnotation(
         annotations,
@@ -108,7 +109,7 @@ public final class PersistentVolumeKind {
 
   /// @param reportedField the name of the field as upstream's message spells it
   private static void checkVolumeSource(
-      ValidatedField spec, String field, String reportedField, String why, List<String> warnings) {
+      ValidatedField spec, String field, String reportedField, String why, WarningList warnings) {
     if (spec.field(field).isPresent()) {
       warnings.add(spec.path() + "." + reportedField + ": " + why);
     }

@@ -1,6 +1,7 @@
 package io.binnacle.etcd.rpc.gateway;
 
 import io.binnacle.apimachinery.address.GoUrl;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.etcd.json.GatewaySchema;
 import io.binnacle.etcd.message.EtcdError;
 import io.grpc.Attributes;
@@ -62,7 +63,7 @@ public final class Gateway {
       List<String> metadataNames,
       Executor decoder) {
     this.decoder = decoder;
-    this.probes = Map.copyOf(probes);
+    this.probes = HashTables.copyOf(probes);
     this.metadataNames = List.copyOf(metadataNames);
     for (GatewaySchema.Route route : GatewaySchema.routes()) {
       for (ServerServiceDefinition service : services) {

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.rpc.gateway;
 
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.grpc.Status;
@@ -41,7 +42,7 @@ public record GatewayResponse(int status, Map<String, String> headers, String bo
   GatewayResponse with(String header, String value) {
     Map<String, String> all = new HashMap<>(headers);
     all.put(header, value);
-    return new GatewayResponse(status, Map.copyOf(all), body);
+    return new GatewayResponse(status, HashTables.copyOf(all), body);
   }
 
   private static ObjectValue describe(Status status) {
