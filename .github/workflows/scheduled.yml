@@ -22,7 +22,7 @@ jobs:
     uses: ./.github/workflows/suites.yml
     with:
       suites: >-
-        ["api-differential", "benchmarks", "charts", "controller-runtime", "differential", "docs", "e2e",
+        ["amplification", "api-differential", "benchmarks", "charts", "controller-runtime", "differential", "docs", "e2e",
         "e2e-hollow-nodes", "e2e-kubemark", "envtest", "fuzz", "guided-fuzz", "kubectl-cmd", "planted-bugs",
         "published-crds", "soak", "upstream-components"]
 

@@ -67,6 +67,41 @@
 
   <profiles>
     <profile>
+      <id>amplification</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>amplification</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <includes>**/AmplificationTest.java</includes>
+                </configuration>
+              </execution>
+              <!-- With the optimizing compiler, which other tests disable. -->
+              <execution>
+                <id>safepoints</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>**/SafepointTest.java</includes>
+                  <argLine>-XX:+UseSerialGC</argLine>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>guided-fuzz</id>
       <activation>
         <property>

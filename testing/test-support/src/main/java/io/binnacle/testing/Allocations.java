@@ -2,6 +2,7 @@ package io.binnacle.testing;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.function.Supplier;
 
 /** Measures work by allocated bytes, which, unlike time, do not depend on the machine's load. */
 public final class Allocations {
@@ -11,11 +12,33 @@ public final class Allocations {
 
   /** Returns the bytes that an action allocates on this thread, which must not be virtual. */
   public static long of(Runnable action) {
-    long before = THREADS.getCurrentThreadAllocatedBytes();
-    if (before < 0) {
+    long before = ofThisThread();
+    action.run();
+    return ofThisThread() - before;
+  }
+
+  /** The result of a computation, and the bytes that it allocated. */
+  public record Measured<T>(T result, long bytes) {}
+
+  /** Like {@link #of}, for a computation with a result. */
+  public static <T> Measured<T> measure(Supplier<T> computation) {
+    long before = ofThisThread();
+    T result = computation.get();
+    return new Measured<>(result, ofThisThread() - before);
+  }
+
+  private static long ofThisThread() {
+    long bytes = THREADS.getCurrentThreadAllocatedBytes();
+    if (bytes < 0) {
       throw new IllegalStateException("the JVM does not count this thread's allocations");
     }
+    return bytes;
+  }
+
+  /** Returns the bytes that all threads, including virtual ones, allocate during an action. */
+  public static long ofAllThreads(Runnable action) {
+    long before = THREADS.getTotalThreadAllocatedBytes();
     action.run();
-    return THREADS.getCurrentThreadAllocatedBytes() - before;
+    return THREADS.getTotalThreadAllocatedBytes() - before;
   }
 }

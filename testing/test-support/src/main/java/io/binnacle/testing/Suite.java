@@ -7,6 +7,7 @@ package io.binnacle.testing;
  * <p>A test of a faster tier can also belong to a suite, where {@link TestRun} makes it run longer.
  */
 public final class Suite {
+  public static final String AMPLIFICATION = "amplification";
   public static final String API_DIFFERENTIAL = "api-differential";
   public static final String BENCHMARKS = "benchmarks";
   public static final String CHARTS = "charts";

@@ -2,11 +2,10 @@ package io.binnacle.dashboard.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.spi.value.ObjectValue;
-import java.lang.management.ManagementFactory;
+import io.binnacle.testing.Allocations;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -72,11 +71,11 @@ class RevisionTest {
     String nested = "{'a':".repeat(500) + "[%s]" + "}".repeat(500);
     String before = isAdded ? "{}" : nested.formatted("0,".repeat(50_000) + "0");
     String after = nested.formatted((changedItem + ",").repeat(50_000) + "1");
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long allocated = threads.getCurrentThreadAllocatedBytes();
-    ObjectValue revision = change(before, after, new Revision.Detail(200, 10_000, false));
-    assertThat(threads.getCurrentThreadAllocatedBytes() - allocated).isLessThan(50 << 20);
-    assertThat(JsonWriter.write(revision).length).isLessThan(100_000);
+
+    var revision =
+        Allocations.measure(() -> change(before, after, new Revision.Detail(200, 10_000, false)));
+    assertThat(revision.bytes()).isLessThan(50 << 20);
+    assertThat(JsonWriter.write(revision.result()).length).isLessThan(100_000);
   }
 
   @Test
@@ -87,10 +86,10 @@ class RevisionTest {
             .formatted(managers, "n".repeat(50_000));
     String before = object.formatted("0,".repeat(200));
     String after = object.formatted("1,".repeat(200));
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long allocated = threads.getCurrentThreadAllocatedBytes();
-    assertThat(change(before, after, ALL).has("actor")).isFalse();
-    assertThat(threads.getCurrentThreadAllocatedBytes() - allocated).isLessThan(50 << 20);
+
+    var revision = Allocations.measure(() -> change(before, after, ALL));
+    assertThat(revision.result().has("actor")).isFalse();
+    assertThat(revision.bytes()).isLessThan(50 << 20);
   }
 
   @Test

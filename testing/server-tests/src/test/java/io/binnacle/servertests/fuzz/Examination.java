@@ -1,6 +1,5 @@
 package io.binnacle.servertests.fuzz;
 
-import com.sun.management.ThreadMXBean;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
@@ -12,10 +11,12 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Allocations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class Examination {
 
   private final FuzzedServer server;
   private final Seeds seeds;
-  private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private volatile String running = "";
   private volatile long since;
 
@@ -113,13 +114,12 @@ final class Examination {
   Optional<String> examine(RawRequest request) {
     running = request.method() + " " + request.path();
     since = System.nanoTime();
-    long thread = Thread.currentThread().threadId();
     server.mark();
-    long bytes = threads.getThreadAllocatedBytes(thread);
     long cpu = threads.getCurrentThreadCpuTime();
-    Answer answer = send(request);
+    Allocations.Measured<Answer> sent = Allocations.measure(() -> send(request));
     long nanos = threads.getCurrentThreadCpuTime() - cpu;
-    bytes = threads.getThreadAllocatedBytes(thread) - bytes;
+    Answer answer = sent.result();
+    long bytes = sent.bytes();
     List<String> changed = server.changed();
     statuses.merge(answer.status(), 1, Integer::sum);
     if (bytes > mostBytes) {

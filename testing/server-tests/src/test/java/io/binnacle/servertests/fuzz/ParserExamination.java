@@ -1,9 +1,10 @@
 package io.binnacle.servertests.fuzz;
 
-import com.sun.management.ThreadMXBean;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.Allocations;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /// Gives inputs to one parser, and keeps what went wrong: the shortest input for each defect.
 /// Confined to one thread at a time, which may not be virtual: the JVM counts nothing for those.
 final class ParserExamination {
-  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /// What any input may allocate, and what each of its bytes may add.
   private static final long FREE_BYTES = 16 << 20;
@@ -44,10 +45,6 @@ final class ParserExamination {
     return THREADS.getCurrentThreadCpuTime();
   }
 
-  static long allocated() {
-    return THREADS.getCurrentThreadAllocatedBytes();
-  }
-
   /// Returns whether the parser took the input.
   boolean examine(byte[] input) {
     return examine(input, BYTES_PER_BYTE);
@@ -56,13 +53,11 @@ final class ParserExamination {
   boolean examine(byte[] input, long bytesPerByte) {
     inputs++;
     long allowed = FREE_BYTES + bytesPerByte * input.length;
-    long before = allocated();
-    boolean isTaken = read(input);
-    if (allocated() - before > allowed) {
+    Allocations.Measured<Boolean> first = Allocations.measure(() -> read(input));
+    boolean isTaken = first.result();
+    if (first.bytes() > allowed) {
       // The first time may have loaded classes.
-      before = allocated();
-      read(input);
-      long bytes = allocated() - before;
+      long bytes = Allocations.of(() -> read(input));
       if (bytes > allowed) {
         note("memory", "allocated " + bytes + " bytes", input);
       }

@@ -3,6 +3,7 @@ package io.binnacle.servertests.fuzz;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Allocations;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
@@ -135,8 +136,7 @@ class ParserGrowthTest {
 
   private static Cost cost(ParserExamination examination, byte[] input) {
     long nanos = ParserExamination.nanos();
-    long bytes = ParserExamination.allocated();
-    examination.read(input);
-    return new Cost(ParserExamination.nanos() - nanos, ParserExamination.allocated() - bytes);
+    long bytes = Allocations.of(() -> examination.read(input));
+    return new Cost(ParserExamination.nanos() - nanos, bytes);
   }
 }
