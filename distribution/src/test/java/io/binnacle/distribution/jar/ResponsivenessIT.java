@@ -8,25 +8,31 @@ import io.binnacle.spi.Plugin;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Requests that never give up their carrier threads keep no one else waiting.
+/// Expensive requests keep no one else waiting.
 @Tag(Tier.FULL)
 class ResponsivenessIT {
   private static final int REQUESTS = 50;
@@ -88,6 +94,45 @@ class ResponsivenessIT {
       for (Future<Integer> status : statuses) {
         assertThat(status.get()).isEqualTo(201);
       }
+    }
+  }
+
+  @Test
+  void anonymousRequestsWithHugeAcceptHeadersDoNotFillTheHeap() throws Exception {
+    String parameters =
+        IntStream.range(0, 140_000)
+            .mapToObj(i -> ";" + Integer.toString(i, 36) + "=1")
+            .collect(Collectors.joining());
+    byte[] request =
+        ("GET /api/v1/pods HTTP/1.1\r\nHost: a\r\nAccept: application/json"
+                + parameters
+                + "\r\n\r\n")
+            .getBytes(StandardCharsets.US_ASCII);
+    try (JarProcess server = JarProcess.ready(folder, "--store=memory");
+        AdminClient withoutCertificate = AdminClient.withToken(server.kubeconfig(), "unused");
+        AdminClient admin = server.admin();
+        ExecutorService threads = Executors.newCachedThreadPool()) {
+      URI address = URI.create(server.address());
+      Callable<String> send =
+          () -> {
+            try (Socket socket =
+                withoutCertificate
+                    .tls()
+                    .getSocketFactory()
+                    .createSocket(address.getHost(), address.getPort())) {
+              socket.getOutputStream().write(request);
+              return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+            } catch (IOException evicted) {
+              return "";
+            }
+          };
+
+      for (Future<String> status : threads.invokeAll(Collections.nCopies(REQUESTS, send))) {
+        assertThat(status.get()).isIn("HTTP/1.1 403", "HTTP/1.1 429", "");
+      }
+
+      assertThat(admin.get("/livez").statusCode()).isEqualTo(200);
+      assertThat(server.complaints()).doesNotContain("OutOfMemoryError");
     }
   }
 

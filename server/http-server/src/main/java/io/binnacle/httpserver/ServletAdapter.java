@@ -41,6 +41,12 @@ final class ServletAdapter {
   /// The client of the memory budget that stands for all requests with large headers.
   private static final String LARGE_HEADERS = "system:large-headers";
 
+  /// Selectors are parsed before a request has its own budget, and the `Accept` header of an error
+  /// afterward. Only unusually long ones count, so that large tokens do not use up the budget.
+  private static final int PARSED_BYTES_PER_CHARACTER = 16;
+
+  private static final int ORDINARY_CHARACTERS = 64 << 10;
+
   private final RequestHandler handler;
   private final RequestReader reader;
   private final ResponseWriter writer;
@@ -106,10 +112,12 @@ final class ServletAdapter {
   }
 
   /// A request that waits for a slow authenticator keeps its headers even if its connection has
-  /// closed and no longer counts them.
+  /// closed and stopped counting them.
   private Response handle(RawRequest request, long headerCharacters, int fields) {
     long characters = headerCharacters + request.path().length() + request.query().text().length();
-    long bytes = HeaderLimits.heapSize(characters, fields);
+    long bytes =
+        HeaderLimits.heapSize(characters, fields)
+            + PARSED_BYTES_PER_CHARACTER * Math.max(0, characters - ORDINARY_CHARACTERS);
     if (bytes <= ConnectionMemory.HEADER_ALLOWANCE) {
       return handler.handle(request);
     }

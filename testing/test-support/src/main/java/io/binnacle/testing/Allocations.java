@@ -34,11 +34,4 @@ public final class Allocations {
     }
     return bytes;
   }
-
-  /** Returns the bytes that all threads, including virtual ones, allocate during an action. */
-  public static long ofAllThreads(Runnable action) {
-    long before = THREADS.getTotalThreadAllocatedBytes();
-    action.run();
-    return THREADS.getTotalThreadAllocatedBytes() - before;
-  }
 }

@@ -1,8 +1,7 @@
 package io.binnacle.servertests.amplification;
 
-import io.binnacle.testing.Allocations;
+import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -12,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 /// Measures all Java threads, since controllers have their own. A virtual thread counts through its
 /// carrier. Compilers and garbage collectors do not count.
 final class CostMeter implements AutoCloseable {
-  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+  private static final ThreadMXBean THREADS =
+      ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private long longestSafepointWait;
@@ -24,7 +24,9 @@ final class CostMeter implements AutoCloseable {
   Cost measure(long inputBytes, Runnable action) {
     var _ = takeSafepointWait();
     Map<Long, Long> before = cpuTimes();
-    long allocated = Allocations.ofAllThreads(action);
+    long allocatedBefore = THREADS.getTotalThreadAllocatedBytes();
+    action.run();
+    long allocated = THREADS.getTotalThreadAllocatedBytes() - allocatedBefore;
     return new Cost(inputBytes, allocated, cpuTimeSince(before), takeSafepointWait());
   }
 
