@@ -172,6 +172,7 @@ final class CodingRules {
                               .or(simpleName("ConcurrentCalls"))
                               .or(simpleName("ConnectionBudget"))
                               .or(simpleName("InputMonitor"))
+                              .or(simpleName("JarResource"))
                               .or(simpleName("SeparateThread"))
                               .or(simpleName("DeletedRangeSweep"))
                               .or(simpleName("WatchService"))

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.jar;
 
+import io.binnacle.apimachinery.thread.PlatformThread;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +14,14 @@ public final class JarResource {
   ///
   /// @throws IllegalStateException if the jar lacks the file
   public static String text(Class<?> owner, String name) {
+    if (Thread.currentThread().isVirtual()) {
+      // It could lose its carrier while it holds the jar's monitor, for which class initializers
+      // would then wait on all carriers.
+      return PlatformThread.call(
+          Thread.ofPlatform().name("jar-read"),
+          UncheckedIOException.class,
+          () -> text(owner, name));
+    }
     try (InputStream stream = open(owner, name)) {
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
