@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -110,7 +111,7 @@ record CrdSpecRules(
   private Set<String> versionsWithUnchangedSchema(ValidatedField spec) {
     Map<String, ObjectValue> before = schemasOf(spec.other(old).field("spec"));
     return schemasOf(spec).entrySet().stream()
-        .filter(schema -> schema.getValue().equals(before.get(schema.getKey())))
+        .filter(schema -> Objects.equals(schema.getValue(), before.get(schema.getKey())))
         .map(Map.Entry::getKey)
         .collect(HashTables.toSet());
   }
