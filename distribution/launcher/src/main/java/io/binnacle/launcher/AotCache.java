@@ -40,7 +40,7 @@ public final class AotCache {
   private static final String SUFFIX = "-portable.aot";
 
   /** Heaps from this size on have no compressed pointers. */
-  static final long LARGE_HEAP = 32L << 30;
+  public static final long LARGE_HEAP = 32L << 30;
 
   private AotCache() {}
 

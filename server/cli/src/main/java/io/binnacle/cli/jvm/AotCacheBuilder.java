@@ -54,7 +54,8 @@ final class AotCacheBuilder {
       if (isShuttingDown || status == STATUS_AFTER_SIGTERM) {
         throw new InterruptedException("the training run was stopped");
       }
-      if (status != 0 || Files.notExists(result)) {
+      // If the JVM that writes the cache fails, the training still exits with 0.
+      if (status != 0 || Files.notExists(result) || Files.size(result) == 0) {
         throw new IOException("the training run exited with status " + status + ": " + tail(log));
       }
       // Whatever the umask: servers ignore a cache that others can write, and an image may run as
@@ -97,6 +98,10 @@ final class AotCacheBuilder {
     // Warnings about the classes that the cache omits would hide the reason for a failure.
     options.add("-Xlog:aot=error");
     options.addAll(AotCache.PORTABLE_OPTIONS);
+    if (heapBytes >= AotCache.LARGE_HEAP) {
+      // With uncompressed pointers, the table of method types exceeds a cache's largest object.
+      options.add("-XX:-AOTInvokeDynamicLinking");
+    }
     if (!recordsMethods(isShortLived, Runtime.getRuntime().availableProcessors())) {
       options.add("-XX:-AOTRecordTraining");
     }
