@@ -54,6 +54,33 @@ public interface Maintenance {
         StorageException.Code.UNSUPPORTED, "this store cannot verify its files");
   }
 
+  /// Reads all of this member's files at full speed while the store serves, and starts to repair
+  /// what is damaged. Does not wait for the repair. Concurrent calls may share one pass.
+  ///
+  /// ```java
+  /// for (FileProblem problem : backend.maintenance().scrub()) {
+  ///   System.out.println(problem.file() + ": " + problem.description());
+  /// }
+  /// ```
+  ///
+  /// @return the damage that this pass found; empty if all files are intact
+  /// @throws StorageException `CLOSED` when the store stops meanwhile, as it may because of the
+  ///   damage; `UNSUPPORTED` by default
+  /// @since 1.5
+  default List<FileProblem> scrub() throws StorageException {
+    throw new StorageException(
+        StorageException.Code.UNSUPPORTED, "this store cannot check its files while it serves");
+  }
+
+  /// Returns the known problems of this member's files, for `binnacle doctor` and the metrics. A
+  /// repaired one is included until the administrator has dealt with it. Never fails or blocks;
+  /// empty by default.
+  ///
+  /// @since 1.5
+  default List<FileProblem> fileProblems() {
+    return List.of();
+  }
+
   /// Writes the state in the store's files to `out` as [#snapshot] does, without other members. It
   /// includes every write that reached these files, acknowledged or not. Called instead of
   /// [StorageBackend#start]; changes nothing. Does not close `out`.
@@ -66,6 +93,16 @@ public interface Maintenance {
   default Salvage salvage(OutputStream out) throws StorageException {
     throw new StorageException(
         StorageException.Code.UNSUPPORTED, "this store cannot be read without starting it");
+  }
+
+  /// Like [#salvage], but if files are damaged, writes the newest state that the store had before
+  /// the first write that cannot be read. The caller must not use it without the administrator's
+  /// consent to the losses. By default, this is [#salvage].
+  ///
+  /// @throws StorageException `CORRUPT` when no state is left
+  /// @since 1.5
+  default LastGoodState salvageLastGoodState(OutputStream out) throws StorageException {
+    return new LastGoodState(salvage(out), List.of());
   }
 
   /// Makes this store the only member of a new cluster that replaces the cluster of `former`.
