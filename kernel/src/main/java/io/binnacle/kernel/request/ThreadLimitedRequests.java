@@ -3,6 +3,7 @@ package io.binnacle.kernel.request;
 import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.health.HealthEndpoint;
 import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,8 @@ import java.util.function.Supplier;
 /// Applies the [ClientThreadLimit] to a request until its response is written, or begins to stream.
 record ThreadLimitedRequests(ClientThreadLimit limit) {
   /// Probes share their user with all other anonymous clients.
-  private static final List<String> HEALTH_PATHS = List.of("/livez", "/readyz", "/healthz");
+  private static final List<String> HEALTH_PATHS =
+      HealthEndpoint.ALL.stream().map(endpoint -> "/" + endpoint.segment()).toList();
 
   Response handle(String client, RawRequest request, Duration timeout, Supplier<Response> handler) {
     // A program that embeds the server brings its own threads.

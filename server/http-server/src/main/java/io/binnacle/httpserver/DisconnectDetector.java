@@ -3,7 +3,7 @@ package io.binnacle.httpserver;
 import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletContextRequest;
 
 import io.binnacle.connections.BudgetedHttpConnection;
-import io.binnacle.connections.InputMonitor;
+import io.binnacle.connections.Http1DisconnectMonitor;
 import io.binnacle.httpserver.GracefulShutdown.LongRunningRequest;
 import io.binnacle.kernel.exchange.ClientConnection;
 import jakarta.servlet.http.HttpServletRequest;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Detects when the client of a request disconnects. Starts with the first call of [#onDisconnect].
 /// Thread-safe.
 ///
-/// Over HTTP/2, Jetty reports disconnects. Over HTTP/1.1, an [InputMonitor] does.
+/// Over HTTP/2, Jetty reports disconnects. Over HTTP/1.1, an [Http1DisconnectMonitor] does.
 final class DisconnectDetector implements ClientConnection {
   private final HttpServletRequest request;
   private final Connection connection;
@@ -33,7 +33,7 @@ final class DisconnectDetector implements ClientConnection {
   private boolean detecting;
   private boolean disconnected;
   private volatile @Nullable LongRunningRequest registration;
-  private @Nullable InputMonitor input;
+  private @Nullable Http1DisconnectMonitor input;
   private boolean responseEnded;
 
   /// @param shutdown the server's shutdown, which is reported as a disconnect when it begins
@@ -96,12 +96,12 @@ final class DisconnectDetector implements ClientConnection {
           http2.getSession().getStream(Integer.parseInt(request.getProtocolRequestId()));
       return stream == null || stream.isReset();
     }
-    return input().map(InputMonitor::hasLeft).orElse(false);
+    return input().map(Http1DisconnectMonitor::hasLeft).orElse(false);
   }
 
-  private synchronized Optional<InputMonitor> input() {
+  private synchronized Optional<Http1DisconnectMonitor> input() {
     if (input == null && !responseEnded && connection instanceof BudgetedHttpConnection http1) {
-      input = new InputMonitor(http1);
+      input = new Http1DisconnectMonitor(http1);
     }
     return Optional.ofNullable(input);
   }
@@ -113,7 +113,7 @@ final class DisconnectDetector implements ClientConnection {
 
   /// Stops the detection, since the response has ended.
   void responseEnded() {
-    InputMonitor monitor;
+    Http1DisconnectMonitor monitor;
     synchronized (this) {
       responseEnded = true;
       monitor = input;

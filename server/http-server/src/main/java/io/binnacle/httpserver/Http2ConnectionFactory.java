@@ -19,8 +19,8 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.util.Callback;
 
-/// Creates HTTP/2 connections that have an [Http2FloodGuard] and a [StreamGate], and report their
-/// headers and streams to their [ConnectionMemory].
+/// Creates HTTP/2 connections that have an [Http2FloodGuard] and a [UnauthenticatedStreamLimit],
+/// and report their headers and streams to their [ConnectionMemory].
 final class Http2ConnectionFactory extends HTTP2ServerConnectionFactory {
   /// A stream, its request and its thread.
   private static final int STREAM_BYTES = 16 << 10;
@@ -81,14 +81,14 @@ final class Http2ConnectionFactory extends HTTP2ServerConnectionFactory {
       implements HTTP2Session.FrameListener {
     private final ConnectionMemory memory;
     private final Http2HeaderCounter headers;
-    private final StreamGate gate;
+    private final UnauthenticatedStreamLimit gate;
     private final Map<Stream, Long> largeHeaders = new ConcurrentHashMap<>();
 
     SessionListener(Connector connector, EndPoint endPoint) {
       super(endPoint);
       this.memory = PortEndPoint.memoryOf(endPoint);
       this.headers = new Http2HeaderCounter(getHttpConfiguration().getRequestHeaderSize(), memory);
-      this.gate = new StreamGate(connector.getExecutor());
+      this.gate = new UnauthenticatedStreamLimit(connector.getExecutor());
       memory.onAuthenticated(gate::open);
     }
 

@@ -72,7 +72,8 @@ final class Http2HeaderCounter extends MetaDataBuilder {
     lastHeapSize = HeaderLimits.heapSize(characters, fields);
     fields = 0;
     characters = 0;
-    // Invalid requests bypass the [StreamGate], so their errors add up until authentication.
+    // Invalid requests bypass the [UnauthenticatedStreamLimit], so their errors add up until
+    // authentication.
     if (memory.isAuthenticated()) {
       errors = 0;
     }

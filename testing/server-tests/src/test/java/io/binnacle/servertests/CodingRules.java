@@ -171,7 +171,7 @@ final class CodingRules {
                           simpleName("LargeStackThread")
                               .or(simpleName("ConcurrentCalls"))
                               .or(simpleName("ConnectionBudget"))
-                              .or(simpleName("InputMonitor"))
+                              .or(simpleName("Http1DisconnectMonitor"))
                               .or(simpleName("JarResource"))
                               .or(simpleName("SeparateThread"))
                               .or(simpleName("DeletedRangeSweep"))

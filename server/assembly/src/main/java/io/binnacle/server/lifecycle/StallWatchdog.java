@@ -24,7 +24,7 @@ public final class StallWatchdog implements AutoCloseable {
 
   private final Target server;
   private final Executor probes;
-  private final Runnable dumpThreads;
+  private final Consumer<String> dumpThreads;
   private final Consumer<String> exit;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean isProbing;
@@ -46,7 +46,8 @@ public final class StallWatchdog implements AutoCloseable {
     boolean hasOverdueRequest();
   }
 
-  StallWatchdog(Target server, Executor probes, Runnable dumpThreads, Consumer<String> exit) {
+  StallWatchdog(
+      Target server, Executor probes, Consumer<String> dumpThreads, Consumer<String> exit) {
     this.server = server;
     this.probes = probes;
     this.dumpThreads = dumpThreads;
@@ -57,9 +58,7 @@ public final class StallWatchdog implements AutoCloseable {
   public static StallWatchdog start(Target server, Consumer<String> exit) {
     // On a virtual thread, a probe also shows that requests get a carrier.
     Executor probes = probe -> Thread.ofVirtual().name("stall-probe").start(probe);
-    StallWatchdog watchdog =
-        new StallWatchdog(
-            server, probes, () -> ThreadDump.log("the watchdog has found a problem"), exit);
+    StallWatchdog watchdog = new StallWatchdog(server, probes, ThreadDump::log, exit);
     Thread.ofPlatform().daemon().name("stall-watchdog").start(watchdog::run);
     return watchdog;
   }
@@ -129,7 +128,7 @@ public final class StallWatchdog implements AutoCloseable {
     inBackground(() -> LOG.atWarn().log(message));
     if (ticksUntilNextDump == 0) {
       ticksUntilNextDump = TICKS_BETWEEN_DUMPS;
-      dumpThreads.run();
+      dumpThreads.accept(message);
     }
   }
 

@@ -12,7 +12,7 @@ class StallWatchdogTest implements StallWatchdog.Target {
   private final List<String> events = new ArrayList<>();
   private final Queue<Runnable> probes = new ArrayDeque<>();
   private final StallWatchdog watchdog =
-      new StallWatchdog(this, probes::add, () -> events.add("dump"), _ -> events.add("exit"));
+      new StallWatchdog(this, probes::add, _ -> events.add("dump"), _ -> events.add("exit"));
   private boolean hasOverdueRequest;
 
   @Override

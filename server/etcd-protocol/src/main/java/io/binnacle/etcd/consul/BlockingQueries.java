@@ -1,6 +1,6 @@
 package io.binnacle.etcd.consul;
 
-import io.binnacle.connections.InputMonitor;
+import io.binnacle.connections.Http1DisconnectMonitor;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
 import io.binnacle.etcd.keyspace.View;
@@ -28,7 +28,7 @@ final class BlockingQueries {
     this.changes = changes;
   }
 
-  Result run(ClientIdentity caller, KvQuery query, InputMonitor client)
+  Result run(ClientIdentity caller, KvQuery query, Http1DisconnectMonitor client)
       throws EtcdException, StorageException {
     Deadline deadline = Deadline.after(query.maxWait());
     try (ChangeSignal signal = new ChangeSignal(changes, query.range())) {

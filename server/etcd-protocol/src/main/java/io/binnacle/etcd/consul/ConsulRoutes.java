@@ -5,7 +5,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.connections.BudgetedHttpConnection;
-import io.binnacle.connections.InputMonitor;
+import io.binnacle.connections.Http1DisconnectMonitor;
 import io.binnacle.etcd.auth.AccessControl;
 import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.keyspace.KeySpace;
@@ -168,7 +168,7 @@ final class ConsulRoutes {
   private Response answer(Context context, ClientIdentity caller, KvQuery query)
       throws EtcdException, StorageException {
     BlockingQueries.Result result;
-    try (InputMonitor client = new InputMonitor(connection(context.req()))) {
+    try (Http1DisconnectMonitor client = new Http1DisconnectMonitor(connection(context.req()))) {
       result = queries.run(caller, query, client);
     }
     RequestMemory.current().reserveAtOnce(KvJson.heapSize(result.entries()));

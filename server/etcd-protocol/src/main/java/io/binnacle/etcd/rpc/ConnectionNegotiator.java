@@ -53,7 +53,7 @@ record ConnectionNegotiator(Optional<SslContext> tls, Gateway gateway)
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-      NewConnection.count(context.channel());
+      UnauthenticatedConnection.count(context.channel());
       tls.ifPresent(
           ssl -> context.pipeline().addFirst(new SslHandler(ssl.newEngine(context.alloc()))));
     }
@@ -70,7 +70,7 @@ record ConnectionNegotiator(Optional<SslContext> tls, Gateway gateway)
           .toString(input.readerIndex(), length, StandardCharsets.US_ASCII)
           .equals(HTTP2_PREFACE)) {
         gateway.serveHttp2(grpc, connection);
-        NewConnection.releaseAtFirstStream(context.channel(), grpc.connection());
+        UnauthenticatedConnection.releaseAtFirstStream(context.channel(), grpc.connection());
         context.pipeline().replace(this, null, grpc);
         grpc.handleProtocolNegotiationCompleted(connection, /* securityInfo= */ null);
       } else {
@@ -78,7 +78,7 @@ record ConnectionNegotiator(Optional<SslContext> tls, Gateway gateway)
         grpc.notifyUnused();
         InternalWriteBufferingAndExceptionHandlerUtils.writeBufferingAndRemove(context.channel());
         gateway.serveHttp1(context.channel(), connection);
-        NewConnection.releaseAtFirstRequest(context.channel());
+        UnauthenticatedConnection.releaseAtFirstRequest(context.channel());
         context.pipeline().remove(this);
       }
     }

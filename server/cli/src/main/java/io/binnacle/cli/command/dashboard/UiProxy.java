@@ -4,7 +4,7 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.connections.BudgetedHttpConnection;
 import io.binnacle.connections.BudgetedHttpConnectionFactory;
-import io.binnacle.connections.InputMonitor;
+import io.binnacle.connections.Http1DisconnectMonitor;
 import io.binnacle.httpserver.JavalinSetup;
 import io.binnacle.kernel.exchange.Headers;
 import io.javalin.Javalin;
@@ -214,7 +214,7 @@ final class UiProxy implements AutoCloseable {
           .flatMap(UiProxy::contextHeader)
           .ifPresent(value -> context.header(CONTEXT_HEADER, value));
     }
-    try (InputMonitor browser = new InputMonitor(connection)) {
+    try (Http1DisconnectMonitor browser = new Http1DisconnectMonitor(connection)) {
       browser.start(() -> IO.close(response.body()));
       stream(response.body(), context.res());
     }

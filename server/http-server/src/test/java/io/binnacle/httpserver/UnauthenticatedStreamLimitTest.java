@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-final class StreamGateTest {
+final class UnauthenticatedStreamLimitTest {
   private static final int STREAMS = 30;
 
   @TempDir private static Path directory;
@@ -22,7 +22,7 @@ final class StreamGateTest {
   @Test
   void requestsWaitForAResponseOrForAuthentication() {
     List<Integer> started = new ArrayList<>();
-    StreamGate gate = new StreamGate(Runnable::run);
+    UnauthenticatedStreamLimit gate = new UnauthenticatedStreamLimit(Runnable::run);
     IntStream.range(0, 8).forEach(stream -> gate.enter(stream, () -> started.add(stream)));
     assertThat(started).containsExactly(0, 1, 2, 3);
 

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 /// Lets only a few requests of an HTTP/2 connection run at a time until one has authenticated.
 /// Otherwise a few kilobytes from anybody would start a thousand threads, which flow control sees
 /// only after authentication. Thread-safe.
-final class StreamGate {
+final class UnauthenticatedStreamLimit {
   private static final int MAX_RUNNING = 4;
 
   private final Executor threads;
@@ -21,7 +21,7 @@ final class StreamGate {
   private final SequencedMap<Integer, Runnable> waiting = new LinkedHashMap<>();
 
   /// @param threads starts the requests that have waited
-  StreamGate(Executor threads) {
+  UnauthenticatedStreamLimit(Executor threads) {
     this.threads = threads;
   }
 

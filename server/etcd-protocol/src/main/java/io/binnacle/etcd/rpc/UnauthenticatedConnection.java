@@ -14,11 +14,11 @@ import io.grpc.netty.shaded.io.netty.util.AttributeKey;
 
 /// Counts a connection toward the [ConnectionBudget] until the headers of its first request are
 /// complete. By then, TLS has verified the client's certificate; the insecure port needs none.
-final class NewConnection {
+final class UnauthenticatedConnection {
   private static final AttributeKey<ConnectionMemory> MEMORY =
-      AttributeKey.valueOf(NewConnection.class, "memory");
+      AttributeKey.valueOf(UnauthenticatedConnection.class, "memory");
 
-  private NewConnection() {}
+  private UnauthenticatedConnection() {}
 
   static void count(Channel channel) {
     ConnectionMemory memory =

@@ -13,7 +13,7 @@ import org.eclipse.jetty.util.Callback;
 ///
 /// If a byte arrives instead, it begins the next request. The monitor then stops reading, as Go's
 /// server does, and returns the byte to Jetty when it is closed.
-public final class InputMonitor implements AutoCloseable {
+public final class Http1DisconnectMonitor implements AutoCloseable {
   private final BudgetedHttpConnection connection;
   private final AbstractEndPoint endPoint;
 
@@ -23,7 +23,7 @@ public final class InputMonitor implements AutoCloseable {
   private boolean isClosed;
 
   /// The request's thread must close the monitor before it returns to Jetty.
-  public InputMonitor(BudgetedHttpConnection connection) {
+  public Http1DisconnectMonitor(BudgetedHttpConnection connection) {
     this.connection = connection;
     this.endPoint = (AbstractEndPoint) connection.getEndPoint();
   }
