@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 
 /// A change of the cluster's members, as it is sent to the leader.
 public sealed interface MemberChange {
@@ -14,7 +15,14 @@ public sealed interface MemberChange {
   ///
   /// @param id the new member's id, which was never used before
   /// @param learner whether it remains a learner, without a vote, until it is promoted
-  record Add(String id, String name, String address, boolean learner) implements MemberChange {}
+  /// @param replaces the former id of a server that has lost its files; that member is removed
+  ///   first
+  record Add(String id, String name, String address, boolean learner, Optional<String> replaces)
+      implements MemberChange {
+    public Add(String id, String name, String address, boolean learner) {
+      this(id, name, address, learner, Optional.empty());
+    }
+  }
 
   /// Makes a learner a voter.
   record Promote(String name) implements MemberChange {}
@@ -36,6 +44,10 @@ public sealed interface MemberChange {
           out.writeUTF(add.name());
           out.writeUTF(add.address());
           out.writeBoolean(add.learner());
+          // At the end, where members of earlier releases ignore it.
+          if (add.replaces().isPresent()) {
+            out.writeUTF(add.replaces().get());
+          }
         }
         case Promote promote -> {
           out.writeByte(2);
@@ -60,7 +72,13 @@ public sealed interface MemberChange {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     byte kind = in.readByte();
     return switch (kind) {
-      case 1 -> new Add(in.readUTF(), in.readUTF(), in.readUTF(), in.readBoolean());
+      case 1 ->
+          new Add(
+              in.readUTF(),
+              in.readUTF(),
+              in.readUTF(),
+              in.readBoolean(),
+              in.available() == 0 ? Optional.empty() : Optional.of(in.readUTF()));
       case 2 -> new Promote(in.readUTF());
       case 3 -> new Remove(in.readUTF());
       case 4 -> new TransferLeadership(in.readUTF());

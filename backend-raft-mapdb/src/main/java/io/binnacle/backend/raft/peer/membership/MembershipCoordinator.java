@@ -151,6 +151,9 @@ public final class MembershipCoordinator {
   }
 
   private void add(MemberChange.Add add) throws StorageException, IOException {
+    if (add.replaces().isPresent()) {
+      removeReplaced(add.replaces().get());
+    }
     for (Map.Entry<String, RegisteredMember> entry : registry.get().members().entrySet()) {
       if (entry.getValue().name().equals(add.name()) && !entry.getKey().equals(add.id())) {
         throw refusal(
@@ -173,6 +176,16 @@ public final class MembershipCoordinator {
         reconfiguration.addVoter(add.id());
       }
     }
+  }
+
+  private void removeReplaced(String id) throws StorageException, IOException {
+    if (registry.get().removed().contains(id)) {
+      return;
+    }
+    if (id.equals(status.self()) || appliedIndex(id).isPresent()) {
+      throw refusal(name(id) + " is still running, so it cannot be replaced; stop it first");
+    }
+    remove(id);
   }
 
   private void promote(String id) throws StorageException, IOException {
