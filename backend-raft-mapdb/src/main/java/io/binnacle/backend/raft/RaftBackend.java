@@ -2,9 +2,9 @@ package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.MemberMeters;
+import io.binnacle.backend.raft.peer.MemberSettings;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.log.StoreVerifier;
 import io.binnacle.mvcc.ClosedLeases;
 import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;
@@ -22,10 +22,12 @@ import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -48,9 +50,7 @@ final class RaftBackend implements StorageBackend {
   private static final String STARTING = "the store is starting";
 
   private final Path directory;
-  private final Duration hashInterval;
-  private final LogLimits limits;
-  private final Duration electionTimeout;
+  private final MemberSettings settings;
   private final Optional<PeerNetwork> network;
   private final BiConsumer<String, Throwable> whenFailed;
   private final MemberMeters meters;
@@ -63,31 +63,6 @@ final class RaftBackend implements StorageBackend {
   private volatile boolean isClosed;
   private volatile Optional<Release> release = Optional.empty();
 
-  /// Creates a backend whose store is not open yet.
-  ///
-  /// @param whenFailed called when the store has failed and can no longer be used
-  /// @param hashInterval the interval at which the hashes of the members' states are compared; zero
-  ///   for never
-  /// @param network the network to the other members; empty for a single member, which opens no
-  ///   socket
-  RaftBackend(
-      Path directory,
-      HistoryLimits history,
-      Duration hashInterval,
-      Optional<PeerNetwork> network,
-      BiConsumer<String, Throwable> whenFailed,
-      MemberMeters meters) {
-    this(
-        directory,
-        history,
-        hashInterval,
-        LogLimits.DEFAULT,
-        RaftMember.ELECTION_TIMEOUT,
-        network,
-        whenFailed,
-        meters);
-  }
-
   RaftBackend(
       Path directory,
       HistoryLimits history,
@@ -98,26 +73,25 @@ final class RaftBackend implements StorageBackend {
     this(
         directory,
         history,
-        hashInterval,
-        limits,
-        RaftMember.ELECTION_TIMEOUT,
+        new MemberSettings(limits, hashInterval),
         network,
         whenFailed,
         new MemberMeters(Meters.none()));
   }
 
+  /// Creates a backend whose store is not open yet.
+  ///
+  /// @param network the network to the other members; empty for a single member, which opens no
+  ///   socket
+  /// @param whenFailed called when the store has failed and can no longer be used
   RaftBackend(
       Path directory,
       HistoryLimits history,
-      Duration hashInterval,
-      LogLimits limits,
-      Duration electionTimeout,
+      MemberSettings settings,
       Optional<PeerNetwork> network,
       BiConsumer<String, Throwable> whenFailed,
       MemberMeters meters) {
-    this.electionTimeout = electionTimeout;
-    this.hashInterval = hashInterval;
-    this.limits = limits;
+    this.settings = settings;
     this.network = network;
     this.directory = directory;
     this.whenFailed = whenFailed;
@@ -130,10 +104,7 @@ final class RaftBackend implements StorageBackend {
   @Override
   public void start() throws SpiException {
     try {
-      StoreVerifier.checkIdentity(directory);
-      RaftMember member =
-          new RaftMember(
-              directory, limits, electionTimeout, network, hashInterval, whenFailed, meters);
+      RaftMember member = new RaftMember(directory, settings, network, whenFailed, meters);
       release.ifPresent(member.releases()::setOwn);
       running.set(Optional.of(member));
       member.start();
@@ -226,6 +197,11 @@ final class RaftBackend implements StorageBackend {
             ? member.corruption().orElse("")
             : member.snapshotProgress().orElse("this member has not caught up with the leader");
     return new StorageHealth(readable, writable, leaderKnown, member.lag(), problem);
+  }
+
+  @Override
+  public List<StorageProblem> problems() {
+    return running.get().flatMap(member -> member.diskSpace().problem()).stream().toList();
   }
 
   @Override

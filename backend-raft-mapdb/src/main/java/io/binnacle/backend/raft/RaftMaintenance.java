@@ -4,7 +4,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.BackupRestore;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.StoppedMember;
-import io.binnacle.backend.raft.peer.log.StoreVerifier;
+import io.binnacle.backend.raft.peer.repair.StoreVerifier;
 import io.binnacle.backend.raft.value.OpenValueFiles;
 import io.binnacle.files.DirectorySize;
 import io.binnacle.mvcc.Backup;
@@ -12,6 +12,8 @@ import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.FileProblem;
+import io.binnacle.spi.storage.LastGoodState;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Salvage;
 import io.binnacle.spi.storage.StorageException;
@@ -23,6 +25,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Compaction, backups, verification, status and quota of the store. Thread-safe.
 final class RaftMaintenance implements Maintenance {
@@ -81,7 +84,10 @@ final class RaftMaintenance implements Maintenance {
   @Override
   public List<String> verify() throws StorageException {
     try {
-      return StoreVerifier.verify(directory);
+      return Stream.concat(
+              StoreVerifier.verify(directory).stream(),
+              BackupRestore.verifySavedBackup(directory).stream())
+          .toList();
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.CORRUPT, "the files cannot be read: " + e.getMessage(), e);
@@ -89,10 +95,29 @@ final class RaftMaintenance implements Maintenance {
   }
 
   @Override
+  public List<FileProblem> scrub() throws StorageException {
+    return backend.member().scrubber().scrub();
+  }
+
+  @Override
+  public List<FileProblem> fileProblems() {
+    return backend.runningMember().map(RaftMember::fileProblems).orElse(List.of());
+  }
+
+  @Override
   public Salvage salvage(OutputStream out) throws StorageException {
+    return salvage(out, /* acceptsLosses= */ false).state();
+  }
+
+  @Override
+  public LastGoodState salvageLastGoodState(OutputStream out) throws StorageException {
+    return salvage(out, /* acceptsLosses= */ true);
+  }
+
+  private LastGoodState salvage(OutputStream out, boolean acceptsLosses) throws StorageException {
     backend.checkNotStarted();
     try {
-      return StoppedMember.salvage(directory, out);
+      return StoppedMember.salvage(directory, out, acceptsLosses);
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.TIMEOUT, "cannot copy the member's data: " + e.getMessage(), e);

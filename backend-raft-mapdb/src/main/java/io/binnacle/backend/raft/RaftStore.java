@@ -4,6 +4,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.RaftMember;
+import io.binnacle.backend.raft.peer.apply.DiskSpaceGuard;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
@@ -48,7 +49,7 @@ final class RaftStore extends TimelineStore {
   }
 
   private Outcome propose(Commit commit) throws StorageException {
-    try {
+    try (DiskSpaceGuard.Reservation _ = backend.member().diskSpace().reserve(commit.changes())) {
       return backend
           .member()
           .propose(

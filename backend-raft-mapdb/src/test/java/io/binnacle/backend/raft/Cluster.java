@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.peer.MemberMeters;
+import io.binnacle.backend.raft.peer.MemberSettings;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.tls.TestNetwork;
@@ -86,6 +87,13 @@ final class Cluster implements AutoCloseable {
   ///
   /// @param reachedAt the port that others are told of
   RaftBackend join(String name, boolean learner, int port, int reachedAt) throws SpiException {
+    RaftBackend backend = prepareJoin(name, learner, port, reachedAt);
+    backend.start();
+    return backend;
+  }
+
+  /// A further member, not started.
+  RaftBackend prepareJoin(String name, boolean learner, int port, int reachedAt) {
     RaftBackend known = running.values().iterator().next();
     Map<String, String> members = new LinkedHashMap<>();
     networks.forEach((other, network) -> members.put(other, network.advertisedAddress()));
@@ -97,7 +105,7 @@ final class Cluster implements AutoCloseable {
             reachedAt,
             new Entrance.Join(known.membership().orElseThrow().cluster(), members, learner),
             tls));
-    return start(name);
+    return make(name);
   }
 
   /// Gives a stopped member other addresses for its next start.
@@ -131,9 +139,7 @@ final class Cluster implements AutoCloseable {
     return new RaftBackend(
         path(name),
         HistoryLimits.NONE,
-        hashInterval,
-        limits,
-        electionTimeout,
+        new MemberSettings(limits, electionTimeout, hashInterval, Duration.ZERO),
         Optional.ofNullable(networks.get(name)),
         (reason, cause) -> failures.put(name, reason),
         new MemberMeters(meters));
@@ -145,6 +151,13 @@ final class Cluster implements AutoCloseable {
 
   void stop(String name) {
     Optional.ofNullable(running.remove(name)).ifPresent(RaftBackend::close);
+  }
+
+  /// Stops a member, forgets its failure, and starts it.
+  void restart(String name) throws SpiException {
+    stop(name);
+    failures.remove(name);
+    start(name);
   }
 
   RaftBackend member(String name) {

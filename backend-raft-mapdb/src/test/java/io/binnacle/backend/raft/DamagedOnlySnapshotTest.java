@@ -63,7 +63,9 @@ class DamagedOnlySnapshotTest {
     } finally {
       store.close();
     }
-    assertThat(files("snapshot-.*damaged")).hasSize(1);
+    assertThat(files("snapshot-.*"))
+        .singleElement()
+        .matches(file -> file.startsWith(directory.resolve("damaged")));
     assertThat(backend().maintenance().verify()).isEmpty();
 
     RaftBackend purged = backend();
@@ -73,7 +75,7 @@ class DamagedOnlySnapshotTest {
     } finally {
       purged.close();
     }
-    assertThat(files("snapshot-.*damaged")).isEmpty();
+    assertThat(directory.resolve("damaged")).doesNotExist();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,12 +63,8 @@ class FullDiskTest {
   void whatWasAcknowledgedIsThereWhenThereIsSpaceAgain() throws Exception {
     RaftBackend store = open();
     StorageException failure = fill(store);
-    // A store that cannot go on says why; one that can has refused cleanly.
-    String reason =
-        failure.reason() == StorageException.Code.NO_SPACE
-            ? String.valueOf(failure.getMessage())
-            : failed.get(60, TimeUnit.SECONDS);
-    assertThat(reason).containsIgnoringCase("space");
+    assertThat(failure.reason()).isEqualTo(StorageException.Code.NO_SPACE);
+    assertThat(failed).isNotDone();
     // No value has moved to a snapshot or a log file that could not be completed.
     assertThat(held.values())
         .anyMatch(value -> !StoredValue.of(value).orElseThrow().isOnlyInHeap());
@@ -96,10 +92,65 @@ class FullDiskTest {
   }
 
   @Test
+  void historyThatDoesNotFitIsCompacted() throws Exception {
+    RaftBackend store = open();
+    try {
+      Commit update =
+          new Commit(
+              List.of(),
+              List.of(new Change.Put(key(0), Bytes.wrap(new byte[500 << 10]), 0)),
+              Deadline.after(Duration.ofMinutes(10)));
+      // Twice the size of the disk.
+      for (int i = 0; i < 200; i++) {
+        RecordedCluster.retry(() -> store.store().commit(update));
+      }
+      assertThat(store.maintenance().compactedRevision()).isPositive();
+      assertThat(failed).isNotDone();
+    } finally {
+      store.close();
+    }
+  }
+
+  @Test
+  void withoutSpaceForASnapshotDeletionsStillWorkAndMakeSpace() throws Exception {
+    RaftBackend store = open();
+    try {
+      int keys = 90;
+      Bytes large = Bytes.wrap(new byte[100 << 10]);
+      for (int i = 0; i < keys; i++) {
+        store.store().commit(Commit.create(key(i), large));
+      }
+      leaveFree(5 << 20);
+      store.maintenance().defragment();
+      eventually(
+          () -> !store.problems().isEmpty() && !store.maintenance().fileProblems().isEmpty());
+      assertThatThrownBy(() -> put(store, keys)).hasMessageContaining("no space");
+      put(store, 0);
+
+      for (int i = 0; i < keys; i++) {
+        store
+            .store()
+            .commit(new Commit(List.of(), List.of(new Change.Delete(key(i))), Deadline.usual()));
+      }
+
+      eventually(() -> store.problems().isEmpty() && store.maintenance().fileProblems().isEmpty());
+      put(store, keys);
+      assertThat(failed).isNotDone();
+    } finally {
+      store.close();
+    }
+  }
+
+  private Path leaveFree(int bytes) throws IOException {
+    return Files.write(
+        disk().resolve("other"),
+        new byte[(int) Files.getFileStore(disk()).getUsableSpace() - bytes]);
+  }
+
+  @Test
   void aStartOnAFullDiskSaysSoAtOnce() throws Exception {
     open().close();
-    Path other = disk().resolve("other");
-    Files.write(other, new byte[(int) Files.getFileStore(disk()).getUsableSpace() - (4 << 20)]);
+    Path other = leaveFree(4 << 20);
     assertThatThrownBy(this::open)
         .isInstanceOfSatisfying(
             StorageException.class,

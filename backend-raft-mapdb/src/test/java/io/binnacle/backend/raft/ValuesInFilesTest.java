@@ -111,6 +111,7 @@ class ValuesInFilesTest {
 
     assertThatThrownBy(() -> assertValues(entries, expected))
         .isInstanceOf(UncheckedIOException.class);
+    Cluster.await(() -> cluster.failure("a").isPresent());
     assertThat(cluster.failure("a").orElseThrow()).contains(newest.toString(), "restart");
 
     cluster.stop("a");

@@ -131,14 +131,13 @@ class VerifyTest {
   }
 
   @Test
-  void aMissingFileOfTheLogIsNamedAndRefused() throws Exception {
+  void aMissingFileOfTheLogIsNamedAndRefusedOrMadeUpFor() throws Exception {
     List<Path> closed = files("/log_\\d+-\\d+");
     for (Path file : closed.subList(1, closed.size())) {
       byte[] sound = Files.readAllBytes(file);
       Files.delete(file);
-      // Its place is told by the file after it.
-      assertThat(verify()).as("without " + file).singleElement().asString().contains("log_");
-      assertThat(refused()).as("without " + file).hasMessageContaining("log_");
+      named(file, "without " + file);
+      refusedOrWhole(file);
       Files.write(file, sound);
     }
     everythingIsThere();
@@ -188,7 +187,7 @@ class VerifyTest {
   }
 
   @Test
-  void swappedFilesOfTheLogAreNamedAndRefused() throws Exception {
+  void swappedFilesOfTheLogAreNamed() throws Exception {
     List<Path> closed = files("/log_\\d+-\\d+");
     Path one = closed.get(0);
     Path other = closed.get(1);
@@ -197,7 +196,7 @@ class VerifyTest {
     Files.write(other, bytes);
     named(one, "swapped");
     named(other, "swapped");
-    refusedNaming(one);
+    refusedOrWhole(one);
   }
 
   @Test
@@ -220,37 +219,30 @@ class VerifyTest {
   }
 
   @Test
-  void notesThatMakeNoSenseAreNamedAndRefused() throws Exception {
-    for (Path file : files("/(raft-meta|raft-meta.conf|member)")) {
-      byte[] sound = Files.readAllBytes(file);
+  void metadataThatMakesNoSenseIsNamedAndRepaired() throws Exception {
+    for (Path file : files("/(raft-meta|raft-meta.conf|member|metadata|last-index)")) {
       for (String text : List.of("", "\u0000\u0001\u0002", "garbage = 1\nmore\nmore", "\u00ff")) {
         Files.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
         named(file, file + " with " + text);
-        refusedNaming(file);
+        copyBack();
       }
-      Files.write(file, sound);
     }
     assertThat(verify()).isEmpty();
     everythingIsThere();
   }
 
   @Test
-  void missingNotesAreNamedAndRefused() throws Exception {
-    for (Path file : files("/(raft-meta|member)")) {
-      byte[] sound = Files.readAllBytes(file);
+  void missingMetadataIsNamedAndRepaired() throws Exception {
+    for (Path file : files("/(raft-meta|raft-meta.conf|member)")) {
       Files.delete(file);
       named(file, "without " + file);
-      refusedNaming(file);
-      Files.write(file, sound);
+      copyBack();
     }
-    Path configuration = files("/raft-meta.conf").getFirst();
-    Files.delete(configuration);
-    named(configuration, "without it");
-    everythingIsThere();
   }
 
   @Test
-  void theIdentityOfAnotherIsNamedAndRefused() throws Exception {
+  void withoutItsCopyTheIdentityOfAnotherIsNamedAndRefused() throws Exception {
+    Files.delete(directory.resolve("metadata"));
     Path file = files("/member").getFirst();
     String sound = Files.readString(file);
     Files.writeString(file, "00000000-0000-4000-8000-000000000000\nn1\n");

@@ -65,6 +65,23 @@ public final class BackupRestore {
     }
   }
 
+  /// Returns a message if a directory has a saved backup that is damaged.
+  public static Optional<String> verifySavedBackup(Path directory) throws IOException {
+    if (!hasSavedBackup(directory)) {
+      return Optional.empty();
+    }
+    try (InputStream in = openSavedBackup(directory)) {
+      Backup.readEntries(in, _ -> {});
+      return Optional.empty();
+    } catch (StorageException e) {
+      return Optional.of(
+          directory.resolve(FILE)
+              + " is damaged: "
+              + e.getMessage()
+              + "; restore a backup into an empty directory");
+    }
+  }
+
   static boolean hasSavedBackup(Path directory) {
     return Files.exists(directory.resolve(FILE));
   }

@@ -1,18 +1,19 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.PeerConnections;
+import io.binnacle.backend.raft.peer.apply.LowDiskReclaimer;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.lease.LeaseManager;
-import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.membership.RemovalDetector;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.repair.MemberFiles;
+import io.binnacle.backend.raft.peer.repair.Scrubber;
 import io.binnacle.backend.raft.peer.status.LeaderMonitor;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
@@ -22,7 +23,8 @@ import org.apache.ratis.server.RaftServer;
 /// @param peers the communication with the other members; empty for a single server without a
 ///   network
 record MemberLifecycle(
-    Path directory,
+    MemberFiles files,
+    MemberSettings settings,
     RaftServer server,
     RatisStateMachine stateMachine,
     RaftStatus status,
@@ -31,7 +33,8 @@ record MemberLifecycle(
     LeaseManager leases,
     LeaderMonitor leaderMonitor,
     RemovalDetector removal,
-    LastIndexFile lastIndex,
+    Scrubber scrubber,
+    LowDiskReclaimer lowDisk,
     CorruptionChecker corruption,
     SnapshotReceiver snapshots,
     PeerConnections connections,
@@ -43,13 +46,15 @@ record MemberLifecycle(
   void start() throws IOException, InterruptedException, StorageException {
     server.start();
     batcher.start();
+    scrubber.start();
+    lowDisk.start();
     removal.start();
-    leaderMonitor.start();
+    leaderMonitor.start(settings.slowdown());
     if (peers.isPresent()) {
       peers.get().start();
     } else if (!status.isOnlyVoter()) {
       throw new IOException(
-          directory
+          files.directory()
               + " belongs to a member of a cluster; start it with `binnacle server`, which connects"
               + " to the other members");
     }
@@ -58,14 +63,17 @@ record MemberLifecycle(
         throw new IOException(
             "no leader was elected within " + ELECTION_TIMEOUT.toSeconds() + " s");
       }
-      BackupRestore.proposeSavedBackup(directory, batcher);
+      BackupRestore.proposeSavedBackup(files.directory(), batcher);
       leases.renewAll(); // The restored leases have no deadlines yet.
       peers.ifPresent(PeerCommunication::startedAsOnlyVoter);
     } else {
       peers.orElseThrow().enterCluster();
     }
     leases.start();
-    lastIndex.start();
+    if (files.startup().rejoin().isPresent()) {
+      // Ends the replacement at once.
+      files.scrubRequests().request();
+    }
     peers.ifPresent(PeerCommunication::advertise);
     corruption.start();
   }
@@ -75,13 +83,15 @@ record MemberLifecycle(
     removal.close();
     leaderMonitor.close();
     corruption.close();
-    lastIndex.close();
+    lowDisk.close();
     leases.close();
     batcher.close();
+    scrubber.close();
     peers.ifPresent(PeerCommunication::close);
     snapshots.close();
     stateMachine.store().timeline().close(RevisionTimeline.closedException());
     server.close();
     connections.close();
+    files.close();
   }
 }

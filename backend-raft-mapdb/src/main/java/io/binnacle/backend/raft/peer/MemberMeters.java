@@ -51,6 +51,11 @@ public final class MemberMeters {
     meters.counter("etcd_network_peer_received_bytes", traffic::received);
   }
 
+  /// Creates further metrics, without a prefix.
+  Meters unprefixed() {
+    return meters;
+  }
+
   /// Returns the counter of the bytes between the members.
   PeerTraffic traffic() {
     return traffic;

@@ -11,10 +11,12 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.peer.apply.DiskSpaceGuard;
+import io.binnacle.backend.raft.peer.apply.LowDiskReclaimer;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.call.LeaderCalls;
+import io.binnacle.backend.raft.peer.call.Proposer;
 import io.binnacle.backend.raft.peer.lease.LeaseManager;
-import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogSyncLatency;
@@ -39,6 +41,12 @@ import io.binnacle.backend.raft.peer.proposal.ProposalForwarder;
 import io.binnacle.backend.raft.peer.proposal.RatisProposer;
 import io.binnacle.backend.raft.peer.read.ReadBarrier;
 import io.binnacle.backend.raft.peer.read.ReadIndex;
+import io.binnacle.backend.raft.peer.repair.HistoryPurge;
+import io.binnacle.backend.raft.peer.repair.MemberFiles;
+import io.binnacle.backend.raft.peer.repair.OnlineRepair;
+import io.binnacle.backend.raft.peer.repair.QuorumProbe;
+import io.binnacle.backend.raft.peer.repair.ScrubSchedule;
+import io.binnacle.backend.raft.peer.repair.Scrubber;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
 import io.binnacle.backend.raft.peer.replication.RatisTransportType;
 import io.binnacle.backend.raft.peer.replication.WaitingFollowers;
@@ -49,16 +57,17 @@ import io.binnacle.backend.raft.peer.status.ReplicationLag;
 import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
 import io.binnacle.backend.raft.peer.transfer.SnapshotChunkWriter;
 import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
-import io.binnacle.files.Fsync;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -72,12 +81,15 @@ import org.apache.ratis.server.RaftServer;
 /// This server's member of the Raft group. Creates and connects the parts of the member, and offers
 /// the operations that the store needs. Thread-safe.
 public final class RaftMember {
-  /// The minimum time that a follower waits for the leader before it asks for votes.
+  /// The default of [MemberSettings#electionTimeout].
   public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(900);
 
   private final String name;
   private final MemberIdentity identity;
   private final MemberFailure failure;
+  private final MemberFiles files;
+  private final DiskSpaceGuard space;
+  private final Scrubber scrubber;
   private final RatisStateMachine stateMachine;
   private final MemberLookup members;
   private final RaftStatus status;
@@ -101,46 +113,52 @@ public final class RaftMember {
       Optional<PeerNetwork> network,
       Duration hashInterval,
       BiConsumer<String, Throwable> whenFailed)
-      throws IOException, SpiException {
+      throws IOException, SpiException, InterruptedException {
     this(
         directory,
-        limits,
-        ELECTION_TIMEOUT,
+        new MemberSettings(limits, hashInterval),
         network,
-        hashInterval,
         whenFailed,
         new MemberMeters(Meters.none()));
   }
 
-  /// Creates a member that is not started yet.
+  /// Repairs the directory if necessary, and creates a member that is not started yet.
   ///
   /// @param directory the directory of the member's log and snapshots
   /// @param network the network to the other members; empty for a single member, which opens no
   ///   socket
-  /// @param hashInterval the interval at which the hashes of the members' states are compared; zero
-  ///   for never
-  /// @param electionTimeout see [#ELECTION_TIMEOUT]
   /// @param whenFailed called when the member has failed and can no longer be used
   public RaftMember(
       Path directory,
-      LogLimits limits,
-      Duration electionTimeout,
+      MemberSettings settings,
       Optional<PeerNetwork> network,
-      Duration hashInterval,
       BiConsumer<String, Throwable> whenFailed,
       MemberMeters meters)
-      throws IOException, SpiException {
+      throws IOException, SpiException, InterruptedException {
+    LogLimits limits = settings.limits();
+    InstantSource clock = InstantSource.system();
     failure = new MemberFailure(directory, whenFailed);
     RemovedMemberMarker.checkNotRemoved(directory);
     DuplicateMarker.checkNotDuplicate(directory);
     name = MemberIdentity.name(network);
-    identity = MemberIdentity.open(directory, network);
+    files =
+        MemberFiles.open(
+            directory,
+            network.map(
+                others ->
+                    new QuorumProbe(others, settings.quorumTimeout(), failure::rejectStartup)),
+            meters.unprefixed(),
+            clock,
+            failure::fail);
+    identity = files.metadata().identity();
     if (network.isPresent()) {
       network.get().setMemberId(identity.member());
     }
-    MemberAddressFile addresses = new MemberAddressFile(directory);
-    LogDirectory logDirectory = new LogDirectory(Fsync::force, failure::fail);
-    RatisStateMachine machine = new RatisStateMachine(limits, logDirectory, failure::fail);
+    MemberAddressFile addresses = files.metadata().addresses();
+    LogDirectory logDirectory = files.log();
+    RatisStateMachine machine =
+        new RatisStateMachine(limits, logDirectory, files.reports(), failure::fail);
+    files.startup().checkedSnapshot().ifPresent(machine::setCheckedSnapshot);
     stateMachine = machine;
     members = new MemberLookup(() -> machine.store().registry(), addresses);
     Optional<PeerChannel> channel =
@@ -159,13 +177,14 @@ public final class RaftMember {
             identity,
             addresses.knowsOthers(identity.member()),
             limits,
-            electionTimeout,
+            settings.electionTimeout(),
             machine,
             RatisTransportType.parameters(
                 new SilenceableConnections(connections, () -> isStalled),
                 waitingFollowers,
                 machine.transfers(),
-                logDirectory));
+                logDirectory,
+                files.reports()));
     RaftServer.Division division = server.getDivision(identity.groupId());
 
     status = new RaftStatus(division);
@@ -183,12 +202,12 @@ public final class RaftMember {
             new RatisProposer(division, identity.groupId(), status),
             new ProposalForwarder(status, leaderCalls));
     meters.register(status, applied, batcher);
-    ReadIndex readIndex = new ReadIndex(status, connections, leaderCalls);
+    ReadIndex readIndex = new ReadIndex(status, connections, leaderCalls, settings.slowdown());
     barrier = new ReadBarrier(readIndex, applied);
     leases = new LeaseManager(machine::store, status, readIndex, leaderCalls, batcher);
     corruption =
         new CorruptionChecker(
-            hashInterval, machine::store, barrier, status, connections, members::name);
+            settings.hashInterval(), machine::store, barrier, status, connections, members::name);
 
     Path group = identity.groupDirectory(directory);
     RaftCallHandler raft =
@@ -233,6 +252,8 @@ public final class RaftMember {
             batcher,
             leases,
             members,
+            files.metadata(),
+            failure,
             applied,
             status::commitIndex,
             lag,
@@ -242,9 +263,20 @@ public final class RaftMember {
                 .<Consumer<String>>map(communication -> communication::disconnect)
                 .orElse(removed -> {}));
     machine.setListener(listener);
+    space = new DiskSpaceGuard(machine, limits);
+    scrubber =
+        new Scrubber(
+            files,
+            machine,
+            division,
+            new OnlineRepair(machine, division, proposer(), files.damaged(), failure::fail),
+            space,
+            new ScrubSchedule(settings.scrubInterval(), clock, meters.unprefixed()),
+            this::hasCaughtUp);
     lifecycle =
         new MemberLifecycle(
-            directory,
+            files,
+            settings,
             server,
             machine,
             status,
@@ -257,9 +289,9 @@ public final class RaftMember {
                 connections,
                 () -> members.registry().members().keySet(),
                 failure::reportStopped),
-            // A leader may apply an entry that is on the other members' disks, but not yet on its
-            // own.
-            new LastIndexFile(group, () -> Math.min(applied.get(), status.flushIndex())),
+            scrubber,
+            new LowDiskReclaimer(
+                machine, division, space, proposer(), files.reports().problems(), limits),
             corruption,
             snapshots,
             connections,
@@ -330,6 +362,7 @@ public final class RaftMember {
         new MemberStartup(
             network,
             identity,
+            files.startup().rejoin(),
             addresses,
             status,
             membership,
@@ -404,7 +437,29 @@ public final class RaftMember {
   ///
   /// @throws StorageException `TIMEOUT` when a follower that is behind still needs them
   public void purgeHistory() throws StorageException {
-    new HistoryPurge(this, stateMachine).run();
+    new HistoryPurge(proposer(), stateMachine).run();
+    try {
+      files.damaged().deleteAll();
+    } catch (IOException e) {
+      throw new StorageException(
+          StorageException.Code.CORRUPT, "cannot delete the damaged files: " + e.getMessage(), e);
+    }
+  }
+
+  private Proposer proposer() {
+    return operation -> propose(operation, Deadline.usual());
+  }
+
+  public DiskSpaceGuard diskSpace() {
+    return space;
+  }
+
+  public Scrubber scrubber() {
+    return scrubber;
+  }
+
+  public List<FileProblem> fileProblems() {
+    return files.damaged().problems();
   }
 
   /// Returns the leader's list of the members, or this member's own list if no leader answers.

@@ -1,11 +1,8 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
-import io.binnacle.backend.raft.peer.log.DiskSpace;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.log.LogRepair;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
-import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +16,12 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 
-/// Creates the Ratis server of a member. If there is a log already, checks and repairs it first.
+/// Creates the Ratis server of a member.
 final class RatisServerFactory {
   private RatisServerFactory() {}
 
   /// @param knowsOthers whether the member's address file contains other members
   /// @param parameters the parameters for `RatisTransportType`
-  /// @throws StorageException `CORRUPT` when the log is damaged, `NO_SPACE` when the disk is full
   static RaftServer create(
       Path directory,
       MemberIdentity identity,
@@ -34,13 +30,8 @@ final class RatisServerFactory {
       Duration electionTimeout,
       RatisStateMachine stateMachine,
       Parameters parameters)
-      throws IOException, StorageException {
-    DiskSpace.check(directory);
-    Path group = identity.groupDirectory(directory);
-    boolean exists = Files.exists(group);
-    if (exists) {
-      LogRepair.repair(group, identity.member()).ifPresent(stateMachine::setCheckedSnapshot);
-    }
+      throws IOException {
+    boolean exists = Files.exists(identity.groupDirectory(directory));
     boolean isAlone = identity.origin() == MemberIdentity.Origin.FOUNDER && !knowsOthers;
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf(identity.member()))

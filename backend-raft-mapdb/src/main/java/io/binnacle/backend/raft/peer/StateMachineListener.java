@@ -9,14 +9,17 @@ import io.binnacle.backend.raft.peer.call.StallTimeout;
 import io.binnacle.backend.raft.peer.lease.LeaseManager;
 import io.binnacle.backend.raft.peer.membership.MemberLookup;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
+import io.binnacle.backend.raft.peer.repair.MetadataFiles;
 import io.binnacle.backend.raft.peer.status.AppliedIndex;
 import io.binnacle.backend.raft.peer.status.ReplicationLag;
 import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +32,8 @@ final class StateMachineListener implements RatisStateMachine.Listener {
   private final ProposalBatcher batcher;
   private final LeaseManager leases;
   private final MemberLookup members;
+  private final MetadataFiles metadata;
+  private final MemberFailure failure;
   private final AppliedIndex applied;
   private final LongSupplier commitIndex;
   private final ReplicationLag lag;
@@ -48,6 +53,8 @@ final class StateMachineListener implements RatisStateMachine.Listener {
       ProposalBatcher batcher,
       LeaseManager leases,
       MemberLookup members,
+      MetadataFiles metadata,
+      MemberFailure failure,
       AppliedIndex applied,
       LongSupplier commitIndex,
       ReplicationLag lag,
@@ -57,6 +64,8 @@ final class StateMachineListener implements RatisStateMachine.Listener {
     this.batcher = batcher;
     this.leases = leases;
     this.members = members;
+    this.metadata = metadata;
+    this.failure = failure;
     this.applied = applied;
     this.commitIndex = commitIndex;
     this.lag = lag;
@@ -94,6 +103,7 @@ final class StateMachineListener implements RatisStateMachine.Listener {
   @Override
   public void onSnapshotLoaded(long index) {
     applied.advance(index);
+    metadata.lastIndex().advance(index);
   }
 
   @Override
@@ -103,7 +113,18 @@ final class StateMachineListener implements RatisStateMachine.Listener {
       members.saveAddresses();
     }
     applied.advance(index);
+    metadata.lastIndex().advance(index);
     lag.update();
+  }
+
+  @Override
+  public void onConfigurationSaved(LogEntryProto entry) {
+    try {
+      metadata.copyConfiguration(entry);
+    } catch (IOException e) {
+      // A repair from the outdated copy would bring back former members.
+      failure.fail("the list of the members cannot be saved: " + e.getMessage(), e);
+    }
   }
 
   @Override

@@ -8,18 +8,25 @@ public final class DamagedSnapshotException extends IOException {
   private static final long serialVersionUID = 1;
 
   private final transient Path file;
+  private final String reason;
 
   DamagedSnapshotException(Path file, String reason) {
     super("the snapshot " + file + " is damaged: " + reason);
     this.file = file;
+    this.reason = reason;
   }
 
-  DamagedSnapshotException(Path file, String reason, Throwable cause) {
+  public DamagedSnapshotException(Path file, String reason, Throwable cause) {
     this(file, reason);
     initCause(cause);
   }
 
   public Path file() {
     return file;
+  }
+
+  /// Describes the damage without naming the file.
+  public String reason() {
+    return reason;
   }
 }

@@ -16,20 +16,23 @@ final class SnapshotFooter {
   /// The first bytes of each footer: `BNCLSNP1`.
   private static final long MAGIC = 0x42_4e_43_4c_53_4e_50_31L;
 
-  static final int BYTES = 3 * Long.BYTES;
+  static final int CHECKSUM_OFFSET = 2 * Long.BYTES;
+  static final int BYTES = CHECKSUM_OFFSET + Long.BYTES;
 
   private static final int BUFFER_BYTES = 256 << 10;
 
   private SnapshotFooter() {}
+
+  static ByteBuffer of(long length, long checksum) {
+    return ByteBuffer.allocate(BYTES).putLong(MAGIC).putLong(length).putLong(checksum).flip();
+  }
 
   /// Appends the footer to a file, and returns when all of it is durable.
   static void append(Path path, SnapshotThrottle throttle) throws IOException {
     try (FileChannel file =
         FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       long length = file.size();
-      ByteBuffer footer = ByteBuffer.allocate(BYTES);
-      long checksum = complete(new SnapshotChecksum(), file, length, throttle);
-      footer.putLong(MAGIC).putLong(length).putLong(checksum).flip();
+      ByteBuffer footer = checksum(file, length + BYTES, throttle).expectedFooter();
       file.position(length);
       while (footer.hasRemaining()) {
         file.write(footer);
@@ -40,33 +43,15 @@ final class SnapshotFooter {
 
   /// @throws DamagedSnapshotException when the file has changed since the footer was written
   static void check(Path path, SnapshotThrottle throttle) throws IOException {
-    check(path, new SnapshotChecksum(), throttle);
-  }
-
-  /// @param begun the checksum of the file's first bytes, which are not read
-  static void check(Path path, SnapshotChecksum begun, SnapshotThrottle throttle)
-      throws IOException {
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
-      check(file, path, begun, throttle);
+      check(file, path, throttle);
     }
   }
 
-  private static void check(
-      FileChannel file, Path path, SnapshotChecksum begun, SnapshotThrottle throttle)
+  private static void check(FileChannel file, Path path, SnapshotThrottle throttle)
       throws IOException {
     try {
-      long length = file.size() - BYTES;
-      if (length < 0) {
-        throw new DamagedSnapshotException(path, "it has only " + file.size() + " bytes");
-      }
-      ByteBuffer footer = ByteBuffer.allocate(BYTES);
-      read(file, length, footer);
-      if (footer.getLong() != MAGIC || footer.getLong() != length) {
-        throw new DamagedSnapshotException(path, "its footer is missing");
-      }
-      if (footer.getLong() != complete(begun, file, length, throttle)) {
-        throw new DamagedSnapshotException(path, "its bytes do not match their checksum");
-      }
+      checksum(file, file.size(), throttle).verify(path);
     } catch (DamagedSnapshotException | ClosedChannelException e) {
       // An interruption of the thread does not mean that the file is damaged.
       throw e;
@@ -75,18 +60,18 @@ final class SnapshotFooter {
     }
   }
 
-  /// Adds the bytes of the file that a checksum lacks, up to a length, and returns its value.
-  private static long complete(
-      SnapshotChecksum checksum, FileChannel file, long length, SnapshotThrottle throttle)
-      throws IOException {
+  private static SnapshotChecksum checksum(
+      FileChannel file, long sizeWithFooter, SnapshotThrottle throttle) throws IOException {
+    SnapshotChecksum checksum = new SnapshotChecksum(sizeWithFooter);
     ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-    for (long at = checksum.length(); at < length; at += buffer.limit()) {
+    long length = file.size();
+    for (long at = 0; at < length; at += buffer.limit()) {
       buffer.clear().limit((int) Math.min(BUFFER_BYTES, length - at));
       read(file, at, buffer);
-      checksum.append(buffer.duplicate());
+      checksum.add(at, buffer);
       throttle.countAndPause(buffer.limit());
     }
-    return checksum.value();
+    return checksum;
   }
 
   private static void read(FileChannel file, long from, ByteBuffer into) throws IOException {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +41,19 @@ public final class SnapshotStore {
   /// Files that were found to be damaged. They are not listed, and do not count as kept snapshots.
   private final Set<Path> damaged = ConcurrentHashMap.newKeySet();
 
+  /// The files that were written or found here, and not deleted by this class.
+  private final Set<SnapshotFile> kept = ConcurrentHashMap.newKeySet();
+
   /// @param directory created when it is missing; contains only snapshots
   public SnapshotStore(Path directory, OpenValueFiles valueFiles) throws IOException {
     this.valueFiles = valueFiles;
     this.directory = Files.createDirectories(directory).toAbsolutePath();
     Fsync.force(
         this.directory.resolveSibling(".")); // The parent, which contains the directory's name.
+  }
+
+  public Path directory() {
+    return directory;
   }
 
   /// Lists the undamaged snapshots, the newest last.
@@ -77,7 +85,7 @@ public final class SnapshotStore {
         verify(unfinished, values, throttle);
         publish(unfinished, file);
         values.moveTo(valueFiles.open(file.path(), SnapshotSection.PIECE_BYTES));
-        removeOld();
+        removeAllBut(files(), KEPT_SNAPSHOTS);
       } finally {
         Files.deleteIfExists(unfinished);
       }
@@ -106,6 +114,9 @@ public final class SnapshotStore {
     lock.lock();
     try {
       removeAll(UNFINISHED_SUFFIX, "removing an unfinished snapshot");
+      kept.clear();
+      kept.addAll(allFiles());
+      damaged.clear();
       List<DamagedSnapshotException> failures = new ArrayList<>();
       for (SnapshotFile file : allFiles().reversed()) {
         try {
@@ -169,17 +180,43 @@ public final class SnapshotStore {
     }
   }
 
-  /// Renames a damaged snapshot, so that it is kept for inspection but never loaded or sent.
-  ///
-  /// @return its new path
-  public static Path setAside(SnapshotFile file) throws IOException {
-    Path aside = file.path().resolveSibling(file.path().getFileName() + DAMAGED_SUFFIX);
-    Files.move(file.path(), aside, StandardCopyOption.ATOMIC_MOVE);
-    Fsync.force(aside.resolveSibling("."));
-    return aside;
+  /// Lists the snapshots that should exist, including damaged ones, without reading the directory.
+  public List<SnapshotFile> expectedFiles() {
+    return kept.stream().sorted().toList();
   }
 
-  /// Deletes the snapshots that were [set aside][#setAside].
+  /// Keeps a snapshot from being sent. It is deleted when there is a newer one.
+  public void markDamaged(SnapshotFile file) {
+    damaged.add(file.path());
+  }
+
+  /// Deletes all snapshots but the newest, unless one is being written.
+  ///
+  /// @return the snapshot that is left; empty if nothing was done
+  /// @throws DamagedSnapshotException if the newest is damaged, so that the others are needed
+  public Optional<SnapshotFile> keepOnlyNewest() throws IOException {
+    if (!lock.tryLock()) {
+      return Optional.empty();
+    }
+    try {
+      List<SnapshotFile> files = files();
+      if (files.isEmpty()) {
+        return Optional.empty();
+      }
+      SnapshotFooter.check(files.getLast().path(), SnapshotThrottle.none());
+      removeAllBut(files, 1);
+      return Optional.of(files.getLast());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Returns how much of the snapshot of a log position was written so far; 0 once it is complete.
+  public long unfinishedBytes(long term, long index) {
+    return unfinished(SnapshotFile.in(directory, term, index)).toFile().length();
+  }
+
+  /// Deletes the damaged snapshots that releases up to 0.4.0 have set aside in this directory.
   public void removeDamaged() throws IOException {
     removeAll(DAMAGED_SUFFIX, "removing a damaged snapshot");
   }
@@ -197,16 +234,14 @@ public final class SnapshotStore {
     Files.move(from, to.path(), StandardCopyOption.ATOMIC_MOVE);
     Fsync.force(directory);
     damaged.remove(to.path());
+    kept.add(to);
   }
 
-  private void removeOld() throws IOException {
-    List<SnapshotFile> undamaged = files();
-    if (undamaged.size() < KEPT_SNAPSHOTS) {
-      return;
-    }
-    SnapshotFile oldestKept = undamaged.get(undamaged.size() - KEPT_SNAPSHOTS);
-    for (SnapshotFile file : allFiles()) {
-      if (file.compareTo(oldestKept) < 0) {
+  private void removeAllBut(List<SnapshotFile> undamaged, int count) throws IOException {
+    List<SnapshotFile> newest = undamaged.reversed().stream().limit(count).toList();
+    for (SnapshotFile file : Stream.concat(allFiles().stream(), kept.stream()).toList()) {
+      if (!newest.contains(file) && newest.stream().anyMatch(other -> file.compareTo(other) < 0)) {
+        kept.remove(file);
         Files.deleteIfExists(file.path());
         damaged.remove(file.path());
       }

@@ -45,8 +45,10 @@ public final class SnapshotThrottle {
   }
 
   /// Returns a throttle with pauses, for a store that is serving requests.
-  public static SnapshotThrottle withPauses() {
-    return new SnapshotThrottle(2, bytes -> {});
+  ///
+  /// @param afterStep may throw an unchecked exception to end the work
+  public static SnapshotThrottle withPauses(Runnable afterStep) {
+    return new SnapshotThrottle(2, _ -> afterStep.run());
   }
 
   /// Ends the current pause, and omits all later ones.

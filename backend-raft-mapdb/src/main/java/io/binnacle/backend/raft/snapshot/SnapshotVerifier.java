@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Verifies the snapshots in a directory without changing anything.
 public final class SnapshotVerifier {
-  /// A snapshot and, if it is damaged, a message that names the file and the damage.
+  /// A snapshot and, if it is damaged, a description of the damage.
   public record CheckedSnapshot(SnapshotFile file, Optional<String> damage) {}
 
   /// Reads a snapshot, and throws a [DamagedSnapshotException] if it is damaged.
@@ -62,7 +62,7 @@ public final class SnapshotVerifier {
       check.run(file);
       return Optional.empty();
     } catch (DamagedSnapshotException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(e.reason());
     }
   }
 }

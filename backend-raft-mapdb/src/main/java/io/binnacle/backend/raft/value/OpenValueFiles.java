@@ -42,7 +42,7 @@ public final class OpenValueFiles {
 
   private final long heapBytes;
   private final ValueCache cache;
-  private final BiConsumer<String, Throwable> whenFailed;
+  private final BiConsumer<Path, IOException> whenUnreadable;
   private final Set<ValueFile> current = ConcurrentHashMap.newKeySet();
 
   /// The files that are deleted and still open. Guarded by this, like the fields below.
@@ -54,15 +54,15 @@ public final class OpenValueFiles {
   /// The size of the deleted files that the last forced garbage collection could not free.
   private long neededBytes;
 
-  /// @param whenFailed called when a value cannot be read, by the thread that needs it
-  public OpenValueFiles(BiConsumer<String, Throwable> whenFailed) {
-    this(Math.min(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MAX_HEAP_BYTES), whenFailed);
+  /// @param whenUnreadable called when a value cannot be read, by the thread that needs it
+  public OpenValueFiles(BiConsumer<Path, IOException> whenUnreadable) {
+    this(Math.min(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MAX_HEAP_BYTES), whenUnreadable);
   }
 
-  OpenValueFiles(long heapBytes, BiConsumer<String, Throwable> whenFailed) {
+  OpenValueFiles(long heapBytes, BiConsumer<Path, IOException> whenUnreadable) {
     this.heapBytes = heapBytes;
     this.cache = new ValueCache(heapBytes);
-    this.whenFailed = whenFailed;
+    this.whenUnreadable = whenUnreadable;
   }
 
   /// Returns the same contents as a value that can move to a file, unless they are too short.
@@ -78,13 +78,18 @@ public final class OpenValueFiles {
   ///
   /// @param pieceBytes the length of the pieces into which the file splits longer values
   public ValueFile open(Path path, int pieceBytes) throws IOException {
-    ValueFile file = new ValueFile(path, pieceBytes, cache, whenFailed);
+    ValueFile file = new ValueFile(path, pieceBytes, cache, whenUnreadable);
     if (SUPPORTED) {
       current.add(file);
     } else {
       var _ = file.evacuateAndClose();
     }
     return file;
+  }
+
+  /// Reports a file whose values cannot be located.
+  public void reportUnreadable(Path file, IOException cause) {
+    whenUnreadable.accept(file, cause);
   }
 
   /// Closes the deleted files of which little is in use, after moving that to the heap.

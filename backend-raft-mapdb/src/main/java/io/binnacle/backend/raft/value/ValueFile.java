@@ -28,7 +28,7 @@ public final class ValueFile {
   private final int pieceBytes;
   private final long size;
   private final ValueCache cache;
-  private final BiConsumer<String, Throwable> whenFailed;
+  private final BiConsumer<Path, IOException> whenUnreadable;
 
   /// Each is guarded by itself. Not a channel, which the interrupt of one reading thread closes for
   /// all, and not a mapping, which turns an I/O error into a signal.
@@ -39,13 +39,14 @@ public final class ValueFile {
 
   private boolean isClosed;
 
-  ValueFile(Path path, int pieceBytes, ValueCache cache, BiConsumer<String, Throwable> whenFailed)
+  ValueFile(
+      Path path, int pieceBytes, ValueCache cache, BiConsumer<Path, IOException> whenUnreadable)
       throws IOException {
     this.path = path;
     this.pieceBytes = pieceBytes;
     this.size = Files.size(path);
     this.cache = cache;
-    this.whenFailed = whenFailed;
+    this.whenUnreadable = whenUnreadable;
     try {
       while (readers.size() < Math.clamp(size / BYTES_PER_READER, 1, MAX_READERS)) {
         readers.add(new RandomAccessFile(path.toFile(), "r"));
@@ -105,16 +106,10 @@ public final class ValueFile {
     return contents;
   }
 
-  /// Fails the member, and returns the exception for the reader of the value.
+  /// Reports that a value cannot be read, and returns the exception for its reader.
   UncheckedIOException failure(IOException cause) {
-    String message =
-        "cannot read "
-            + path
-            + ": "
-            + cause.getMessage()
-            + "; restart the server, which checks its files and rebuilds a damaged snapshot";
-    whenFailed.accept(message, cause);
-    return new UncheckedIOException(message, cause);
+    whenUnreadable.accept(path, cause);
+    return new UncheckedIOException("cannot read " + path + ": " + cause.getMessage(), cause);
   }
 
   ValueCache cache() {
@@ -166,7 +161,11 @@ public final class ValueFile {
     for (ValueLocation location : locations) {
       StoredValue value = location.get();
       if (value != null) {
-        value.moveToHeapFrom(location);
+        try {
+          value.moveToHeapFrom(location);
+        } catch (UncheckedIOException reported) {
+          // The value is unreadable whether or not the file stays open.
+        }
       }
     }
     List<ValueLocation> former = List.copyOf(locations);

@@ -7,6 +7,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.files.Fsync;
@@ -39,6 +40,7 @@ class ClosedGroupTest {
         new RatisStateMachine(
             LogLimits.DEFAULT,
             new LogDirectory(Fsync::force, (reason, _) -> failed.complete(reason)),
+            FileReports.logOnly(),
             (reason, _) -> failed.complete(reason));
     machine.setListener(
         new RatisStateMachine.Listener() {

@@ -6,6 +6,7 @@ import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.membership.ElectionPause;
@@ -125,7 +126,8 @@ class JoiningMemberTest {
     Joiner(MemberIdentity.Origin origin) throws Exception {
       MemberIdentity identity = new MemberIdentity(new UUID(1, 2), "b", origin);
       LogDirectory log = new LogDirectory(_ -> {}, (_, _) -> {});
-      RatisStateMachine machine = new RatisStateMachine(LogLimits.DEFAULT, log, (_, _) -> {});
+      RatisStateMachine machine =
+          new RatisStateMachine(LogLimits.DEFAULT, log, FileReports.logOnly(), (_, _) -> {});
       server =
           RatisServerFactory.create(
               directory,
@@ -135,7 +137,7 @@ class JoiningMemberTest {
               ELECTION_TIMEOUT,
               machine,
               RatisTransportType.parameters(
-                  leader, new WaitingFollowers(), machine.transfers(), log));
+                  leader, new WaitingFollowers(), machine.transfers(), log, FileReports.logOnly()));
       division = server.getDivision(identity.groupId());
       status = new RaftStatus(division);
       calls =

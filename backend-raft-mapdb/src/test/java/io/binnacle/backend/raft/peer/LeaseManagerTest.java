@@ -12,6 +12,7 @@ import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.call.LeaderCalls;
 import io.binnacle.backend.raft.peer.lease.LeaseCall;
 import io.binnacle.backend.raft.peer.lease.LeaseManager;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaseManagerTest {
   private final LogDirectory log = new LogDirectory(Fsync::force, (_, _) -> {});
   private final RatisStateMachine machine =
-      new RatisStateMachine(LogLimits.DEFAULT, log, (_, _) -> {});
+      new RatisStateMachine(LogLimits.DEFAULT, log, FileReports.logOnly(), (_, _) -> {});
 
   private final Semaphore terms = new Semaphore(0);
 
@@ -62,7 +63,7 @@ class LeaseManagerTest {
   @BeforeEach
   void lead(@TempDir Path directory) throws Exception {
     NoPeerConnections connections = new NoPeerConnections();
-    MemberIdentity identity = MemberIdentity.open(directory, Optional.empty());
+    MemberIdentity identity = MemberIdentity.create(directory, Optional.empty());
     server =
         RatisServerFactory.create(
             directory,
@@ -72,7 +73,11 @@ class LeaseManagerTest {
             RaftMember.ELECTION_TIMEOUT,
             machine,
             RatisTransportType.parameters(
-                connections, new WaitingFollowers(), machine.transfers(), log));
+                connections,
+                new WaitingFollowers(),
+                machine.transfers(),
+                log,
+                FileReports.logOnly()));
     group = identity.groupId();
     RaftServer.Division division = server.getDivision(identity.groupId());
     RaftStatus status = new RaftStatus(division);
@@ -84,7 +89,7 @@ class LeaseManagerTest {
             new ProposalForwarder(status, calls));
     leases =
         new LeaseManager(
-            this::store, status, new ReadIndex(status, connections, calls), calls, batcher);
+            this::store, status, new ReadIndex(status, connections, calls, 1), calls, batcher);
     machine.setListener(
         new RatisStateMachine.Listener() {
           @Override

@@ -7,6 +7,7 @@ import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
@@ -111,11 +112,17 @@ class LogDirectoryTest {
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf("a"))
         .setGroup(RaftGroup.valueOf(GROUP, peers))
-        .setStateMachine(new RatisStateMachine(LogLimits.DEFAULT, log, (why, cause) -> note(why)))
+        .setStateMachine(
+            new RatisStateMachine(
+                LogLimits.DEFAULT, log, FileReports.logOnly(), (why, cause) -> note(why)))
         .setProperties(RatisSettings.of(directory, LogLimits.DEFAULT, false))
         .setParameters(
             RatisTransportType.parameters(
-                connections, new WaitingFollowers(), new SnapshotTransferState(), log))
+                connections,
+                new WaitingFollowers(),
+                new SnapshotTransferState(),
+                log,
+                FileReports.logOnly()))
         .setOption(RaftStorage.StartupOption.FORMAT)
         .build();
   }

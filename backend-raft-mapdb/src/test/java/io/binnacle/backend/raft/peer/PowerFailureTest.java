@@ -8,9 +8,11 @@ import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogRepair;
+import io.binnacle.backend.raft.peer.log.RaftLogVerifier;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
 import io.binnacle.backend.raft.peer.replication.RatisTransportType;
 import io.binnacle.backend.raft.peer.replication.WaitingFollowers;
@@ -102,7 +104,7 @@ class PowerFailureTest {
     if (fault == Fault.FORGOTTEN_VOTE) {
       Files.writeString(group.resolve("current/raft-meta"), "term=0\nvotedFor=\n");
     }
-    LogRepair.repair(group, "a");
+    LogRepair.repair(RaftLogVerifier.verify(group, -1, /* decodesSnapshots= */ false));
     List<String> broken = new ArrayList<>();
     try (RaftServer server = start(log, RaftStorage.StartupOption.RECOVER)) {
       TermIndex last = server.getDivision(GROUP).getRaftLog().getLastEntryTermIndex();
@@ -156,14 +158,17 @@ class PowerFailureTest {
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf("a"))
             .setGroup(RaftGroup.valueOf(GROUP, peers))
-            .setStateMachine(new RatisStateMachine(LogLimits.DEFAULT, log, (why, cause) -> {}))
+            .setStateMachine(
+                new RatisStateMachine(
+                    LogLimits.DEFAULT, log, FileReports.logOnly(), (why, cause) -> {}))
             .setProperties(RatisSettings.of(directory.resolve("log"), LogLimits.DEFAULT, false))
             .setParameters(
                 RatisTransportType.parameters(
                     new NoPeerConnections(),
                     new WaitingFollowers(),
                     new SnapshotTransferState(),
-                    log))
+                    log,
+                    FileReports.logOnly()))
             .setOption(option)
             .build();
     server.start();

@@ -32,7 +32,9 @@ class OpenValueFilesTest {
   @TempDir private Path directory = Path.of("unset");
   private final List<String> failures = new CopyOnWriteArrayList<>();
   private final OpenValueFiles files =
-      new OpenValueFiles((long) HEAP_VALUES * LENGTH, (reason, _) -> failures.add(reason));
+      new OpenValueFiles(
+          (long) HEAP_VALUES * LENGTH,
+          (file, cause) -> failures.add(file + ": " + cause.getMessage()));
 
   @Test
   void anInterruptedReaderDoesNotCloseTheFile() throws IOException {

@@ -65,7 +65,7 @@ final class DiskReclaimer {
     valueFiles.closeDeleted(storage.usableBytes());
     IdleSnapshotPolicy.DiskUsage disk =
         storage.diskUsage(writer.estimateSize(dataBytes.getAsLong()));
-    if (policy.isDue(writer.appliedBytes(), disk)) {
+    if (policy.isDue(writer.appliedBytes(), disk) || writer.isRetryDue()) {
       snapshot.run();
     }
   }

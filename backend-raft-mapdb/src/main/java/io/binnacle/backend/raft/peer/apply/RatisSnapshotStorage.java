@@ -5,7 +5,6 @@ import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
 import io.binnacle.backend.raft.snapshot.SnapshotFile;
 import io.binnacle.backend.raft.snapshot.SnapshotStore;
 import io.binnacle.backend.raft.value.OpenValueFiles;
-import io.binnacle.files.FreeDiskSpace;
 import io.binnacle.files.Fsync;
 import java.io.File;
 import java.io.IOException;
@@ -77,7 +76,7 @@ public final class RatisSnapshotStorage implements StateMachineStorage {
     store().force();
   }
 
-  Optional<Long> newestIndex() {
+  public Optional<Long> newestIndex() {
     return newestFile().map(SnapshotFile::index);
   }
 
@@ -96,11 +95,24 @@ public final class RatisSnapshotStorage implements StateMachineStorage {
     return newestFile().map(file -> file.path().toFile().length()).orElse(0L);
   }
 
-  /// Deletes the log files whose entries are all in the second-newest snapshot, so that Ratis does
-  /// not read them at the start.
-  void deleteCoveredLogFiles() throws IOException {
+  /// Returns whether the state can be rebuilt without the newest snapshot.
+  public boolean hasSpareCopy() throws IOException {
+    long older = secondNewestIndex();
+    return newestFile().isEmpty()
+        || logFiles().stream().anyMatch(file -> file.first() <= older + 1);
+  }
+
+  /// Returns the size of the closed log files whose last entry is in a range.
+  long closedLogBytes(long after, long upTo) throws IOException {
+    return logFiles().stream()
+        .filter(file -> file.last().filter(last -> last > after && last <= upTo).isPresent())
+        .mapToLong(file -> file.path().toFile().length())
+        .sum();
+  }
+
+  /// Deletes the log files that end at or before an entry. Ratis must not know them.
+  public void deleteLogFilesUpTo(long covered) throws IOException {
     File log = logDirectory;
-    long covered = secondNewestIndex();
     if (log == null || covered < 0) {
       return;
     }
@@ -116,17 +128,13 @@ public final class RatisSnapshotStorage implements StateMachineStorage {
   /// Returns the free space on the disk; unlimited for a file system that does not report its size.
   long usableBytes() {
     File group = groupDirectory;
-    return group == null ? Long.MAX_VALUE : FreeDiskSpace.of(group.toPath()).orElse(Long.MAX_VALUE);
+    // Not `FreeDiskSpace`, which reads the table of mounts each time.
+    return group == null || group.getTotalSpace() == 0 ? Long.MAX_VALUE : group.getUsableSpace();
   }
 
   /// @param nextSnapshot the size of a snapshot that began now
   IdleSnapshotPolicy.DiskUsage diskUsage(long nextSnapshot) throws IOException {
-    long covered = secondNewestIndex();
-    long log =
-        logFiles().stream()
-            .filter(file -> file.last().orElse(covered) > covered)
-            .mapToLong(file -> file.path().toFile().length())
-            .sum();
+    long log = closedLogBytes(secondNewestIndex(), Long.MAX_VALUE);
     List<Long> snapshots =
         store().files().stream().map(file -> file.path().toFile().length()).toList();
     return new IdleSnapshotPolicy.DiskUsage(log, snapshots, nextSnapshot, usableBytes());
@@ -148,7 +156,7 @@ public final class RatisSnapshotStorage implements StateMachineStorage {
     return log == null ? List.of() : LogFile.list(log.toPath());
   }
 
-  private Optional<SnapshotFile> newestFile() {
+  Optional<SnapshotFile> newestFile() {
     try {
       List<SnapshotFile> files = store().files();
       return files.isEmpty() ? Optional.empty() : Optional.of(files.getLast());

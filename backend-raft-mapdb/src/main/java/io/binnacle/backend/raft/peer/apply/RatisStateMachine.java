@@ -4,6 +4,7 @@ import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogValueOffloader;
@@ -67,12 +68,15 @@ public final class RatisStateMachine extends BaseStateMachine {
   private volatile boolean isLoadingSnapshot;
 
   public RatisStateMachine(
-      LogLimits limits, LogDirectory logDirectory, BiConsumer<String, Throwable> whenFailed) {
+      LogLimits limits,
+      LogDirectory logDirectory,
+      FileReports reports,
+      BiConsumer<String, Throwable> whenFailed) {
     this.limits = limits;
     this.logDirectory = logDirectory;
-    this.valueFiles = new OpenValueFiles(whenFailed);
+    this.valueFiles = new OpenValueFiles(reports.problems()::valueReadFailed);
     this.snapshots = new RatisSnapshotStorage(valueFiles);
-    this.writer = new SnapshotWriter(snapshots, limits, transfers, this::snapshotIfDue);
+    this.writer = new SnapshotWriter(snapshots, limits, transfers, reports, this::snapshotIfDue);
     this.reclaimer =
         new DiskReclaimer(
             snapshots, writer, valueFiles, () -> store.snapshotDataBytes(), this::snapshot);
@@ -96,6 +100,9 @@ public final class RatisStateMachine extends BaseStateMachine {
 
     /// The effects of an entry, and of all entries before it, can be read.
     default void onAppliedUpTo(long index) {}
+
+    /// Ratis has saved a configuration of the group.
+    default void onConfigurationSaved(RaftProtos.LogEntryProto entry) {}
 
     /// A leader's snapshot has replaced the state.
     ///
@@ -147,7 +154,7 @@ public final class RatisStateMachine extends BaseStateMachine {
     valueOffloader = new LogValueOffloader(log, limits, valueFiles);
     store = new StoreStateMachine(StoreStateMachine.emptyState(), valueOffloader()::add);
     getLifeCycle().startAndTransition(() -> loadNewestSnapshot(checkedSnapshot), IOException.class);
-    snapshots.deleteCoveredLogFiles();
+    snapshots.deleteLogFilesUpTo(snapshots.secondNewestIndex());
     reclaimer.start();
   }
 
@@ -164,6 +171,7 @@ public final class RatisStateMachine extends BaseStateMachine {
       throw new UncheckedIOException("the received snapshot cannot be synced to disk", e);
     }
     isLoadingSnapshot = true;
+    logDirectory.expectDeletion();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
@@ -280,6 +288,19 @@ public final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
+  SnapshotWriter writer() {
+    return writer;
+  }
+
+  public boolean isWritingSnapshot() {
+    return writer.isBusy();
+  }
+
+  /// Returns whether the last snapshot could not be written. It is tried again once a minute.
+  public boolean hasSnapshotFailed() {
+    return writer.hasFailed();
+  }
+
   /// The snapshots and the log.
   public RatisSnapshotStorage files() {
     return snapshots;
@@ -314,6 +335,23 @@ public final class RatisStateMachine extends BaseStateMachine {
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  @Override
+  public CompletableFuture<Void> truncate(long index) {
+    logDirectory.expectDeletion();
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public void notifyConfigurationChanged(
+      long term, long index, RaftProtos.RaftConfigurationProto members) {
+    listener.onConfigurationSaved(
+        RaftProtos.LogEntryProto.newBuilder()
+            .setTerm(term)
+            .setIndex(index)
+            .setConfigurationEntry(members)
+            .build());
   }
 
   @Override

@@ -1,11 +1,16 @@
 package io.binnacle.backend.raft.peer.apply;
 
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
 import io.binnacle.backend.raft.snapshot.SnapshotContents;
 import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
+import io.binnacle.spi.storage.Deadline;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +24,8 @@ import org.slf4j.LoggerFactory;
 final class SnapshotWriter {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
   private static final long CLOSE_TIMEOUT_SECONDS = 60;
+  private static final String NO_SPACE = "the disk has no space for it";
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
   /// If the log grows by more than `dueBytes` times this factor while a snapshot is written, the
   /// snapshot is no longer throttled.
@@ -33,6 +40,15 @@ final class SnapshotWriter {
   private final LogLimits limits;
   private final SnapshotTransferState transfers;
   private final Runnable whenWritten;
+  private final FileReports reports;
+
+  /// The snapshot that is being written, with its estimated size.
+  private record Unfinished(long term, long index, long bytes) {}
+
+  private volatile Optional<Unfinished> unfinished = Optional.empty();
+
+  /// When to try again, if the last snapshot has failed.
+  private volatile Optional<Deadline> retry = Optional.empty();
 
   /// The index at which the last snapshot was begun, whether or not it could be written.
   private volatile long beginIndex = RaftLog.INVALID_LOG_INDEX;
@@ -66,7 +82,9 @@ final class SnapshotWriter {
       RatisSnapshotStorage storage,
       LogLimits limits,
       SnapshotTransferState transfers,
+      FileReports reports,
       Runnable whenWritten) {
+    this.reports = reports;
     this.transfers = transfers;
     this.storage = storage;
     this.limits = limits;
@@ -83,18 +101,45 @@ final class SnapshotWriter {
     newestIndexAtStart = beginIndex;
     lastPurgeIndex = RaftLog.INVALID_LOG_INDEX;
     beginBytes = appliedBytes;
-    readNewestSize(dataBytes);
+    noteNewest(dataBytes);
   }
 
-  private void readNewestSize(long dataBytes) {
+  private void noteNewest(long dataBytes) {
     long size = storage.newestBytes();
     dueBytes = limits.snapshotBytes(size);
-    overheadBytes = size - dataBytes;
+    overheadBytes = Math.max(0, size - dataBytes);
+    storage.newestFile().ifPresent(reports.snapshots()::setNewest);
+    retry = Optional.empty();
+    reports.problems().resolve(storage.store().directory());
   }
 
   /// Estimates the size of a snapshot with this much data.
   long estimateSize(long dataBytes) {
     return dataBytes + overheadBytes;
+  }
+
+  /// Returns whether a snapshot with this much data leaves space for the next log file.
+  boolean fits(long dataBytes) {
+    return storage.usableBytes() >= estimateSize(dataBytes) + limits.segmentBytes();
+  }
+
+  /// Returns the space that the snapshot in progress still needs; empty if there is none.
+  Optional<Long> remainingBytes() {
+    return unfinished.map(
+        file ->
+            Math.max(0, file.bytes() - storage.store().unfinishedBytes(file.term(), file.index())));
+  }
+
+  boolean isBusy() {
+    return busy.get();
+  }
+
+  boolean hasFailed() {
+    return retry.isPresent();
+  }
+
+  boolean isRetryDue() {
+    return retry.filter(Deadline::passed).isPresent();
   }
 
   long appliedBytes() {
@@ -129,31 +174,63 @@ final class SnapshotWriter {
   }
 
   /// Begins a snapshot, unless one is being written or no entry was applied since the last one.
+  /// Called by one thread at a time.
   ///
   /// @param machine has the state to write, which is read before this method returns
   void begin(long term, long index, StoreStateMachine machine) {
-    if (beginIndex < index && !thread.isShutdown() && busy.compareAndSet(false, true)) {
-      beginIndex = index;
-      beginBytes = appliedBytes;
-      SnapshotContents contents = SnapshotContents.of(machine.currentState());
-      long dataBytes = machine.snapshotDataBytes();
-      throttle = SnapshotThrottle.withPauses();
-      thread.execute(() -> write(term, index, contents, dataBytes));
+    if (busy.get() || thread.isShutdown() || isCovered(index)) {
+      return;
+    }
+    busy.set(true);
+    beginIndex = index;
+    beginBytes = appliedBytes;
+    SnapshotContents contents = SnapshotContents.of(machine.currentState());
+    long dataBytes = machine.snapshotDataBytes();
+    throttle = SnapshotThrottle.withPauses(this::requireSpaceForLog);
+    thread.execute(() -> write(term, index, contents, dataBytes));
+  }
+
+  private boolean isCovered(long index) {
+    return storage.newestIndex().filter(newest -> newest >= index).isPresent();
+  }
+
+  /// The estimate may be too low, and others may use the disk as well.
+  private void requireSpaceForLog() {
+    if (storage.usableBytes() < limits.segmentBytes()) {
+      throw new UncheckedIOException(NO_SPACE, new IOException(NO_SPACE));
+    }
+  }
+
+  private void reportFailure(long index, Exception cause) {
+    // A leader's snapshot replaces the whole directory.
+    if (!isCovered(index + 1)) {
+      retry = Optional.of(Deadline.after(RETRY_INTERVAL));
+      reports.snapshots().countFailure();
+      reports
+          .problems()
+          .report(
+              storage.store().directory(),
+              "failed to write a snapshot: "
+                  + cause.getMessage()
+                  + "; retrying, while the log keeps all writes");
     }
   }
 
   private void write(long term, long index, SnapshotContents contents, long dataBytes) {
+    long began = System.nanoTime();
     try {
+      if (!fits(dataBytes)) {
+        throw new IOException(NO_SPACE);
+      }
+      unfinished = Optional.of(new Unfinished(term, index, estimateSize(dataBytes)));
       storage.store().write(term, index, contents, throttle);
       secondNewestIndex = storage.secondNewestIndex();
-      readNewestSize(dataBytes);
-    } catch (IOException e) {
-      // Nothing is lost: the log still has the entries.
-      LOG.atError()
-          .setCause(e)
-          .addKeyValue("index", index)
-          .log("failed to write a snapshot; retrying later");
+      noteNewest(dataBytes);
+      reports.snapshots().recordWritten(Duration.ofNanos(System.nanoTime() - began));
+    } catch (IOException | UncheckedIOException e) {
+      reportFailure(index, e);
     } finally {
+      unfinished = Optional.empty();
       busy.set(false);
       if (!thread.isShutdown()) {
         whenWritten.run();

@@ -1,27 +1,34 @@
 package io.binnacle.backend.raft.peer.log;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// A missing or damaged file of a member.
 ///
-/// @param message names the file and the damaged place, and says what to do
-/// @param fatal whether a start on these files would lose acknowledged data
-record FileCorruption(String message, boolean fatal) {
-  private static final String ADVICE =
-      "; restore a backup into an empty directory or, in a cluster, remove this member and rejoin"
-          + " it with an empty data directory";
+/// @param file the file, or its directory if its name is not known
+/// @param damage what is wrong with it, and where
+/// @param fatal whether a start on these files could lose acknowledged data or a vote
+public record FileCorruption(Path file, String damage, boolean fatal) {
+  public static final String MISSING = "it is missing";
 
-  static FileCorruption fatal(Path file, String damage) {
+  public static FileCorruption fatal(Path file, String damage) {
+    return new FileCorruption(file, damage, /* fatal= */ true);
+  }
+
+  /// For a file whose contents are also in other files, or in memory.
+  public static FileCorruption recoverable(Path file, String damage) {
+    return new FileCorruption(file, damage, /* fatal= */ false);
+  }
+
+  /// Describes a gap in the log, under the name of the file that would fill it.
+  public static FileCorruption gap(Path directory, long first, long last, boolean fatal) {
     return new FileCorruption(
-        "the file " + file + " is damaged: " + damage + ADVICE, /* fatal= */ true);
+        LogFile.pathIn(directory, first, Optional.of(last)),
+        "the entries %d to %d are missing".formatted(first, last),
+        fatal);
   }
 
-  static FileCorruption fatal(String damage) {
-    return new FileCorruption(damage + ADVICE, /* fatal= */ true);
-  }
-
-  /// Creates a message for a damaged file whose contents are also in other files.
-  static FileCorruption recoverable(String damage, String advice) {
-    return new FileCorruption(damage + "; " + advice, /* fatal= */ false);
+  public String message() {
+    return file + " is damaged: " + damage;
   }
 }

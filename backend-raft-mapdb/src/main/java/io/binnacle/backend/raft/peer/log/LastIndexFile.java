@@ -1,83 +1,102 @@
 package io.binnacle.backend.raft.peer.log;
 
-import io.binnacle.files.DurableFile;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Saves the index of the last log entry in a file next to the log. At the next start, the file
-/// shows whether the end of the log was lost, which the log alone cannot show. The index is that of
-/// an entry that is applied and on this member's own disk, so no later leader can remove the entry.
-/// Thread-safe.
+/// Saves the index of the last applied log entry, as a [ChecksummedLine] of 16 hexadecimal digits.
+/// At the next start, the file shows whether the end of the log was lost, which the log alone
+/// cannot show. Ratis applies only entries that are on this member's own disk, and no later leader
+/// can remove them.
+///
+/// The line is overwritten after each entry, but not forced: after a power failure it may have an
+/// earlier index, which is still true. Thread-safe.
 public final class LastIndexFile {
   private static final Logger LOG = LoggerFactory.getLogger(LastIndexFile.class);
-  private static final String FILE = "reached";
-  private static final long INTERVAL_SECONDS = 5;
 
-  private final Path file;
-  private final LongSupplier lastIndex;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private long savedIndex = -1;
+  /// Releases up to 0.4.0 keep the index without a checksum, in the directory of the Raft group.
+  private static final String FORMER_FILE = "reached";
 
-  /// @param group the directory of the Raft group, which Ratis writes
-  /// @param lastIndex returns the index of the last entry that is applied and on the disk
-  public LastIndexFile(Path group, LongSupplier lastIndex) {
-    this.file = group.resolve(FILE);
-    this.lastIndex = lastIndex;
+  private final Path path;
+  private long index;
+
+  /// Not a channel, which an interrupt would close.
+  private @Nullable RandomAccessFile file;
+
+  /// @param directory the member's directory
+  public LastIndexFile(Path directory, long index) {
+    this.path = path(directory);
+    this.index = index;
   }
 
-  /// Returns the index in the file; empty when there is no file.
-  ///
-  /// @throws IOException naming the file when it holds no index
-  static OptionalLong read(Path group) throws IOException {
-    Path file = group.resolve(FILE);
-    if (!Files.exists(file)) {
-      return OptionalLong.empty();
+  public static Path path(Path directory) {
+    return directory.resolve("last-index");
+  }
+
+  /// Returns the index; empty if the file is missing or damaged.
+  public static Optional<Long> read(Path directory) throws IOException {
+    return ChecksummedLine.read(path(directory))
+        .filter(text -> text.matches("[0-9a-f]{16}"))
+        .map(HexFormat::fromHexDigitsToLong);
+  }
+
+  /// Returns the index that an earlier release has saved, if any.
+  public static Optional<Long> readFormer(Path group) throws IOException {
+    return FileBuffer.readSmall(group.resolve(FORMER_FILE))
+        .map(text -> text.toStringUtf8().strip())
+        .filter(text -> text.matches("[0-9]{1,18}"))
+        .map(Long::parseLong);
+  }
+
+  public static void deleteFormer(Path group) throws IOException {
+    Files.deleteIfExists(group.resolve(FORMER_FILE));
+  }
+
+  /// Opens the file, after replacing it unless it is intact.
+  public synchronized void open() throws IOException {
+    close();
+    if (!isIntact()) {
+      DamagedPath.replace(path, line()::writeTo);
     }
-    try {
-      return OptionalLong.of(Long.parseLong(Files.readString(file).strip()));
-    } catch (NumberFormatException e) {
-      throw new IOException(file + " does not contain a log index", e);
-    }
+    file = new RandomAccessFile(path.toFile(), "rw");
   }
 
-  public void start() {
-    // A virtual thread would hold its carrier while a slow disk creates and renames the file, and
-    // delay the read confirmations that wait for a carrier.
-    Thread.ofPlatform().daemon().name("raft-last-index").start(this::run);
+  public synchronized boolean isIntact() throws IOException {
+    return FileBuffer.readSmall(path).equals(Optional.of(line()));
   }
 
-  public void close() {
-    closed.countDown();
-    write();
-  }
-
-  private void run() {
-    try {
-      while (!closed.await(INTERVAL_SECONDS, TimeUnit.SECONDS)) {
-        write();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private synchronized void write() {
-    long index = lastIndex.getAsLong();
-    if (index <= savedIndex) {
+  public synchronized void advance(long applied) {
+    if (applied <= index) {
       return;
     }
+    index = applied;
     try {
-      DurableFile.writePrivate(file, index + "\n");
-      savedIndex = index;
+      if (file != null) {
+        file.seek(0);
+        file.write(line().toByteArray());
+      }
     } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("failed to save the index of the last log entry; retrying");
+      // The scrubber reports and replaces the file, which is not intact now.
+      LOG.atDebug().setCause(e).log("failed to save the index of the last log entry");
+    }
+  }
+
+  /// The length is fixed, so that one write replaces the line atomically.
+  private ByteString line() {
+    return ChecksummedLine.encode(HexFormat.of().toHexDigits(index));
+  }
+
+  public synchronized void close() throws IOException {
+    if (file != null) {
+      file.close();
+      file = null;
     }
   }
 }

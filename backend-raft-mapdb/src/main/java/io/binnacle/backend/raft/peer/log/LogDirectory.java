@@ -2,20 +2,19 @@ package io.binnacle.backend.raft.peer.log;
 
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /// Forces changes of Ratis' log directory to the disk. The directory contains the log files and the
 /// file `raft-meta`, which has the term and the vote.
 ///
 /// Ratis forces the files that it writes, but never the directory itself, so a power failure may
 /// undo the renaming of a forced `raft-meta` or the creation of a log file. Therefore this class
-/// forces the directory once after each change, before anything relies on the change. Thread-safe.
+/// forces the directory once after each change, before anything relies on the change. It also stops
+/// the member before an entry is acknowledged whose [file][OpenLogFile] has lost its name.
+/// Thread-safe.
 public final class LogDirectory {
   /// Stands for the candidate when no vote was given.
   public static final String NO_VOTE = "";
@@ -34,9 +33,16 @@ public final class LogDirectory {
 
   private String forcedVote = NO_VOTE;
 
-  /// The log file to which entries are appended, if its name is on the disk. This field and the
-  /// next one are used only by the log's own thread.
-  private Optional<Path> openFile = Optional.empty();
+  /// Whether Ratis itself may delete the open file before the next flush.
+  private volatile boolean expectsDeletion;
+
+  /// Guards the fields below.
+  private final Object openFileLock = new Object();
+
+  /// The log file to which entries are appended, if its name is on the disk.
+  private Optional<OpenLogFile> openFile = Optional.empty();
+
+  private Optional<Path> lostFile = Optional.empty();
 
   /// The index of the last entry that was forced.
   private long forcedIndex = -1;
@@ -54,6 +60,23 @@ public final class LogDirectory {
     path = directory;
     for (String parent : List.of("../../..", "../..", "..")) {
       disk.force(directory.resolve(parent).normalize());
+    }
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  /// Returns the file with an entry, or else the directory, for a message.
+  public Path fileWith(long index) {
+    try {
+      return LogFile.list(path).stream()
+          .filter(file -> file.first() <= index && index <= file.last().orElse(index))
+          .map(LogFile::path)
+          .findFirst()
+          .orElse(path);
+    } catch (IOException e) {
+      return path;
     }
   }
 
@@ -92,22 +115,76 @@ public final class LogDirectory {
   /// @param flushed the last entry forced so far. It decreases when entries are truncated, after
   ///   which a new file may have the name of an earlier one
   public void beforeFlush(long index, long flushed) throws IOException {
-    if (flushed < forcedIndex || openFile.isEmpty() || !Files.exists(openFile.get())) {
-      openFile = newestOpenFile();
-      force();
+    synchronized (openFileLock) {
+      if (flushed != forcedIndex || openFile.isEmpty() || !openFile.get().isInPlace()) {
+        if (findLostFile().isPresent() || !trackOpenFile()) {
+          throw new IOException("the open log file in " + path + " was deleted or replaced");
+        }
+        force();
+        if (flushed != forcedIndex) {
+          expectsDeletion = false;
+        }
+      }
+      forcedIndex = index;
     }
-    forcedIndex = index;
   }
 
-  private Optional<Path> newestOpenFile() throws IOException {
-    try (Stream<Path> files = Files.list(path)) {
-      return files
-          .map(LogFile::of)
-          .flatMap(Optional::stream)
-          .filter(file -> file.last().isEmpty())
-          .max(Comparator.comparingLong(LogFile::first))
-          .map(LogFile::path);
+  /// Begins to watch the file that Ratis has opened at its start, unless it has written since.
+  public void afterStart(long flushed) throws IOException {
+    synchronized (openFileLock) {
+      if (openFile.isEmpty() && trackOpenFile()) {
+        force();
+        forcedIndex = flushed;
+      }
     }
+  }
+
+  /// Returns the open log file if it was deleted or replaced. It is then back in its place, and the
+  /// member has failed.
+  public Optional<Path> findLostFile() throws IOException {
+    synchronized (openFileLock) {
+      if (lostFile.isEmpty()
+          && openFile.isPresent()
+          && openFile.get().isLost()
+          && !expectsDeletion) {
+        lostFile = Optional.of(openFile.get().path());
+        String message = "the open log file " + lostFile.get() + " was deleted or replaced";
+        try {
+          openFile.get().restore();
+          message += "; it is restored with all acknowledged writes, so start the server again";
+        } finally {
+          whenFailed.accept(message, new IOException(message));
+        }
+      }
+      return lostFile;
+    }
+  }
+
+  /// Called before Ratis truncates the log or installs a snapshot.
+  public void expectDeletion() {
+    expectsDeletion = true;
+  }
+
+  /// Stops watching the open file.
+  public void releaseOpenFile() throws IOException {
+    synchronized (openFileLock) {
+      Optional<OpenLogFile> released = openFile;
+      openFile = Optional.empty();
+      if (released.isPresent()) {
+        released.get().close();
+      }
+    }
+  }
+
+  /// @return false if there is no open file
+  private boolean trackOpenFile() throws IOException {
+    releaseOpenFile();
+    Optional<LogFile> newest =
+        LogFile.list(path).reversed().stream().filter(file -> file.last().isEmpty()).findFirst();
+    if (newest.isPresent()) {
+      openFile = Optional.of(new OpenLogFile(newest.get()));
+    }
+    return newest.isPresent();
   }
 
   /// Forces the directory, and tries again after an interrupt. Ratis interrupts the threads of a

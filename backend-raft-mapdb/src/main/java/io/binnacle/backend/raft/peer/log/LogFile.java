@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.log;
 
+import io.binnacle.files.DurableDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,7 +41,10 @@ public record LogFile(Path path, long first, Optional<Long> last) {
   record Extent(long next, long firstTerm, long lastTerm) {}
 
   /// The result of examining a file.
-  sealed interface Finding {}
+  sealed interface Finding {
+    /// The entries before the first one that cannot be read.
+    Extent extent();
+  }
 
   /// The file contains only complete entries, followed by zeros.
   record IntactFile(Extent extent) implements Finding {}
@@ -50,7 +55,20 @@ public record LogFile(Path path, long first, Optional<Long> last) {
   record TornFile(int length, Extent extent) implements Finding {}
 
   /// An entry that was written completely has changed since.
-  record DamagedFile(int position) implements Finding {}
+  record DamagedFile(String damage, Extent extent) implements Finding {
+    static DamagedFile at(int position, Extent extent) {
+      return new DamagedFile(
+          "entry %d at byte %d does not match what was written".formatted(extent.next(), position),
+          extent);
+    }
+  }
+
+  /// The end of a damaged file, from an entry after the damage.
+  ///
+  /// @param position where that entry begins
+  /// @param first its index
+  /// @param finding the result of examining only this part
+  record Tail(LogFile file, int position, long first, Finding finding) {}
 
   /// Returns the log file at a path; empty if its name is not that of a log file.
   public static Optional<LogFile> of(Path path) {
@@ -65,6 +83,11 @@ public record LogFile(Path path, long first, Optional<Long> last) {
     return open.matches()
         ? Optional.of(new LogFile(path, Long.parseLong(open.group(1)), Optional.empty()))
         : Optional.empty();
+  }
+
+  static Path pathIn(Path directory, long first, Optional<Long> last) {
+    return directory.resolve(
+        last.isPresent() ? "log_" + first + "-" + last.get() : "log_inprogress_" + first);
   }
 
   /// Lists the log files in a directory in the order of their entries; none if it does not exist.
@@ -86,35 +109,111 @@ public record LogFile(Path path, long first, Optional<Long> last) {
     void accept(LogEntryProto entry) throws IOException;
   }
 
-  /// Reads the complete entries of a file in which [#examine] found no damage.
-  void readEntries(EntryConsumer consumer) throws IOException {
-    try (LogFileBuffer buffer = new LogFileBuffer()) {
+  /// Reads the entries from a position up to the first one that is damaged or incomplete.
+  void readEntries(int position, EntryConsumer consumer) throws IOException {
+    readEntries(position, LogFrame::at, consumer);
+  }
+
+  /// Reads all that looks like an intact entry. Within a damaged entry, that may be a part of a
+  /// client's value, so the result is only good for a report.
+  void scanEntries(EntryConsumer consumer) throws IOException {
+    readEntries(0, LogFrame::search, consumer);
+  }
+
+  private void readEntries(
+      int position,
+      BiFunction<ByteBuffer, Integer, Optional<LogFrame>> finder,
+      EntryConsumer consumer)
+      throws IOException {
+    try (FileBuffer buffer = new FileBuffer()) {
       ByteBuffer bytes = buffer.read(path);
-      int position = HEADER.remaining();
-      Optional<LogFrame> frame = LogFrame.at(bytes, position);
+      Optional<LogFrame> frame = finder.apply(bytes, position);
       while (frame.isPresent()) {
-        LogFrame.Length length = LogFrame.length(bytes, position).orElseThrow();
+        LogFrame.Length length = LogFrame.length(bytes, frame.get().start()).orElseThrow();
         byte[] entry = new byte[length.bytes()];
         bytes.get(length.body(), entry);
         consumer.accept(LogEntryProto.parseFrom(entry));
-        position = frame.get().end();
-        frame = LogFrame.at(bytes, position);
+        frame = finder.apply(bytes, frame.get().end());
       }
     }
   }
 
-  /// Reads the whole file, and checks every entry.
-  Finding examine(LogFileBuffer buffer) throws IOException {
-    return examine(buffer.read(path));
+  /// Describes the damage in the entries up to an index, if there is any. Later entries may be
+  /// written or truncated meanwhile.
+  public Optional<String> findDamage(long upTo, FileBuffer buffer) throws IOException {
+    Finding finding = examine(buffer);
+    return finding.extent().next() > Math.min(upTo, last.orElse(upTo))
+        ? Optional.empty()
+        : Optional.of(describe(finding));
   }
 
-  private Finding examine(ByteBuffer bytes) {
-    int used = usedLength(bytes);
-    int header = HEADER.remaining();
-    if (bytes.limit() < header || !bytes.slice(0, header).equals(HEADER)) {
-      return tornOrDamaged(bytes, 0, used, new Extent(first, 0, 0));
+  /// Describes the damage of a file that does not end as it should.
+  static String describe(Finding finding) {
+    return switch (finding) {
+      case IntactFile(Extent extent) -> "it ends before entry " + extent.next();
+      case TornFile(int length, _) -> "it ends in the middle of an entry, at byte " + length;
+      case DamagedFile(String damage, _) -> damage;
+    };
+  }
+
+  /// Finds the part of the file that begins with the last entry of a snapshot, or else with the
+  /// next.
+  Optional<Tail> findTail(long snapshotIndex, FileBuffer buffer) throws IOException {
+    ByteBuffer bytes;
+    try {
+      bytes = buffer.read(path);
+    } catch (UnreadableFileException e) {
+      return Optional.empty();
     }
-    int position = header;
+    Optional<LogFrame> frame = LogFrame.search(bytes, 0);
+    while (frame.isPresent() && frame.get().index() < snapshotIndex) {
+      frame = LogFrame.search(bytes, frame.get().end());
+    }
+    return frame
+        .filter(found -> found.index() <= snapshotIndex + 1)
+        .map(
+            found ->
+                new Tail(
+                    this,
+                    found.start(),
+                    found.index(),
+                    examine(bytes, found.start(), found.index())));
+  }
+
+  /// Replaces this file with one that has only the tail. After a crash between the two steps, the
+  /// file is again a damaged one with that tail.
+  void keepOnly(Tail tail) throws IOException {
+    try (FileBuffer buffer = new FileBuffer()) {
+      ByteBuffer bytes = buffer.read(path).position(tail.position());
+      if (tail.finding() instanceof TornFile torn) {
+        bytes.limit(torn.length());
+      }
+      byte[] contents =
+          ByteBuffer.allocate(HEADER_BYTES + bytes.remaining())
+              .put(HEADER.duplicate())
+              .put(bytes)
+              .array();
+      DamagedPath.replace(path, out -> out.write(contents));
+    }
+    DurableDirectory.move(path, pathIn(path.resolveSibling(""), tail.first(), last));
+  }
+
+  /// Reads the whole file, and checks every entry.
+  Finding examine(FileBuffer buffer) throws IOException {
+    Extent none = new Extent(first, 0, 0);
+    try {
+      ByteBuffer bytes = buffer.read(path);
+      return bytes.limit() >= HEADER_BYTES && bytes.slice(0, HEADER_BYTES).equals(HEADER)
+          ? examine(bytes, HEADER_BYTES, first)
+          : tornOrDamaged(bytes, 0, usedLength(bytes), none);
+    } catch (UnreadableFileException e) {
+      return new DamagedFile(e.reason(), none);
+    }
+  }
+
+  private static Finding examine(ByteBuffer bytes, int start, long first) {
+    int used = usedLength(bytes);
+    int position = start;
     long next = first;
     long firstTerm = 0;
     long lastTerm = 0;
@@ -136,14 +235,9 @@ public record LogFile(Path path, long first, Optional<Long> last) {
     if (used == 0) {
       return new TornFile(0, extent);
     }
-    for (int at = position; at < used; at++) {
-      if (LogFrame.at(bytes, at).isPresent()) {
-        return new DamagedFile(position);
-      }
-    }
-    return isTornEntry(bytes, position, used)
+    return LogFrame.search(bytes, position).isEmpty() && isTornEntry(bytes, position, used)
         ? new TornFile(position, extent)
-        : new DamagedFile(position);
+        : DamagedFile.at(position, extent);
   }
 
   /// Returns whether a part of the entry was never written: the entry continues beyond the end of

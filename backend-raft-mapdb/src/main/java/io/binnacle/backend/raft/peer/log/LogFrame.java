@@ -7,10 +7,11 @@ import java.util.zip.CRC32C;
 /// One entry in a file of the Raft log, as Ratis writes it: its length as a varint, the entry
 /// itself, and the CRC32C of both. All positions are offsets in the file.
 ///
+/// @param start the position where this frame begins
 /// @param end the position where the next frame begins
 /// @param term the term of the leader that created the entry
 /// @param index the entry's index in the log
-record LogFrame(int end, long term, long index) {
+record LogFrame(int start, int end, long term, long index) {
   static final int CHECKSUM_BYTES = 4;
 
   /// The protobuf tag of an entry's first field. A field is left out if its value is zero.
@@ -42,8 +43,19 @@ record LogFrame(int end, long term, long index) {
         .flatMap(length -> readVerified(file, position, length));
   }
 
+  /// Returns the first valid frame at or after a position.
+  static Optional<LogFrame> search(ByteBuffer file, int from) {
+    for (int position = from; position < file.limit(); position++) {
+      Optional<LogFrame> frame = file.get(position) == 0 ? Optional.empty() : at(file, position);
+      if (frame.isPresent()) {
+        return frame;
+      }
+    }
+    return Optional.empty();
+  }
+
   private static Optional<LogFrame> readVerified(ByteBuffer file, int position, Length length) {
-    Optional<LogFrame> frame = readTermAndIndex(file, length);
+    Optional<LogFrame> frame = readTermAndIndex(file, position, length);
     if (frame.isEmpty()) {
       return Optional.empty();
     }
@@ -111,7 +123,7 @@ record LogFrame(int end, long term, long index) {
 
   /// Reads the term and the index at the beginning of an entry; empty if no entry follows the
   /// length.
-  private static Optional<LogFrame> readTermAndIndex(ByteBuffer file, Length length) {
+  private static Optional<LogFrame> readTermAndIndex(ByteBuffer file, int start, Length length) {
     int end = length.body() + length.bytes();
     int frameEnd = (int) length.frameEnd();
     if (file.get(length.body()) != TERM_TAG) {
@@ -123,10 +135,10 @@ record LogFrame(int end, long term, long index) {
     }
     int next = term.get().end();
     if (next >= end || file.get(next) != INDEX_TAG) {
-      return Optional.of(new LogFrame(frameEnd, term.get().value(), 0));
+      return Optional.of(new LogFrame(start, frameEnd, term.get().value(), 0));
     }
     return readVarint(file, next + 1, end)
-        .map(index -> new LogFrame(frameEnd, term.get().value(), index.value()));
+        .map(index -> new LogFrame(start, frameEnd, term.get().value(), index.value()));
   }
 
   /// A varint.

@@ -7,7 +7,6 @@ import io.binnacle.backend.raft.snapshot.SnapshotStore;
 import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
 import io.binnacle.backend.raft.value.OpenValueFiles;
 import io.binnacle.mvcc.EntryTree;
-import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,24 +26,29 @@ public final class LogReplay {
   private long term;
   private long index = -1;
 
-  private LogReplay(Path group) {
-    offloader = new LogValueOffloader(group.resolve("current"), LogLimits.DEFAULT, valueFiles);
+  private LogReplay(Path logDirectory) {
+    offloader = new LogValueOffloader(logDirectory, LogLimits.DEFAULT, valueFiles);
     machine = new StoreStateMachine(StoreStateMachine.emptyState(), offloader::add);
   }
 
-  /// @param group the directory of the Raft group, which need not exist
-  /// @throws StorageException `CORRUPT` naming a file with which the member could not start
-  public static LogReplay of(Path group) throws IOException, StorageException {
-    RaftLogVerifier verifier = RaftLogVerifier.verifyBeforeStart(group);
-    verifier.requireNoFatalDamage();
-    LogReplay replay = new LogReplay(group);
+  /// Applies the entries up to the first one that is damaged or missing.
+  public static LogReplay of(RaftLogVerifier verifier) throws IOException {
+    LogReplay replay = new LogReplay(verifier.logDirectory());
     Optional<SnapshotFile> snapshot = verifier.newestIntactSnapshot();
     if (snapshot.isPresent()) {
       replay.load(snapshot.get());
     }
-    for (LogFile file : verifier.files()) {
-      if (file.last().orElse(Long.MAX_VALUE) > replay.index) {
-        file.readEntries(replay::apply);
+    try {
+      for (LogFile file : verifier.remainingFiles()) {
+        if (file.last().orElse(Long.MAX_VALUE) > replay.index) {
+          Optional<LogFile.Tail> tail = verifier.tail().filter(found -> found.file().equals(file));
+          file.readEntries(
+              tail.map(LogFile.Tail::position).orElse(LogFile.HEADER_BYTES), replay::apply);
+        }
+      }
+    } catch (UnreadableFileException e) {
+      if (!verifier.hasFatalDamage()) {
+        throw e;
       }
     }
     return replay;

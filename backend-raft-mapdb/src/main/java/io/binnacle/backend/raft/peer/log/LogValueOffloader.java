@@ -86,7 +86,7 @@ public final class LogValueOffloader {
             .setCause(e)
             .addKeyValue("directory", directory)
             .log(
-                "cannot read a log file, so its values stay in the heap until the next snapshot;"
+                "cannot list the log files, so values stay in the heap until the next snapshot;"
                     + " if this repeats, check the disk and the limit of open files");
       }
     }
@@ -107,7 +107,12 @@ public final class LogValueOffloader {
         }
       }
       if (!entries.isEmpty()) {
-        moveTo(file, entries);
+        try {
+          moveTo(file, entries);
+        } catch (IOException | RuntimeException e) {
+          // The values stay in the heap until the next snapshot, which may be all that saves them.
+          files.reportUnreadable(file.path(), new IOException(e.getMessage(), e));
+        }
       }
     }
   }

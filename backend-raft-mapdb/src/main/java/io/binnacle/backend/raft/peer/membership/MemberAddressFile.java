@@ -2,16 +2,17 @@ package io.binnacle.backend.raft.peer.membership;
 
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.RegisteredMember;
+import io.binnacle.backend.raft.peer.log.DamagedPath;
+import io.binnacle.backend.raft.peer.log.FileBuffer;
 import io.binnacle.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// Keeps a copy of the member registry in a file. The members need each other's addresses to elect
 /// a leader, but the registry in the log is known only when there is a leader. Thread-safe.
@@ -21,30 +22,47 @@ public final class MemberAddressFile {
   private final Path file;
   private volatile SortedMap<String, RegisteredMember> members;
 
-  /// @throws IOException naming the file when it cannot be read
+  /// A damaged file counts as empty: the other members report their addresses when they connect.
   public MemberAddressFile(Path directory) throws IOException {
     this.file = directory.resolve(FILE);
-    this.members = Files.exists(file) ? read(file) : new TreeMap<>();
+    this.members = read().orElseGet(TreeMap::new);
   }
 
-  private static SortedMap<String, RegisteredMember> read(Path file) throws IOException {
-    SortedMap<String, RegisteredMember> members = new TreeMap<>();
-    for (String line : Files.readAllLines(file)) {
-      String[] parts = line.split("\t", -1);
-      if (parts.length != 3) {
-        throw new IOException(
-            file + " has an invalid line: expected a member ID, a name and an address");
-      }
-      members.put(parts[0], new RegisteredMember(parts[1], parts[2]));
+  /// Returns empty if the file is damaged.
+  private Optional<SortedMap<String, RegisteredMember>> read() throws IOException {
+    SortedMap<String, RegisteredMember> found = new TreeMap<>();
+    Optional<ByteString> text = FileBuffer.readSmall(file);
+    if (text.isEmpty()) {
+      return Files.exists(file) ? Optional.empty() : Optional.of(found);
     }
-    return members;
+    for (String line : text.get().toStringUtf8().lines().toList()) {
+      String[] parts = line.split("\t", -1);
+      if (parts.length == 3) {
+        found.put(parts[0], new RegisteredMember(parts[1], parts[2]));
+      }
+    }
+    return encode(found).equals(text.get()) ? Optional.of(found) : Optional.empty();
+  }
+
+  public Path path() {
+    return file;
+  }
+
+  /// Returns whether the file has the members that were last read or saved.
+  public synchronized boolean isIntact() throws IOException {
+    return read().equals(Optional.of(members));
+  }
+
+  /// Writes those members to the file in a directory.
+  public synchronized void writeTo(Path directory) throws IOException {
+    DamagedPath.replace(directory.resolve(FILE), encode(members)::writeTo);
   }
 
   Optional<RegisteredMember> find(String member) {
     return Optional.ofNullable(members.get(member));
   }
 
-  Map<String, RegisteredMember> members() {
+  public Map<String, RegisteredMember> members() {
     return members;
   }
 
@@ -61,17 +79,19 @@ public final class MemberAddressFile {
     return members.keySet().stream().anyMatch(member -> !member.equals(self));
   }
 
-  synchronized void save(MemberRegistry registry) throws IOException {
+  public synchronized void save(MemberRegistry registry) throws IOException {
     if (registry.members().equals(members)) {
       return;
     }
-    List<String> lines = new ArrayList<>();
-    for (Map.Entry<String, RegisteredMember> member : registry.members().entrySet()) {
-      lines.add(
-          member.getKey() + "\t" + member.getValue().name() + "\t" + member.getValue().address());
-    }
-    String text = String.join("\n", lines) + (lines.isEmpty() ? "" : "\n");
-    DurableFile.writePrivate(file, text);
+    DurableFile.writePrivate(file, encode(registry.members())::writeTo);
     members = registry.members();
+  }
+
+  private static ByteString encode(SortedMap<String, RegisteredMember> members) {
+    StringBuilder text = new StringBuilder();
+    members.forEach(
+        (id, member) ->
+            text.append(String.join("\t", id, member.name(), member.address())).append('\n'));
+    return ByteString.copyFromUtf8(text.toString());
   }
 }

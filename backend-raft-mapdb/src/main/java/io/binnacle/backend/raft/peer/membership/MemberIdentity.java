@@ -1,10 +1,10 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import io.binnacle.files.DurableFile;
+import io.binnacle.backend.raft.peer.log.DamagedPath;
+import io.binnacle.backend.raft.peer.log.FileBuffer;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.PeerNetwork;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /// The cluster and the member that a data directory belongs to. Created at the first start, and
 /// kept in a file.
@@ -39,13 +40,9 @@ public record MemberIdentity(UUID cluster, String member, Origin origin) {
     return network.map(PeerNetwork::name).orElse(SINGLE_MEMBER_NAME);
   }
 
-  /// Reads the identity of a directory, or creates one for a new directory.
-  public static MemberIdentity open(Path directory, Optional<PeerNetwork> network)
+  /// Creates the identity of a new directory.
+  public static MemberIdentity create(Path directory, Optional<PeerNetwork> network)
       throws IOException {
-    Optional<MemberIdentity> existing = read(directory);
-    if (existing.isPresent()) {
-      return existing.get();
-    }
     if (network.isPresent() && network.get().entrance() instanceof Entrance.Join join) {
       try {
         return createJoining(
@@ -71,28 +68,39 @@ public record MemberIdentity(UUID cluster, String member, Origin origin) {
     return RaftGroupId.valueOf(cluster);
   }
 
-  /// @throws IOException naming the file when it cannot be read
+  public static Path file(Path directory) {
+    return directory.resolve(FILE);
+  }
+
+  /// Returns the identity; empty if its file is missing or holds none.
   public static Optional<MemberIdentity> read(Path directory) throws IOException {
-    Path file = directory.resolve(FILE);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    List<String> lines = Files.readAllLines(file);
+    return FileBuffer.readSmall(file(directory))
+        .flatMap(text -> parse(text.toStringUtf8().lines().toList()));
+  }
+
+  /// The inverse of [#fields].
+  public static Optional<MemberIdentity> parse(List<String> fields) {
     // The files of single nodes used to have only two lines.
-    String origin = lines.size() > 2 ? lines.get(2) : Origin.FOUNDER.name();
-    if (lines.size() < 2 || lines.size() > 3 || lines.get(1).isBlank()) {
-      throw damaged(file);
+    String origin = fields.size() > 2 ? fields.get(2) : Origin.FOUNDER.name();
+    if (fields.size() < 2 || fields.size() > 3 || fields.get(1).isBlank()) {
+      return Optional.empty();
     }
     try {
       return Optional.of(
-          new MemberIdentity(UUID.fromString(lines.get(0)), lines.get(1), Origin.valueOf(origin)));
+          new MemberIdentity(
+              UUID.fromString(fields.get(0)), fields.get(1), Origin.valueOf(origin)));
     } catch (IllegalArgumentException e) {
-      throw damaged(file);
+      return Optional.empty();
     }
   }
 
-  private static IOException damaged(Path file) {
-    return new IOException(file + " does not contain a cluster ID and a member ID");
+  public List<String> fields() {
+    return List.of(cluster.toString(), member, origin.name());
+  }
+
+  /// Returns the contents of the file.
+  public ByteString encode() {
+    return ByteString.copyFromUtf8(String.join("\n", fields()) + "\n");
   }
 
   /// Creates the identity of a cluster's first member.
@@ -101,7 +109,7 @@ public record MemberIdentity(UUID cluster, String member, Origin origin) {
   }
 
   /// Creates the identity of a new member of an existing cluster.
-  private static MemberIdentity createJoining(
+  public static MemberIdentity createJoining(
       Path directory, UUID cluster, String name, boolean learner) throws IOException {
     return write(
         directory,
@@ -116,11 +124,7 @@ public record MemberIdentity(UUID cluster, String member, Origin origin) {
   }
 
   public static MemberIdentity write(Path directory, MemberIdentity identity) throws IOException {
-    Files.createDirectories(directory);
-    String text =
-        String.join(
-            "\n", identity.cluster().toString(), identity.member(), identity.origin().name(), "");
-    DurableFile.writePrivate(directory.resolve(FILE), text);
+    DamagedPath.replace(file(directory), identity.encode()::writeTo);
     return identity;
   }
 }

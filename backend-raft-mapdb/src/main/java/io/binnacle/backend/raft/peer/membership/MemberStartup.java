@@ -11,6 +11,7 @@ import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ public final class MemberStartup {
 
   private final PeerNetwork network;
   private final MemberIdentity identity;
+  private final Optional<Rejoin> rejoin;
   private final MemberAddressFile addresses;
   private final RaftStatus status;
   private final MembershipClient membership;
@@ -41,6 +43,7 @@ public final class MemberStartup {
   public MemberStartup(
       PeerNetwork network,
       MemberIdentity identity,
+      Optional<Rejoin> rejoin,
       MemberAddressFile addresses,
       RaftStatus status,
       MembershipClient membership,
@@ -50,6 +53,7 @@ public final class MemberStartup {
       Supplier<MemberRegistry> registry) {
     this.network = network;
     this.identity = identity;
+    this.rejoin = rejoin;
     this.addresses = addresses;
     this.status = status;
     this.membership = membership;
@@ -62,11 +66,7 @@ public final class MemberStartup {
   /// Joins the cluster, or catches up with it. When an existing member finds no leader, this method
   /// returns, and the member continues to look for one in the background.
   public void run() throws StorageException, InterruptedException {
-    if (!isMember() && network.entrance() instanceof Entrance.Join join) {
-      String ownAddress = network.advertisedAddress();
-      membership.join(
-          new MemberChange.Add(identity.member(), network.name(), ownAddress, join.learner()),
-          MembershipClient.seeds(join.members().values(), ownAddress));
+    if (!isMember() && join()) {
       hasCaughtUp = true;
       return;
     }
@@ -79,6 +79,26 @@ public final class MemberStartup {
           .log("not caught up with the cluster; serving stale reads only");
       Thread.ofVirtual().name("raft-catch-up").start(this::catchUp);
     }
+  }
+
+  /// @return false if this member has not been given a cluster to join
+  private boolean join() throws StorageException, InterruptedException {
+    String address = network.advertisedAddress();
+    if (rejoin.isPresent()) {
+      boolean learner = identity.origin() == MemberIdentity.Origin.LEARNER;
+      membership.join(
+          new MemberChange.Add(
+              identity.member(), network.name(), address, learner, rejoin.map(Rejoin::formerId)),
+          rejoin.get().addresses());
+      return true;
+    }
+    if (network.entrance() instanceof Entrance.Join join) {
+      membership.join(
+          new MemberChange.Add(identity.member(), network.name(), address, join.learner()),
+          MembershipClient.seeds(join.members().values(), address));
+      return true;
+    }
+    return false;
   }
 
   /// Called instead of [#run] when this member was the only voter, and so had nothing to catch up

@@ -31,9 +31,13 @@ public final class ReadIndex {
   private final RaftStatus status;
   private final PeerConnections connections;
   private final LeaderCalls leaderCalls;
+  private final long roundTimeoutMillis;
   private final ReadIndexRounds rounds = new ReadIndexRounds(this::startRound);
 
-  public ReadIndex(RaftStatus status, PeerConnections connections, LeaderCalls leaderCalls) {
+  /// @param slowdown how many times as long as usual the members may take to respond
+  public ReadIndex(
+      RaftStatus status, PeerConnections connections, LeaderCalls leaderCalls, double slowdown) {
+    this.roundTimeoutMillis = (long) (slowdown * ROUND_TIMEOUT_MILLIS);
     this.status = status;
     this.connections = connections;
     this.leaderCalls = leaderCalls;
@@ -71,7 +75,7 @@ public final class ReadIndex {
     return leaderCalls
         .call(leader.get(), CallKind.READ_INDEX, new byte[0])
         .thenApply(body -> ByteBuffer.wrap(body).getLong())
-        .orTimeout(ROUND_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        .orTimeout(roundTimeoutMillis, TimeUnit.MILLISECONDS);
   }
 
   private CompletableFuture<Long> confirmLeadership() {
@@ -89,7 +93,7 @@ public final class ReadIndex {
     }
     return confirmations
         .result
-        .orTimeout(ROUND_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .orTimeout(roundTimeoutMillis, TimeUnit.MILLISECONDS)
         .thenApply(
             confirmed -> {
               // The answers are about `term`, and prove nothing if it has ended.

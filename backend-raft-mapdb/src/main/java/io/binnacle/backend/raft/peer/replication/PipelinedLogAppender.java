@@ -1,9 +1,14 @@
 package io.binnacle.backend.raft.peer.replication;
 
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.transfer.SnapshotSender;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
+import io.binnacle.backend.raft.snapshot.DamagedSnapshotException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,11 +18,13 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -52,6 +59,7 @@ final class PipelinedLogAppender extends LogAppenderBase {
   private final RatisTransport transport;
   private final SnapshotSender snapshots;
   private final SnapshotTransferState transfers;
+  private final FileReports reports;
   private final WorkSignal signal;
   private final AtomicReference<@Nullable Failure> lastFailure = new AtomicReference<>();
   private final CommitIndexNotifier commitNotifier =
@@ -71,8 +79,10 @@ final class PipelinedLogAppender extends LogAppenderBase {
       LeaderState state,
       FollowerInfo follower,
       RatisTransport transport,
-      SnapshotTransferState transfers) {
+      SnapshotTransferState transfers,
+      FileReports reports) {
     super(server, state, follower);
+    this.reports = reports;
     this.transport = transport;
     this.transfers = transfers;
     this.snapshots = new SnapshotSender(server, follower, transport.connections(), transfers);
@@ -248,16 +258,45 @@ final class PipelinedLogAppender extends LogAppenderBase {
     if (getHeartbeatWaitTimeMs() <= 0 || (hasAppendEntries() && !pipeline.isFull())) {
       SnapshotInfo snapshot = shouldInstallSnapshot();
       if (snapshot == null) {
-        AppendEntriesRequestProto request = nextRequest();
-        if (request != null) {
-          send(request, /* mayConnect= */ true);
-        }
-      } else if (pipeline.calls.get() == 0) {
+        snapshot = sendEntries();
+      }
+      if (snapshot == null) {
+        return;
+      }
+      if (pipeline.calls.get() == 0) {
         sendSnapshot(snapshot);
       } else {
         // The snapshot has to wait for the answers to the calls with entries.
         getServer().properties().rpcSleepTime().sleep();
       }
+    }
+  }
+
+  /// Sends a heartbeat or the next entries. A failure must not end the appender: Ratis would then
+  /// consider a joining member caught up.
+  ///
+  /// @return a snapshot to send instead of an entry that cannot be read
+  private @Nullable SnapshotInfo sendEntries() throws InterruptedException {
+    try {
+      AppendEntriesRequestProto request = nextRequest();
+      if (request != null) {
+        send(request, /* mayConnect= */ true);
+      }
+      return null;
+    } catch (RaftLogIOException e) {
+      long next = getFollower().getNextIndex();
+      SnapshotInfo snapshot = getServer().getStateMachine().getLatestSnapshot();
+      boolean isCovered = snapshot != null && snapshot.getIndex() >= next;
+      // Ratis may just have purged the entry.
+      if (!isCovered || getRaftLog().getTermIndex(next) != null) {
+        reports.problems().readFailed(transport.logDirectory().fileWith(next), e);
+      }
+      if (isCovered) {
+        return snapshot;
+      }
+      // The repair writes a snapshot. Until then, the follower gets only heartbeats.
+      TimeUnit.MILLISECONDS.sleep(getHeartbeatWaitTimeMs());
+      return null;
     }
   }
 
@@ -267,7 +306,43 @@ final class PipelinedLogAppender extends LogAppenderBase {
     // Must come before the request gets the commit index: a heartbeat that is triggered later is
     // for a newer commit index.
     resetHeartbeatTrigger();
-    return newAppendEntriesRequest(CallId.getAndIncrement(), onlyHeartbeat);
+    long next = getFollower().getNextIndex();
+    TermIndex previous = getPrevious(next);
+    List<LogEntryProto> entries = onlyHeartbeat ? List.of() : readEntries(next);
+    // Only the first entry, and the one after a snapshot that was sent, need no predecessor.
+    boolean isAnchored =
+        previous != null || next == 0 || next == getFollower().getSnapshotIndex() + 1;
+    return onlyHeartbeat || (isAnchored && !entries.isEmpty())
+        ? getLeaderState()
+            .newAppendEntriesRequestProto(
+                getFollower(), entries, previous, CallId.getAndIncrement())
+        : null;
+  }
+
+  /// Reads the entries of one call. Ratis' own method is unusable after it has failed once.
+  private List<LogEntryProto> readEntries(long first) throws RaftLogIOException {
+    List<LogEntryProto> entries = new ArrayList<>();
+    long bytes = 0;
+    for (long index = first, end = getRaftLog().getNextIndex(); index < end; index++) {
+      LogEntryProto entry;
+      try {
+        entry =
+            Optional.ofNullable(getRaftLog().get(index))
+                .orElseThrow(
+                    () -> new RaftLogIOException("the log lacks entries that a member needs"));
+      } catch (RaftLogIOException e) {
+        if (entries.isEmpty()) {
+          throw e;
+        }
+        break;
+      }
+      bytes += entry.getSerializedSize();
+      if (bytes > MAX_BYTES && !entries.isEmpty()) {
+        break;
+      }
+      entries.add(entry);
+    }
+    return entries;
   }
 
   // The result of the call, including a failure, is handled by `handleAnswer`.
@@ -354,7 +429,15 @@ final class PipelinedLogAppender extends LogAppenderBase {
             failure.request().getEntriesCount() > 0
                 ? failure.request().getEntries(0).getIndex()
                 : RaftLog.INVALID_LOG_INDEX;
-        restartAt(getNextIndexForInconsistency(first, reply.getNextIndex()));
+        // A follower whose disk lost its last entries needs them again, though it has acknowledged
+        // them.
+        boolean hasLostEntries =
+            first == RaftLog.INVALID_LOG_INDEX
+                && reply.getNextIndex() <= getFollower().getMatchIndex();
+        restartAt(
+            hasLostEntries
+                ? reply.getNextIndex()
+                : getNextIndexForInconsistency(first, reply.getNextIndex()));
       }
       case NOT_LEADER -> {
         onFollowerTerm(reply.getTerm());
@@ -382,6 +465,10 @@ final class PipelinedLogAppender extends LogAppenderBase {
     try {
       result = snapshots.send(snapshot);
     } catch (IOException | RuntimeException e) {
+      reports.snapshots().countTransfer(/* succeeded= */ false);
+      if (e instanceof DamagedSnapshotException damage) {
+        reports.problems().readFailed(damage.file(), damage);
+      }
       LOG.atWarn()
           .addKeyValue("member", getFollowerId())
           .addKeyValue("reason", String.valueOf(e))
@@ -390,6 +477,7 @@ final class PipelinedLogAppender extends LogAppenderBase {
       return;
     }
     InstallSnapshotReplyProto reply = result.reply();
+    reports.snapshots().countTransfer(reply.getServerReply().getSuccess());
     if (reply.getServerReply().getSuccess()) {
       getFollower().setSnapshotIndex(result.index());
       pipeline = new Pipeline(getFollower().getNextIndex());

@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.peer.replication;
 
 import io.binnacle.backend.raft.channel.PeerConnections;
+import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
 import org.apache.ratis.conf.Parameters;
@@ -20,18 +21,21 @@ public final class RatisTransportType implements RpcType {
   private static final String WAITING_FOLLOWERS = "binnacle.waiting-followers";
   private static final String CONNECTIONS = "binnacle.connections";
   private static final String TRANSFERS = "binnacle.snapshot-transfers";
+  private static final String REPORTS = "binnacle.file-reports";
   private static final String LOG_DIRECTORY = "binnacle.log-directory";
 
   public static Parameters parameters(
       PeerConnections connections,
       WaitingFollowers waitingFollowers,
       SnapshotTransferState transfers,
-      LogDirectory logDirectory) {
+      LogDirectory logDirectory,
+      FileReports reports) {
     Parameters parameters = new Parameters();
     parameters.put(WAITING_FOLLOWERS, waitingFollowers, WaitingFollowers.class);
     parameters.put(CONNECTIONS, connections, PeerConnections.class);
     parameters.put(TRANSFERS, transfers, SnapshotTransferState.class);
     parameters.put(LOG_DIRECTORY, logDirectory, LogDirectory.class);
+    parameters.put(REPORTS, reports, FileReports.class);
     return parameters;
   }
 
@@ -48,11 +52,15 @@ public final class RatisTransportType implements RpcType {
             parameters.getNonNull(CONNECTIONS, PeerConnections.class),
             parameters.getNonNull(LOG_DIRECTORY, LogDirectory.class)),
         parameters.getNonNull(WAITING_FOLLOWERS, WaitingFollowers.class),
-        parameters.getNonNull(TRANSFERS, SnapshotTransferState.class));
+        parameters.getNonNull(TRANSFERS, SnapshotTransferState.class),
+        parameters.getNonNull(REPORTS, FileReports.class));
   }
 
   private record Factory(
-      RatisTransport transport, WaitingFollowers waitingFollowers, SnapshotTransferState transfers)
+      RatisTransport transport,
+      WaitingFollowers waitingFollowers,
+      SnapshotTransferState transfers,
+      FileReports reports)
       implements ServerFactory {
     @Override
     public RpcType getRpcType() {
@@ -63,7 +71,7 @@ public final class RatisTransportType implements RpcType {
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
       PipelinedLogAppender appender =
-          new PipelinedLogAppender(server, state, follower, transport, transfers);
+          new PipelinedLogAppender(server, state, follower, transport, transfers, reports);
       waitingFollowers.register(follower.getId().toString(), appender.commitNotifier());
       return appender;
     }

@@ -56,17 +56,21 @@ public final class LeaderMonitor {
     T run() throws StorageException;
   }
 
-  public void start() {
-    Thread.ofPlatform().daemon().name("raft-leader-monitor").start(this::watch);
+  /// @param slowdown how many times as long as usual elections take
+  public void start(double slowdown) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("raft-leader-monitor")
+        .start(() -> watch((long) (slowdown * POLL_MILLIS)));
   }
 
   public void close() {
     closed.countDown();
   }
 
-  private void watch() {
+  private void watch(long pollMillis) {
     try {
-      while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+      while (!closed.await(pollMillis, TimeUnit.MILLISECONDS)) {
         poll();
       }
     } catch (InterruptedException e) {

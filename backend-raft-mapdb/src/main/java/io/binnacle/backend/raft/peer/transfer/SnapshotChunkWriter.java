@@ -30,7 +30,7 @@ public final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
   /// The digest that Ratis expects at the end: that of all the data that it was given.
   private ByteString firstChunkDigest = ByteString.EMPTY;
 
-  private SnapshotChecksum checksum = new SnapshotChecksum();
+  private SnapshotChecksum checksum = new SnapshotChecksum(0);
 
   public SnapshotChunkWriter(SnapshotReceiver.Installer ratis, ReceivedSnapshotFiles files) {
     this.ratis = ratis;
@@ -45,18 +45,15 @@ public final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
       MessageDigest digest = MD5FileUtil.newMD5();
       digest.update(part.getData().asReadOnlyByteBuffer());
       firstChunkDigest = ByteString.copyFrom(digest.digest());
-      checksum = new SnapshotChecksum();
-      checksum.add(0, part.getData().asReadOnlyByteBuffer(), chunk.getTotalSize());
+      checksum = new SnapshotChecksum(chunk.getTotalSize());
+      verify(chunk, part);
       ratis.install(request, SnapshotDigestOptOut.addTo(answer));
       return;
     }
     Path file =
         files.directoryOf(chunk.getRequestId()).resolve(Path.of(part.getFilename()).getFileName());
     write(file, part);
-    checksum.add(part.getOffset(), part.getData().asReadOnlyByteBuffer(), chunk.getTotalSize());
-    if (part.getDone()) {
-      verify(file);
-    }
+    verify(chunk, part);
     FileChunkProto.Builder withoutData =
         part.toBuilder().clearData().setFileDigest(firstChunkDigest);
     ratis.install(
@@ -76,12 +73,14 @@ public final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
     }
   }
 
-  private void verify(Path file) throws IOException {
-    try {
-      checksum.verify(file);
-    } catch (DamagedSnapshotException e) {
-      throw new IOException(
-          e.getMessage() + "; restart the leader, which rebuilds a damaged snapshot", e);
+  private void verify(SnapshotChunkProto chunk, FileChunkProto part) throws IOException {
+    checksum.add(part.getOffset(), part.getData().asReadOnlyByteBuffer());
+    if (chunk.getDone() || part.getDone()) {
+      try {
+        checksum.verify(Path.of(part.getFilename()));
+      } catch (DamagedSnapshotException e) {
+        throw new IOException("rejected the leader's snapshot " + e.file() + ": " + e.reason(), e);
+      }
     }
   }
 }

@@ -1,10 +1,13 @@
 package io.binnacle.backend.raft.peer.transfer;
 
+import io.binnacle.backend.raft.snapshot.DamagedSnapshotException;
+import io.binnacle.backend.raft.snapshot.SnapshotChecksum;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -43,6 +46,7 @@ final class SnapshotChunks implements Closeable {
   private final String id = UUID.randomUUID().toString();
   private final FileInfo file;
   private final InputStream in;
+  private final SnapshotChecksum checksum;
   private final MessageDigest digest = MD5FileUtil.newMD5();
 
   /// Whether the last chunk gets the digest of the file.
@@ -62,6 +66,7 @@ final class SnapshotChunks implements Closeable {
     this.snapshot = snapshot;
     this.file = snapshot.getFiles().getFirst();
     this.in = Files.newInputStream(file.getPath());
+    this.checksum = new SnapshotChecksum(size());
     this.upcoming = readAhead(0);
   }
 
@@ -118,12 +123,14 @@ final class SnapshotChunks implements Closeable {
     return true;
   }
 
-  private static SnapshotChunkProto take(CompletableFuture<SnapshotChunkProto> read)
-      throws IOException {
+  private SnapshotChunkProto take(CompletableFuture<SnapshotChunkProto> read) throws IOException {
     try {
       return read.join();
     } catch (CompletionException e) {
-      throw new IOException("the snapshot cannot be read: " + e.getCause(), e);
+      Throwable cause = e.getCause() instanceof UncheckedIOException io ? io.getCause() : e;
+      throw cause instanceof DamagedSnapshotException damage
+          ? damage
+          : new DamagedSnapshotException(file.getPath(), "it cannot be read: " + cause, e);
     }
   }
 
@@ -164,6 +171,11 @@ final class SnapshotChunks implements Closeable {
       throw new EOFException(file.getPath() + " ended unexpectedly");
     }
     boolean isLast = offset + data.length == size();
+    checksum.add(offset, ByteBuffer.wrap(data));
+    if (isLast) {
+      // Without the last chunk, no member installs the snapshot, whichever release it runs.
+      checksum.verify(file.getPath());
+    }
     FileChunkProto.Builder chunk =
         FileChunkProto.newBuilder()
             .setFilename(

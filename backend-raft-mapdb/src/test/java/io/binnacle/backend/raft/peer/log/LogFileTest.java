@@ -44,7 +44,7 @@ class LogFileTest {
 
   @Test
   void aReusedBufferHasOnlyTheNewFile() throws IOException {
-    try (LogFileBuffer buffer = new LogFileBuffer()) {
+    try (FileBuffer buffer = new FileBuffer()) {
       for (int length : new int[] {10, 100, 20, 0}) {
         byte[] bytes = new byte[length];
         Arrays.fill(bytes, (byte) length);
@@ -57,7 +57,7 @@ class LogFileTest {
 
   private LogFile.Finding examine(byte[] bytes) throws IOException {
     Path file = Files.write(directory.resolve("log_inprogress_0"), bytes);
-    try (LogFileBuffer buffer = new LogFileBuffer()) {
+    try (FileBuffer buffer = new FileBuffer()) {
       return LogFile.of(file).orElseThrow().examine(buffer);
     }
   }

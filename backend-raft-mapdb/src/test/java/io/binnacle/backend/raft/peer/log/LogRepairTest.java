@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.RaftMember;
+import io.binnacle.backend.raft.peer.membership.MemberIdentity;
+import io.binnacle.backend.raft.peer.repair.MemberFiles;
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -16,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,8 +58,7 @@ class LogRepairTest {
   void writeEntries() throws Exception {
     Random random = new Random(1);
     write(LogLimits.DEFAULT, random, WRITES);
-    // A process that is killed has not noted its last entries.
-    Files.delete(only("reached"));
+
     open = only("log_inprogress_");
     byte[] written = Files.readAllBytes(open);
     int at = 8;
@@ -168,7 +172,13 @@ class LogRepairTest {
     assertThat(term).isPositive();
     Files.writeString(file, "term=0\nvotedFor=another\n");
     mend();
-    assertThat(file).hasContent("term=" + term + "\nvotedFor=n1\n");
+    assertThat(file)
+        .hasContent(
+            "term="
+                + term
+                + "\nvotedFor="
+                + MemberIdentity.read(directory).orElseThrow().member()
+                + "\n");
     assertThat(keys()).isEqualTo(WRITES);
   }
 
@@ -211,15 +221,20 @@ class LogRepairTest {
     return position - position % SECTOR + SECTOR;
   }
 
-  private void mend() throws IOException, StorageException {
-    LogRepair.repair(open.resolve("../..").normalize(), "n1");
+  private void mend() throws IOException, SpiException, InterruptedException {
+    // After a power failure, the index of the last entry may be outdated.
+    Files.deleteIfExists(LastIndexFile.path(directory));
+    MemberFiles.open(
+            directory, Optional.empty(), Meters.none(), InstantSource.system(), (_, _) -> {})
+        .close();
   }
 
   @Test
   void aLogThatEndsBeforeWhereItOnceReachedIsRefused() throws Exception {
     write(LogLimits.DEFAULT, new Random(2), WRITES);
-    Path note = only("reached");
-    long reached = Long.parseLong(Files.readString(note).strip());
+    // As releases up to 0.4.0 write it.
+    Path note = open.resolve("../../reached").normalize();
+    long reached = LastIndexFile.read(directory).orElseThrow();
     assertThat(reached).isGreaterThanOrEqualTo(2 * WRITES);
     // The note may be behind by what the log took while the member ended, never by so much.
     long beyond = reached + WRITES;

@@ -68,6 +68,14 @@ class SnapshotChunkWriterTest {
     assertThat(passedOn).containsExactly(FIRST_BYTES);
   }
 
+  @Test
+  void aDamagedSnapshotOfOneChunkNeverReachesRatis() {
+    snapshot[FIRST_BYTES] ^= 1;
+    assertThatThrownBy(() -> transfer(List.of(chunk(0, snapshot.length))))
+        .hasMessageContaining("rejected the leader's snapshot");
+    assertThat(passedOn).isEmpty();
+  }
+
   /// A leader that was deposed and is elected again repeats chunks.
   @Test
   void repeatedChunksAndAFooterInTwoChunksAreNoDamage() throws IOException {

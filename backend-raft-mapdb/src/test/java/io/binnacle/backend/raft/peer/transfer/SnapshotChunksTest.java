@@ -1,8 +1,12 @@
 package io.binnacle.backend.raft.peer.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.backend.raft.DigestCounter;
+import io.binnacle.backend.raft.snapshot.DamagedSnapshotException;
+import io.binnacle.backend.raft.snapshot.SnapshotFooters;
+import io.binnacle.testing.FileDamage;
 import io.binnacle.testing.Tier;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -29,8 +33,9 @@ class SnapshotChunksTest {
   void aFileAboveTwoGibibytesIsSentWhole() throws Exception {
     Path path = directory.resolve("snapshot");
     try (RandomAccessFile sparse = new RandomAccessFile(path.toFile(), "rw")) {
-      sparse.setLength(SIZE);
+      sparse.setLength(SIZE - SnapshotFooters.BYTES);
     }
+    SnapshotFooters.appendTo(path);
     long at = 0;
     DigestCounter digests = new DigestCounter();
     try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path))) {
@@ -57,7 +62,7 @@ class SnapshotChunksTest {
   void withoutOptOutTheChunksAreThoseOfRatis() throws Exception {
     byte[] content = new byte[5 << 20];
     new Random(1).nextBytes(content);
-    Path path = Files.write(directory.resolve("snapshot"), content);
+    Path path = SnapshotFooters.appendTo(Files.write(directory.resolve("snapshot"), content));
     try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path));
         FileChunkReader ratis =
             FileChunkReader.newInstance(new FileInfo(path, null), Path.of("sm", "snapshot"))) {
@@ -66,6 +71,17 @@ class SnapshotChunksTest {
         chunks.advance();
       }
       assertThat(chunks.hasNext()).isFalse();
+    }
+  }
+
+  @Test
+  void theLastChunkOfADamagedSnapshotIsNeverSent() throws Exception {
+    Path path = SnapshotFooters.appendTo(Files.writeString(directory.resolve("snapshot"), "rows"));
+    FileDamage.CHANGED_BIT.apply(path, new Random(1));
+    try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path))) {
+      assertThatThrownBy(chunks::next)
+          .isInstanceOf(DamagedSnapshotException.class)
+          .hasMessageContaining(path.toString());
     }
   }
 

@@ -1,10 +1,10 @@
-package io.binnacle.backend.raft.peer;
+package io.binnacle.backend.raft.peer.repair;
 
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.call.Proposer;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
-import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// Replaces the log files and snapshots of one member. Ratis purges only closed log files, and only
 /// up to the second-newest snapshot. So this writes entries without effect until the open file is
 /// full, and takes snapshots until none is left from before.
-final class HistoryPurge {
+public final class HistoryPurge {
   /// Long enough for several snapshots of a large store: the next call begins anew.
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(30);
 
@@ -25,15 +25,15 @@ final class HistoryPurge {
   /// No key ever has this revision, so that the write changes nothing.
   private static final Condition NEVER = new Condition(KEY, Long.MAX_VALUE);
 
-  private final RaftMember member;
+  private final Proposer proposer;
   private final RatisStateMachine machine;
 
-  HistoryPurge(RaftMember member, RatisStateMachine machine) {
-    this.member = member;
+  public HistoryPurge(Proposer proposer, RatisStateMachine machine) {
+    this.proposer = proposer;
     this.machine = machine;
   }
 
-  void run() throws StorageException {
+  public void run() throws StorageException {
     long last = machine.getLastAppliedTermIndex().getIndex();
     long end = System.nanoTime() + TIMEOUT_NANOS;
     try {
@@ -44,12 +44,7 @@ final class HistoryPurge {
               StorageException.Code.TIMEOUT,
               "cannot delete the old log files yet; a lagging member may still need them");
         }
-        if (machine.files().appendsToFileFrom(last)) {
-          append(FILLER_BYTES);
-        } else {
-          append(1);
-          machine.snapshot();
-        }
+        step(last);
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       }
       // A deleted file keeps its contents for as long as it is open.
@@ -63,10 +58,18 @@ final class HistoryPurge {
     }
   }
 
+  /// Does the next thing that is needed to replace the files with entries up to an index.
+  void step(long last) throws IOException, StorageException {
+    if (machine.files().appendsToFileFrom(last)) {
+      append(FILLER_BYTES);
+    } else {
+      append(1);
+      machine.snapshot();
+    }
+  }
+
   private void append(int bytes) throws StorageException {
     Change filler = new Change.Put(KEY, Bytes.wrap(new byte[bytes]), 0);
-    var _ =
-        member.propose(
-            id -> new Operation.Write(id, List.of(NEVER), List.of(filler)), Deadline.usual());
+    var _ = proposer.propose(id -> new Operation.Write(id, List.of(NEVER), List.of(filler)));
   }
 }

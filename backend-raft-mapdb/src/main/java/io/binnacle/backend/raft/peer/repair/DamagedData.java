@@ -1,0 +1,28 @@
+package io.binnacle.backend.raft.peer.repair;
+
+import io.binnacle.backend.raft.peer.log.FileCorruption;
+import io.binnacle.backend.raft.snapshot.SnapshotFile;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Damage in the log or in a snapshot of a running member.
+///
+/// @param index identifies the file also after it is renamed: the entry with which a log file
+///   begins, or with which a snapshot or a gap ends
+/// @param snapshot empty for the log
+record DamagedData(FileCorruption damage, long index, Optional<SnapshotFile> snapshot) {
+  static DamagedData inLog(Path file, long index, String damage) {
+    return new DamagedData(FileCorruption.recoverable(file, damage), index, Optional.empty());
+  }
+
+  static DamagedData in(SnapshotFile snapshot, String damage) {
+    return new DamagedData(
+        FileCorruption.recoverable(snapshot.path(), damage),
+        snapshot.index(),
+        Optional.of(snapshot));
+  }
+
+  boolean isInSameFile(DamagedData other) {
+    return index == other.index && snapshot.equals(other.snapshot);
+  }
+}

@@ -1,0 +1,116 @@
+package io.binnacle.backend.raft.peer.repair;
+
+import io.binnacle.backend.raft.peer.log.FileBuffer;
+import io.binnacle.backend.raft.peer.log.FileCorruption;
+import io.binnacle.backend.raft.peer.log.FileProblems;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.Fsync;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.storage.FileProblem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps damaged files for the administrator, who deletes them. Each has a directory of its own,
+/// with a note of two lines: its former path, and the damage. Thread-safe.
+public final class DamagedFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(DamagedFiles.class);
+  private static final String NOTE = "reason.txt";
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private final Path directory;
+  private final FileProblems problems;
+  private final InstantSource clock;
+  private volatile List<FileProblem> kept = List.of();
+
+  /// @param member the member's directory
+  public DamagedFiles(Path member, FileProblems problems, InstantSource clock) {
+    this.directory = member.resolve("damaged");
+    this.problems = problems;
+    this.clock = clock;
+  }
+
+  /// Reports a damaged file and keeps it. It also stays in its place until the repair replaces it.
+  ///
+  /// @param remedy how it is being repaired
+  void setAside(FileCorruption damage, String remedy) {
+    Path file = damage.file();
+    String description = damage.damage() + "; " + remedy;
+    if (problems.isReported(file, description)) {
+      return; // The last repair has failed.
+    }
+    problems.report(file, description);
+    try {
+      DurableDirectory.make(directory, ReadAccess.OWNER);
+      Path incident = Files.createTempDirectory(directory, TIME.format(clock.instant()) + "-");
+      DurableFile.writePrivate(incident.resolve(NOTE), file + "\n" + damage.damage() + "\n");
+      if (Files.isRegularFile(file)) {
+        linkOrCopy(file, incident.resolve(file.getFileName()));
+        Fsync.force(incident);
+      }
+      Fsync.force(directory);
+      refresh();
+    } catch (IOException e) {
+      // The repair matters more.
+      LOG.atWarn()
+          .setCause(e)
+          .addKeyValue("file", file)
+          .log("cannot keep a copy of a damaged file");
+    }
+  }
+
+  /// A link needs neither space nor a readable file.
+  private static void linkOrCopy(Path file, Path target) throws IOException {
+    try {
+      Files.createLink(target, file);
+    } catch (IOException | UnsupportedOperationException noLinks) {
+      Files.copy(file, target);
+    }
+  }
+
+  void markRepaired(FileCorruption damage) {
+    problems.resolve(damage.file());
+  }
+
+  /// Reads which files the administrator has not deleted yet.
+  void refresh() throws IOException {
+    List<FileProblem> found = new ArrayList<>();
+    for (Path incident : DurableDirectory.list(directory).reversed()) {
+      Optional<ByteString> text =
+          Files.isDirectory(incident)
+              ? FileBuffer.readSmall(incident.resolve(NOTE))
+              : Optional.empty();
+      List<String> note = text.orElse(ByteString.EMPTY).toStringUtf8().lines().toList();
+      if (note.size() >= 2) {
+        found.add(
+            new FileProblem(
+                note.get(0),
+                note.get(1) + "; check the disk, and then delete " + directory,
+                /* repaired= */ true));
+      }
+    }
+    kept = List.copyOf(found);
+  }
+
+  /// Returns the current problems, and the files that are kept.
+  public List<FileProblem> problems() {
+    return problems.list(kept);
+  }
+
+  public void deleteAll() throws IOException {
+    DurableDirectory.deleteTree(directory);
+    refresh();
+  }
+}

@@ -1,0 +1,117 @@
+package io.binnacle.backend.raft.peer.repair;
+
+import io.binnacle.backend.raft.peer.apply.RatisSnapshotStorage;
+import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.call.Proposer;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.ReadAccess;
+import io.binnacle.mvcc.StoreRevision;
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Repairs the log and the snapshots while the member serves. The member has its state in memory,
+/// so it writes snapshots until the damaged files are purged like any old ones. That fails only if
+/// the damage has hit a value, since values are read from these files. Used by one thread at a
+/// time.
+public final class OnlineRepair {
+  private static final Logger LOG = LoggerFactory.getLogger(OnlineRepair.class);
+
+  private final RatisStateMachine machine;
+  private final RaftServer.Division division;
+  private final Proposer proposer;
+  private final DamagedFiles damaged;
+  private final BiConsumer<String, Throwable> whenFailed;
+  private final List<DamagedData> pending = new CopyOnWriteArrayList<>();
+
+  /// The revision below which a value cannot be read; 0 if none is known.
+  private long unreadableBelow;
+
+  public OnlineRepair(
+      RatisStateMachine machine,
+      RaftServer.Division division,
+      Proposer proposer,
+      DamagedFiles damaged,
+      BiConsumer<String, Throwable> whenFailed) {
+    this.machine = machine;
+    this.division = division;
+    this.proposer = proposer;
+    this.damaged = damaged;
+    this.whenFailed = whenFailed;
+  }
+
+  /// Any thread may call this.
+  boolean isPending() {
+    return !pending.isEmpty();
+  }
+
+  void begin(DamagedData found) {
+    if (pending.stream().noneMatch(found::isInSameFile)) {
+      pending.add(found);
+      damaged.setAside(found.damage(), "replacing it with new snapshots");
+      found.snapshot().ifPresent(machine.files().store()::markDamaged);
+      saveState();
+    }
+  }
+
+  /// Starts a snapshot, which makes the applied entries safe, and needs no quorum. Any thread may
+  /// call this.
+  void saveState() {
+    try {
+      DurableDirectory.make(machine.files().store().directory(), ReadAccess.OWNER);
+    } catch (IOException e) {
+      // The snapshot fails as well, and reports it.
+    }
+    machine.snapshot();
+  }
+
+  /// Called after a value could not be read. If the store needs that value, the member stops, so
+  /// that [StartupRepair] can get it from another file or member. History is given up instead.
+  void checkLiveValues() {
+    StoreRevision newest = machine.store().timeline().newest();
+    try {
+      var _ = newest.hash();
+      unreadableBelow = isPending() ? newest.number() : 0;
+    } catch (UncheckedIOException e) {
+      whenFailed.accept(
+          e.getMessage()
+              + "; restart the server, which repairs the damage if another file or member has the data",
+          e);
+    }
+  }
+
+  /// Does the next step, unless a snapshot has to finish or to be tried again first.
+  void advance() throws IOException, StorageException {
+    if (!isPending() || machine.isWritingSnapshot() || machine.isLoadingSnapshot()) {
+      return;
+    }
+    if (unreadableBelow > machine.store().timeline().compactedRevision()) {
+      proposer.compact(unreadableBelow);
+      LOG.atWarn()
+          .addKeyValue("revision", unreadableBelow)
+          .log("compacted the history, which had an unreadable value");
+      machine.snapshot();
+      return;
+    }
+    // A member that is receiving a snapshot keeps the log from being purged.
+    if (machine.hasSnapshotFailed() || machine.transfers().lastUnneededEntry() < Long.MAX_VALUE) {
+      return;
+    }
+    RatisSnapshotStorage files = machine.files();
+    // Ratis gives up a purge at the first missing file.
+    files.deleteLogFilesUpTo(division.getRaftLog().getStartIndex() - 1);
+    DamagedData first = pending.getFirst();
+    if (files.newestIndex().orElse(-1L) <= first.index() || files.hasFilesFrom(first.index())) {
+      new HistoryPurge(proposer, machine).step(first.index());
+    } else {
+      pending.removeFirst();
+      damaged.markRepaired(first.damage());
+    }
+  }
+}

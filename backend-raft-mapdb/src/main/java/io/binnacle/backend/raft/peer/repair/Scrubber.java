@@ -1,0 +1,221 @@
+package io.binnacle.backend.raft.peer.repair;
+
+import io.binnacle.backend.raft.peer.apply.DiskSpaceGuard;
+import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
+import io.binnacle.backend.raft.peer.log.FileBuffer;
+import io.binnacle.backend.raft.peer.log.FileCorruption;
+import io.binnacle.backend.raft.peer.log.FileProblems;
+import io.binnacle.backend.raft.peer.membership.MemberIdentity;
+import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.spi.storage.FileProblem;
+import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks the files of a running member on a thread of its own, and has them repaired. It looks at
+/// the small files and for missing ones often, and reads all files on a schedule and on request.
+/// Thread-safe.
+public final class Scrubber {
+  private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
+  private static final Duration QUICK_CHECK_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration REPAIR_INTERVAL = Duration.ofMillis(100);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+  private final MemberFiles files;
+  private final RatisStateMachine machine;
+  private final RaftServer.Division division;
+  private final RaftStatus status;
+  private final DiskSpaceGuard space;
+  private final ScrubSchedule schedule;
+  private final BooleanSupplier hasCaughtUp;
+  private final DataFileCheck data;
+  private final OnlineRepair repair;
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("raft-scrubber").unstarted(this::run);
+
+  public Scrubber(
+      MemberFiles files,
+      RatisStateMachine machine,
+      RaftServer.Division division,
+      OnlineRepair repair,
+      DiskSpaceGuard space,
+      ScrubSchedule schedule,
+      BooleanSupplier hasCaughtUp) {
+    this.files = files;
+    this.machine = machine;
+    this.division = division;
+    this.status = new RaftStatus(division);
+    this.repair = repair;
+    this.space = space;
+    this.schedule = schedule;
+    this.hasCaughtUp = hasCaughtUp;
+    this.data = new DataFileCheck(machine, status, division, files.log());
+  }
+
+  /// Called when Ratis has opened the log.
+  public void start() throws IOException {
+    files.log().afterStart(status.flushIndex());
+    thread.start();
+  }
+
+  /// Reads all files at full speed, and returns the damage.
+  public List<FileProblem> scrub() throws StorageException {
+    try {
+      return files.scrubRequests().nextPass().get().stream()
+          .map(
+              found ->
+                  new FileProblem(found.file().toString(), found.damage(), /* repaired= */ false))
+          .toList();
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new StorageException(
+          cause instanceof IOException
+              ? StorageException.Code.CORRUPT
+              : StorageException.Code.CLOSED,
+          "cannot check the files: " + cause.getMessage(),
+          cause);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StorageException(StorageException.Code.TIMEOUT, "the wait was interrupted", e);
+    }
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        files
+            .scrubRequests()
+            .pause(repair.isPending() ? REPAIR_INTERVAL : schedule.untilDue(QUICK_CHECK_INTERVAL));
+        checkAndRepair(files.scrubRequests().take());
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void checkAndRepair(Optional<CompletableFuture<List<FileCorruption>>> request)
+      throws InterruptedException {
+    FileProblems problems = files.reports().problems();
+    try {
+      boolean hadUnreadableValue = problems.takeUnreadableValue();
+      List<FileCorruption> found = check(request.isPresent());
+      request.ifPresent(waiting -> waiting.complete(found));
+      if (hadUnreadableValue) {
+        repair.checkLiveValues();
+      }
+      repair.advance();
+      problems.resolve(files.directory());
+    } catch (StorageException e) {
+      LOG.atDebug().setCause(e).log("the repair has to wait for a leader");
+    } catch (IOException | RuntimeException e) {
+      request.ifPresent(waiting -> waiting.completeExceptionally(e));
+      schedule.endPass(/* isComplete= */ false);
+      // A member whose log has failed reports that itself.
+      if (division.getRaftLog().isOpened()) {
+        problems.report(files.directory(), "cannot check or repair the files: " + e + "; retrying");
+      }
+    } finally {
+      request.ifPresent(
+          waiting -> waiting.completeExceptionally(RevisionTimeline.closedException()));
+    }
+  }
+
+  private List<FileCorruption> check(boolean isRequested) throws IOException, InterruptedException {
+    Optional<FileCorruption> lost = findLostOpenLog();
+    if (lost.isPresent()) {
+      files.scrubRequests().close();
+      return List.of(lost.get());
+    }
+    List<FileCorruption> found = new ArrayList<>(checkSmallFiles());
+    Consumer<DamagedData> whenFound =
+        damaged -> {
+          found.add(damaged.damage());
+          repair.begin(damaged);
+        };
+    data.findMissing().forEach(whenFound);
+    if (isRequested || (schedule.isDue() && !repair.isPending())) {
+      readAll(isRequested, whenFound);
+    }
+    return found;
+  }
+
+  private Optional<FileCorruption> findLostOpenLog() throws IOException {
+    return files
+        .log()
+        .findLostFile()
+        .map(
+            file ->
+                FileCorruption.recoverable(file, "it was deleted or replaced while it was open"));
+  }
+
+  private List<FileCorruption> checkSmallFiles() throws IOException {
+    List<FileCorruption> found = files.metadata().findDamage();
+    if (!found.isEmpty()) {
+      found.forEach(damage -> files.damaged().setAside(damage, "writing it again"));
+      // Ratis changes the term and the vote only under this monitor.
+      synchronized (division) {
+        files.metadata().repair(status.term());
+      }
+      found.forEach(files.damaged()::markRepaired);
+    }
+    if (hasCaughtUp.getAsBoolean()) {
+      files.onCaughtUp(machine.store().registry());
+    }
+    files.damaged().refresh();
+    return found;
+  }
+
+  private void readAll(boolean isRequested, Consumer<DamagedData> whenFound)
+      throws IOException, InterruptedException {
+    try (FileBuffer buffer = FileBuffer.direct(MemberIdentity.file(files.directory()))) {
+      data.readAll(
+          buffer,
+          bytes -> {
+            Duration pause = schedule.countRead(bytes);
+            files.scrubRequests().pause(isRequested || repair.isPending() ? Duration.ZERO : pause);
+          },
+          whenFound);
+    }
+    schedule.endPass(/* isComplete= */ true);
+    // A leader's snapshot, and a repair at startup, leave only one copy of the data.
+    if (!machine.files().hasSpareCopy() && !space.isLow(/* furtherSnapshots= */ 1)) {
+      machine.snapshot();
+    }
+  }
+
+  /// Stops, and saves the state if the files lack some of it. Called before Ratis closes, which
+  /// waits for that snapshot.
+  public void close() {
+    files.scrubRequests().close();
+    if (thread.getState() == Thread.State.NEW) {
+      return;
+    }
+    try {
+      var _ = thread.join(CLOSE_TIMEOUT);
+      // Whoever deletes the whole store does not want it back.
+      if (Files.exists(files.directory())) {
+        findLostOpenLog().ifPresent(lost -> files.damaged().setAside(lost, "restored it"));
+        if (repair.isPending() || !data.hasFilesForStart()) {
+          repair.saveState();
+        }
+      }
+    } catch (IOException e) {
+      LOG.atError().setCause(e).log("cannot check the store's files before stopping");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.binnacle.backend.raft.peer.repair;
+
+import io.binnacle.backend.raft.peer.log.DamagedPath;
+import io.binnacle.backend.raft.peer.log.DiskSpace;
+import io.binnacle.backend.raft.peer.log.FileCorruption;
+import io.binnacle.backend.raft.peer.log.LastIndexFile;
+import io.binnacle.backend.raft.peer.log.LogRepair;
+import io.binnacle.backend.raft.peer.membership.MemberIdentity;
+import io.binnacle.backend.raft.peer.membership.Rejoin;
+import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
+import io.binnacle.backend.raft.snapshot.SnapshotFile;
+import io.binnacle.spi.PeerNetwork;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.StorageException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes a member's directory fit to start on: repairs damage from the member's own files, or else
+/// [replaces the member][MemberReplacement]. If neither is possible, it changes nothing.
+///
+/// @param peers empty for a server without a network
+public record StartupRepair(Path directory, DamagedFiles damaged, Optional<QuorumProbe> peers) {
+  private static final Logger LOG = LoggerFactory.getLogger(StartupRepair.class);
+
+  /// A directory without damage.
+  ///
+  /// @param checkedSnapshot the snapshot that the start will load, which matches its checksum
+  /// @param rejoin present while this member replaces a former one
+  /// @param lost the damage that is repaired once it has caught up
+  public record Result(
+      MetadataFiles metadata,
+      Optional<SnapshotFile> checkedSnapshot,
+      Optional<Rejoin> rejoin,
+      List<FileCorruption> lost) {}
+
+  /// @throws StorageException `CORRUPT` naming a file that cannot be repaired, `NO_SPACE` when the
+  ///   disk is full
+  public Result run() throws IOException, SpiException, InterruptedException {
+    DiskSpace.check(directory);
+    MemberReplacement replacement = new MemberReplacement(directory);
+    Optional<PeerNetwork> network = peers.map(QuorumProbe::network);
+    Optional<Rejoin> rejoin =
+        network.isPresent() ? replacement.resume(network.get()) : Optional.empty();
+    Optional<MemberIdentity> existing = StoreVerifier.identity(directory);
+    MemberIdentity identity =
+        existing.isPresent() ? existing.get() : MemberIdentity.create(directory, network);
+    Path group = identity.groupDirectory(directory);
+    List<FileCorruption> lost;
+    try (Closeable _ = lock(group)) {
+      new ReceivedSnapshotFiles(group).recover();
+      StoreVerifier store = new StoreVerifier(directory, identity, /* decodesSnapshots= */ false);
+      if (store.fatalFindings().isEmpty()) {
+        return new Result(repair(store), store.log().newestIntactSnapshot(), rejoin, List.of());
+      }
+      requireQuorum(store);
+      store
+          .findings()
+          .forEach(damage -> damaged.setAside(damage, "copying the data from the other members"));
+      replacement.begin(store.metadata());
+      lost = store.findings();
+    }
+    Result empty = run();
+    return new Result(empty.metadata(), empty.checkedSnapshot(), empty.rejoin(), lost);
+  }
+
+  /// Takes Ratis' own lock, since a log that another process is writing may look damaged.
+  private static Closeable lock(Path group) throws IOException {
+    if (!Files.exists(group)) {
+      return () -> {};
+    }
+    FileChannel channel =
+        FileChannel.open(
+            group.resolve("in_use.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    boolean isLocked = false;
+    try {
+      isLocked = channel.tryLock() != null;
+    } catch (OverlappingFileLockException heldInThisProcess) {
+      // Reported below.
+    } finally {
+      if (!isLocked) {
+        channel.close();
+      }
+    }
+    if (!isLocked) {
+      throw new IOException(group + " is in use by another process");
+    }
+    return channel;
+  }
+
+  private MetadataFiles repair(StoreVerifier store) throws IOException {
+    store
+        .findings()
+        .forEach(damage -> damaged.setAside(damage, "repairing it from the other files"));
+    LogRepair.repair(store.log());
+    Metadata metadata = store.metadata();
+    RatisMetadataFiles ratis = metadata.ratisFiles(directory);
+    // An older configuration is no damage, but the log may lack the entry that would correct it.
+    if (metadata.configuration().isPresent()
+        && !ratis.readConfiguration().equals(metadata.configuration())) {
+      DamagedPath.replace(ratis.configurationFile(), metadata.configuration().get()::writeTo);
+    }
+    MetadataFiles files = new MetadataFiles(directory, metadata, store.lastIndex());
+    files.repair(metadata.term());
+    LastIndexFile.deleteFormer(ratis.group());
+    store.findings().forEach(damaged::markRepaired);
+    damaged.refresh();
+    return files;
+  }
+
+  private void requireQuorum(StoreVerifier store)
+      throws IOException, SpiException, InterruptedException {
+    FileCorruption damage = store.fatalFindings().getFirst();
+    if (peers.isEmpty() || store.isOnlyVoter()) {
+      throw new StorageException(StorageException.Code.CORRUPT, store.withAdvice(damage));
+    }
+    LOG.atError()
+        .addKeyValue("file", damage.file())
+        .addKeyValue("damage", damage.damage())
+        .log(
+            "this member has lost data; waiting for a quorum of the other members to copy it from");
+    if (!peers.get().awaitQuorum(directory, store.metadata().identity())) {
+      throw new StorageException(
+          StorageException.Code.CORRUPT,
+          damage.message()
+              + "; this server repairs itself when the other members have a quorum without it, so start them and try again. If too few are intact, run `binnacle recover` on one that is");
+    }
+  }
+}

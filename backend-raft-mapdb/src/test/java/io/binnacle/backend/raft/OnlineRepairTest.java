@@ -1,0 +1,169 @@
+package io.binnacle.backend.raft;
+
+import static io.binnacle.testing.Polling.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.backend.raft.peer.MemberMeters;
+import io.binnacle.backend.raft.peer.MemberSettings;
+import io.binnacle.backend.raft.peer.RaftMember;
+import io.binnacle.files.DurableDirectory;
+import io.binnacle.mvcc.HistoryLimits;
+import io.binnacle.spi.Meters;
+import io.binnacle.spi.storage.FileProblem;
+import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.FileDamage;
+import io.binnacle.testing.Tier;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A lone member saves its data while it still has it in memory.
+@Tag(Tier.FULL)
+class OnlineRepairTest {
+  private final Random random = new Random(1);
+  private final RecordedCluster cluster;
+  private final Cluster members;
+  private final Path store;
+
+  OnlineRepairTest(@TempDir Path directory) throws Exception {
+    cluster = new RecordedCluster(directory, random, RaftMember.ELECTION_TIMEOUT);
+    members = cluster.members();
+    store = members.path("a");
+    cluster.fill("a");
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noWriteIsAcknowledgedIntoADeletedOrReplacedLog(boolean isReplaced) throws Exception {
+    Path open = StoreFile.OPEN_LOG.in(store);
+    Files.delete(open);
+    if (isReplaced) {
+      Files.writeString(open, "another file");
+    }
+
+    assertThatThrownBy(() -> cluster.put("/unacknowledged", Bytes.utf8("x")))
+        .isInstanceOf(StorageException.class);
+    assertThat(members.failure("a").orElseThrow()).contains(open.toString());
+
+    members.restart("a");
+    cluster.assertHealthy();
+    assertThat(maintenance().fileProblems())
+        .extracting(FileProblem::file)
+        .containsExactly(open.toString());
+  }
+
+  @Test
+  void aStopSavesTheStateAfterTheWholeLogDirectoryWasDeleted() throws Exception {
+    DurableDirectory.deleteTree(store.resolve("log"));
+
+    members.restart("a");
+
+    cluster.assertHealthy();
+  }
+
+  @Test
+  void aDamagedOpenLogIsReplacedWithoutARestartAndKept() throws Exception {
+    Path open = StoreFile.OPEN_LOG.in(store);
+    FileDamage.ZEROED_BLOCK.apply(open, random);
+
+    assertThat(maintenance().scrub())
+        .extracting(FileProblem::file)
+        .containsExactly(open.toString());
+
+    RecordedCluster.retry(cluster::assertHealthy);
+    assertThat(members.meters().count("binnacle_storage_file_errors")).isPositive();
+    assertThat(LiveFiles.find(store.resolve("damaged"), file -> file.endsWith(open.getFileName())))
+        .hasSize(1);
+    DurableDirectory.deleteTree(store.resolve("damaged"));
+    assertThat(maintenance().scrub()).isEmpty();
+    assertThat(maintenance().fileProblems()).isEmpty();
+    members.restart("a");
+    cluster.assertHealthy();
+  }
+
+  @Test
+  void anUnreadableOldValueCostsOnlyTheHistory() throws Exception {
+    String old = "old".repeat(500);
+    cluster.put("/replaced", Bytes.utf8(old));
+    Path file = StoreFile.OPEN_LOG.in(store);
+    int position = Files.readString(file, StandardCharsets.ISO_8859_1).indexOf(old);
+    try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "rw")) {
+      cluster.writeRound();
+      log.seek(position);
+      log.write('x');
+    }
+
+    assertThat(maintenance().scrub()).hasSize(1);
+
+    RecordedCluster.retry(cluster::assertHealthy);
+    assertThat(maintenance().compactedRevision()).isPositive();
+  }
+
+  @Test
+  void aStartSkipsDamageBeforeTheSnapshotInTheOpenLog() throws Exception {
+    members.restart("a");
+    cluster.put("/covered", cluster.randomValue());
+    cluster.snapshot("a");
+    cluster.put("/later", cluster.randomValue());
+    members.stop("a");
+    try (RandomAccessFile log = new RandomAccessFile(StoreFile.OPEN_LOG.in(store).toFile(), "rw")) {
+      log.write(new byte[500]);
+    }
+
+    assertThat(cluster.lastGoodState("a").losses()).isEmpty();
+    members.start("a");
+    cluster.assertHealthy();
+  }
+
+  @Test
+  void theScrubberFindsDamageByItself() throws Exception {
+    members.stop("a");
+    // A start does not read this file.
+    Path older = StoreFile.COVERED_SNAPSHOT.in(store);
+    FileDamage.CHANGED_BIT.apply(older, random);
+    MemberSettings settings =
+        new MemberSettings(
+            RaftFixture.LIMITS, RaftMember.ELECTION_TIMEOUT, Duration.ZERO, Duration.ofMillis(10));
+    RaftBackend backend =
+        new RaftBackend(
+            store,
+            HistoryLimits.NONE,
+            settings,
+            Optional.empty(),
+            (_, _) -> {},
+            new MemberMeters(Meters.none()));
+    try {
+      backend.start();
+      eventually(
+          () ->
+              backend.maintenance().fileProblems().stream()
+                  .anyMatch(
+                      problem -> problem.repaired() && problem.file().equals(older.toString())));
+      assertThat(older).doesNotExist();
+    } finally {
+      backend.close();
+    }
+  }
+
+  private Maintenance maintenance() {
+    return members.member("a").maintenance();
+  }
+}
