@@ -36,6 +36,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +64,6 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private static final long PROGRESS_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long LOG_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long SHORT_BREAK_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final long NOT_INTERRUPTED = Long.MIN_VALUE;
 
   private final Store store;
   private final PendingWrites pending;
@@ -92,7 +92,10 @@ final class WatchCache implements AutoCloseable, StoreProgress {
   private volatile LongConsumer commitListener = _ -> {};
 
   /// When the watch on the store was interrupted, on the monotonic clock.
-  private volatile long interruptedAt = NOT_INTERRUPTED;
+  private volatile long interruptedAt;
+
+  /// The interruption lasts until the cache has this revision; unreachable while there is no watch.
+  private volatile long resumedRevision;
 
   /// @param fixed the resources that are cached as long as the store is open
   /// @param timer closed together with this cache
@@ -256,7 +259,8 @@ final class WatchCache implements AutoCloseable, StoreProgress {
 
   /// Loads all objects and starts the watch on the store. After a failure it may be called again.
   void start() throws StorageException {
-    follow(loadAll(ListOptions.latest()));
+    long revision = loadAll(ListOptions.latest());
+    follow(revision, () -> revision);
   }
 
   void shareLoadedObjects(boolean shares) {
@@ -271,10 +275,14 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     return loaded && !closed;
   }
 
-  /// Whether the watch on the store is running; true also during a short interruption.
+  /// Whether the watch on the store is running and has delivered the changes that it missed; true
+  /// also during a short interruption.
   boolean isFollowing() {
-    long since = interruptedAt;
-    return since == NOT_INTERRUPTED || System.nanoTime() - since < SHORT_BREAK_NANOS;
+    if (applied.get() >= resumedRevision) {
+      return true;
+    }
+    requestProgress();
+    return System.nanoTime() - interruptedAt < SHORT_BREAK_NANOS;
   }
 
   ResourceCache cacheOf(ResourceDefinition resource) {
@@ -463,22 +471,40 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     }
   }
 
-  private void follow(long after) throws StorageException {
+  /// @param target returns the revision at which the watch has caught up
+  private void follow(long after, LongSupplier target) throws StorageException {
     StoreListener listener = new StoreListener();
     newestListener = listener;
     Subscription started = store.watch(KeyRange.prefix(ROOT), after, WITHOUT_PREVIOUS, listener);
+    long newest = target.getAsLong();
     lock.lock();
     try {
       // The watch may end, and the next one begin, before `watch` has returned.
       if (newestListener == listener) {
         subscription = started;
-        interruptedAt = NOT_INTERRUPTED;
+        resumedRevision = newest;
       }
     } finally {
       lock.unlock();
     }
     if (closed) {
       started.close();
+    } else if (newest > after) {
+      started.requestProgress();
+    }
+  }
+
+  private void markInterrupted() {
+    lock.lock();
+    try {
+      // A watch that ends before it has caught up continues the earlier interruption.
+      if (applied.get() >= resumedRevision) {
+        interruptedAt = System.nanoTime();
+      }
+      resumedRevision = Long.MAX_VALUE;
+      newestListener = null;
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -585,7 +611,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     @Override
     public void ended(Optional<StorageException> cause) {
       if (!closed) {
-        interruptedAt = System.nanoTime();
+        markInterrupted();
         LOG.atWarn()
             .addKeyValue("cause", cause.map(Throwable::getMessage).orElse("closed"))
             .addKeyValue("revision", applied.get())
@@ -606,7 +632,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     for (long millis = firstPauseMillis; pause(millis) && !closed; millis = RETRY_MILLIS) {
       StorageException cause;
       try {
-        follow(applied.get());
+        follow(applied.get(), this::revision);
         return;
       } catch (StorageException e) {
         cause = e;
@@ -646,7 +672,7 @@ final class WatchCache implements AutoCloseable, StoreProgress {
     LOG.atWarn()
         .addKeyValue("revision", applied.get())
         .log("revision compacted; reloading the watch cache and closing all watches");
-    follow(loadAll(StoreListOptions.wholeRange(ReadOptions.local())));
+    follow(loadAll(StoreListOptions.wholeRange(ReadOptions.local())), this::revision);
   }
 
   /// Ends all watches and the watch on the store.

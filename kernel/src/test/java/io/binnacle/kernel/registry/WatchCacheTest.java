@@ -1,13 +1,16 @@
 package io.binnacle.kernel.registry;
 
 import static io.binnacle.kernel.registry.RegistryFixture.GIZMOS;
+import static io.binnacle.kernel.registry.RegistryFixture.eventually;
 import static io.binnacle.kernel.registry.RegistryFixture.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.spi.storage.StorageException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +47,25 @@ class WatchCacheTest {
     fixture.backend.releaseFeed();
 
     assertThat(cached()).endsWith(later);
+  }
+
+  @Test
+  void anInterruptionLastsUntilTheCacheHasTheChangesThatItMissed() {
+    CompletableFuture<Boolean> written = new CompletableFuture<>();
+    fixture.backend.beforeWatch = written::join;
+    fixture.backend.cutFeed(StorageException.Code.NO_LEADER);
+    fixture.backend.holdFeed();
+    try {
+      fixture.create("ns/missed", "1");
+      written.complete(true);
+
+      eventually(() -> !fixture.store.isFollowing());
+    } finally {
+      fixture.backend.releaseFeed();
+    }
+
+    eventually(fixture.store::isFollowing);
+    assertThat(fixture.list(new ListVersion.Any(), "")).containsExactly("ns/missed=1");
   }
 
   @Test
