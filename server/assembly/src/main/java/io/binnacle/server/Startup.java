@@ -280,7 +280,7 @@ final class Startup {
     OpenStore open =
         new StoreLoader(options, runtime, api, store).load(services, requests, extensions);
     openStore.open(open);
-    services.versions().orElseThrow().start(open.objects());
+    services.versions().orElseThrow().start(open.objects(), api.catalog());
     runtime
         .hooks()
         .markFinished(

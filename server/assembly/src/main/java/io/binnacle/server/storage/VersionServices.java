@@ -12,6 +12,7 @@ import io.binnacle.cluster.upgrade.RestartPreview;
 import io.binnacle.cluster.upgrade.StoredObjects;
 import io.binnacle.cluster.upgrade.VersionChangeHandler;
 import io.binnacle.cluster.upgrade.VersionMonitor;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.options.ServerOptions;
@@ -142,8 +143,8 @@ public final class VersionServices {
   }
 
   /// Starts the background tasks.
-  public void start(ObjectStore loaded) {
-    StoredObjects stored = new StoredObjects(loaded, options.kubernetes());
+  public void start(ObjectStore loaded, Supplier<ResourceCatalog> catalog) {
+    StoredObjects stored = new StoredObjects(loaded, options.kubernetes(), catalog);
     objects = Optional.of(stored);
     if (servers.mayHaveOthers()) {
       runtime.background().start("kubernetes-version", monitor::run);

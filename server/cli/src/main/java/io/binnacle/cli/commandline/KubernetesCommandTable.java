@@ -45,6 +45,9 @@ final class KubernetesCommandTable {
                     VersionChangeCommands.PARAMETERS)
                 .withExample("Check an upgrade", "binnacle kubernetes upgrade 1.37 --dry-run")
                 .withExample(
+                    "Upgrade in a pipeline",
+                    "binnacle kubernetes upgrade 1.37 --yes --fail-on-warnings")
+                .withExample(
                     "Upgrade a named cluster", "binnacle kubernetes upgrade 1.37 --context demo"),
             command(
                     "rollback",

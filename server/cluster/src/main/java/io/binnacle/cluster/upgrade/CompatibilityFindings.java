@@ -7,9 +7,13 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// What another Kubernetes version would do with stored objects, grouped by cause. Its size is
@@ -23,7 +27,8 @@ public final class CompatibilityFindings {
 
   private static final int MIN_EXAMPLES = 5;
   private static final Comparator<Cause> ORDER =
-      Comparator.comparing(Cause::effect)
+      Comparator.comparing(Cause::isSystem)
+          .thenComparing(Cause::effect)
           .thenComparing(Cause::resource)
           .thenComparing(Cause::field)
           .thenComparing(Cause::detail);
@@ -38,6 +43,7 @@ public final class CompatibilityFindings {
     EXPRESSION_REJECTED("CEL expression is rejected"),
     UPDATE_REJECTED("updates are rejected"),
     NOT_SERVED("no longer served, but stays in the store"),
+    UNCHECKED("cannot be listed, so its objects were not checked"),
     CREATE_REJECTED("rejected in new objects"),
     FIELD_UNKNOWN("unknown field, dropped by the next update"),
     FIELD_DISABLED("disabled field, dropped from new objects");
@@ -48,6 +54,14 @@ public final class CompatibilityFindings {
       this.description = description;
     }
 
+    /// Whether clients may be unable to read or update the object.
+    boolean isWarning() {
+      return switch (this) {
+        case UNREADABLE, EXPRESSION_REJECTED, UPDATE_REJECTED, NOT_SERVED, UNCHECKED -> true;
+        case CREATE_REJECTED, FIELD_UNKNOWN, FIELD_DISABLED -> false;
+      };
+    }
+
     String id() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -56,7 +70,16 @@ public final class CompatibilityFindings {
   /// @param resource such as `deployments.apps`
   /// @param field a path in which `[*]` is any item; empty for the whole object
   /// @param detail the reason, without values of the object; may be empty
-  record Cause(Effect effect, String resource, String field, String detail) {}
+  /// @param isSystem whether it concerns only [SystemData], and so needs no action
+  record Cause(Effect effect, String resource, String field, String detail, boolean isSystem) {
+    Cause(Effect effect, String resource, String field, String detail) {
+      this(effect, resource, field, detail, /* isSystem= */ false);
+    }
+
+    Cause asSystem() {
+      return new Cause(effect, resource, field, detail, /* isSystem= */ true);
+    }
+  }
 
   private static final class Group {
     /// The first objects, as `NAMESPACE/NAME`.
@@ -101,11 +124,32 @@ public final class CompatibilityFindings {
                           effect,
                           item.text("resource").orElse(""),
                           item.text("field").orElse(""),
-                          item.text("detail").orElse("")),
+                          item.text("detail").orElse(""),
+                          item.flag("system")),
                       count,
                       item.texts("examples")),
               () -> omitted += count);
     }
+  }
+
+  /// Returns a warning for each effect that can make objects unreadable or impossible to update.
+  public List<PreflightFinding> warnings() {
+    Map<Effect, Set<String>> resources = new EnumMap<>(Effect.class);
+    for (Cause cause : groups.keySet()) {
+      if (cause.effect().isWarning() && !cause.isSystem()) {
+        resources.computeIfAbsent(cause.effect(), _ -> new TreeSet<>()).add(cause.resource());
+      }
+    }
+    return resources.entrySet().stream()
+        .map(
+            entry ->
+                warning(String.join(", ", entry.getValue()) + ": " + entry.getKey().description))
+        .toList();
+  }
+
+  /// Returns a warning about stored objects.
+  public static PreflightFinding warning(String message) {
+    return new PreflightFinding("stored-objects", /* isBlocker= */ false, message);
   }
 
   public ObjectValue toJson() {
@@ -119,6 +163,7 @@ public final class CompatibilityFindings {
                     .put("resource", cause.resource())
                     .put("field", cause.field())
                     .put("detail", cause.detail())
+                    .put("system", cause.isSystem())
                     .put("count", group.count)
                     .put("examples", TextLists.of(group.examples))
                     .build()));

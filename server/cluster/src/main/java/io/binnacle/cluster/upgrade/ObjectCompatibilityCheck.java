@@ -8,6 +8,8 @@ import io.binnacle.cluster.upgrade.CompatibilityFindings.Cause;
 import io.binnacle.cluster.upgrade.CompatibilityFindings.Effect;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.catalog.StoredCrd;
+import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -49,6 +52,21 @@ final class ObjectCompatibilityCheck {
 
   /// @param address a resource in its storage version
   Set<Cause> causes(GroupVersionResource address, ObjectValue stored) {
+    return differences(address, stored).stream()
+        .map(cause -> SystemData.explains(cause, stored) ? cause.asSystem() : cause)
+        .collect(Collectors.toSet());
+  }
+
+  /// Returns the comparison for the objects of a built-in or custom resource.
+  Function<ObjectValue, Set<Cause>> of(ServedResource resource) {
+    ResourceDefinition definition = resource.definition();
+    Optional<StoredCrd> crd = resource.customResourceDefinition();
+    return crd.isPresent()
+        ? new CustomResourceCheck(definition, crd.get().read(), current, target)::causes
+        : object -> causes(definition.address(), object);
+  }
+
+  private Set<Cause> differences(GroupVersionResource address, ObjectValue stored) {
     Optional<ServedResource> before = served(current, address);
     if (before.isEmpty()) {
       return Set.of();
@@ -128,7 +146,7 @@ final class ObjectCompatibilityCheck {
   }
 
   private static Cause causeOf(Effect effect, String resource, FieldError error) {
-    String field = shortened(INDEX.matcher(error.path()).replaceAll("[*]"));
+    String field = fieldOf(error);
     Matcher compiler = COMPILER_ERROR.matcher(error.body());
     if (resource.equals("secrets")) {
       return new Cause(effect, resource, field, "");
@@ -154,7 +172,11 @@ final class ObjectCompatibilityCheck {
     };
   }
 
-  private static String shortened(String text) {
+  static String fieldOf(FieldError error) {
+    return shortened(INDEX.matcher(error.path()).replaceAll("[*]"));
+  }
+
+  static String shortened(String text) {
     return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
   }
 

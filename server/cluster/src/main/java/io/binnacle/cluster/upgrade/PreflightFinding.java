@@ -6,8 +6,8 @@ import io.binnacle.spi.value.ObjectValue;
 ///
 /// @param check identifies the check, for scripts
 /// @param isBlocker whether it prevents the step
-record PreflightFinding(String check, boolean isBlocker, String message) {
-  ObjectValue toJson() {
+public record PreflightFinding(String check, boolean isBlocker, String message) {
+  public ObjectValue toJson() {
     return ObjectValue.builder().put("check", check).put("message", message).build();
   }
 }

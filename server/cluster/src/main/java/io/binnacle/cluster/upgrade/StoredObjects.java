@@ -3,6 +3,7 @@ package io.binnacle.cluster.upgrade;
 import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apis.KubernetesApi;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -18,12 +19,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
-/// The built-in objects in a server's watch cache, as they are stored. Custom resources are left
-/// out: their CRDs define them, not the Kubernetes version. Thread-safe.
+/// The objects in a server's watch cache. Thread-safe.
 ///
-/// @param api the API that the server serves
-public record StoredObjects(ObjectStore store, KubernetesApi api) {
-  /// Returns each stored resource once, in its storage version, in the order of the store.
+/// @param api the built-in API that the server serves
+/// @param catalog also has the custom resources
+public record StoredObjects(
+    ObjectStore store, KubernetesApi api, Supplier<ResourceCatalog> catalog) {
+  /// Returns each stored built-in resource once, in its storage version, in the order of the store.
   List<ServedResource> resources() {
     Map<String, ServedResource> byPath = new TreeMap<>();
     for (ServedResource resource : api.completeCatalog().allServed()) {
@@ -33,6 +35,13 @@ public record StoredObjects(ObjectStore store, KubernetesApi api) {
       }
     }
     return List.copyOf(byPath.values());
+  }
+
+  /// Returns each custom resource in every served version.
+  List<ServedResource> customResources() {
+    return catalog.get().allServed().stream()
+        .filter(resource -> resource.customResourceDefinition().isPresent())
+        .toList();
   }
 
   /// Needs a quorum. Copies no object.

@@ -51,6 +51,9 @@ public record VersionChangeHandler(
   public static final String IGNORE_KUBELET_SKEW = "ignoreKubeletSkew";
   public static final String CONTINUE = "continue";
 
+  /// Marks a part of a scan that covers custom resources, which release 0.4.0 skips.
+  public static final String CHECKS_CUSTOM_RESOURCES = "checksCustomResources";
+
   private static final Logger LOG = LoggerFactory.getLogger(VersionChangeHandler.class);
   private static final Duration SCAN_TIME = Duration.ofSeconds(5);
   private static final int CONFLICT = 409;
@@ -103,7 +106,8 @@ public record VersionChangeHandler(
     KubernetesApi current = preview.api(ClusterVersion.read(store).release());
     return new CompatibilityScan(
             objects.get(), new ObjectCompatibilityCheck(current, target, clock.instant(), random))
-        .next(call.request().query().first(CONTINUE).orElse(""), Deadline.after(SCAN_TIME));
+        .next(call.request().query().first(CONTINUE).orElse(""), Deadline.after(SCAN_TIME))
+        .with(CHECKS_CUSTOM_RESOURCES, Value.of(true));
   }
 
   /// @param direction 1 for an upgrade, -1 for a rollback

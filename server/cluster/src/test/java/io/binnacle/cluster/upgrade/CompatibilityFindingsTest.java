@@ -9,6 +9,25 @@ import org.junit.jupiter.api.Test;
 
 class CompatibilityFindingsTest {
   @Test
+  void onlyObjectsThatUsersCannotReadOrUpdateAreWarnings() {
+    CompatibilityFindings part = new CompatibilityFindings();
+    ObjectKey key = new ObjectKey("default", "a");
+    part.add(new Cause(Effect.UPDATE_REJECTED, "pods", "spec.a", ""), key);
+    part.add(new Cause(Effect.UPDATE_REJECTED, "pods", "spec.b", ""), key);
+    part.add(new Cause(Effect.UPDATE_REJECTED, "services", "spec", ""), key);
+    part.add(new Cause(Effect.UNREADABLE, "secrets", "", ""), key);
+    part.add(new Cause(Effect.CREATE_REJECTED, "nodes", "spec", ""), key);
+    part.add(new Cause(Effect.NOT_SERVED, "bundles", "", "").asSystem(), key);
+    CompatibilityFindings all = new CompatibilityFindings();
+    all.addAll(part.toJson());
+
+    assertThat(all.warnings())
+        .extracting(PreflightFinding::message)
+        .containsExactly(
+            "secrets: cannot be decrypted or decoded", "pods, services: updates are rejected");
+  }
+
+  @Test
   void theNamesAreLimitedForEachCauseAndInTotal() {
     CompatibilityFindings part = new CompatibilityFindings();
     for (char field = 'a'; field <= 'k'; field++) {

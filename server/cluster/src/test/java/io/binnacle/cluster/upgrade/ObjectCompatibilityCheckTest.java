@@ -81,7 +81,8 @@ class ObjectCompatibilityCheckTest {
                 "Node",
                 "\"status\": {\"nodeInfo\": {\"runningInUserNamespace\": true}}"))
         .containsExactly(
-            new Cause(Effect.FIELD_UNKNOWN, "nodes", "status.nodeInfo.runningInUserNamespace", ""));
+            new Cause(Effect.FIELD_UNKNOWN, "nodes", "status.nodeInfo.runningInUserNamespace", "")
+                .asSystem());
   }
 
   @Test

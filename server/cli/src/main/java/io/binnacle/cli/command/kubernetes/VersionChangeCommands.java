@@ -10,6 +10,7 @@ import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cluster.upgrade.CompatibilityFindings;
+import io.binnacle.cluster.upgrade.PreflightFinding;
 import io.binnacle.cluster.upgrade.VersionChangeHandler;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
@@ -18,11 +19,14 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.Console;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -38,6 +42,10 @@ public final class VersionChangeCommands {
           "--dry-run",
           "Only print the checks. The exit code is 1 if one of them blocks the change.");
   private static final Parameter YES = Parameter.toggle("--yes", "Do not ask for confirmation.");
+  private static final Parameter FAIL_ON_WARNINGS =
+      Parameter.toggle(
+          "--fail-on-warnings",
+          "Change nothing and exit with 1 if there is a warning, such as objects that would become unreadable or impossible to update.");
   private static final Parameter IGNORE_SERVER =
       Parameter.repeatable(
           "--ignore-server",
@@ -50,10 +58,30 @@ public final class VersionChangeCommands {
 
   /// The parameters of [#upgrade] and [#rollback].
   public static final List<Parameter> PARAMETERS =
-      List.of(VERSION, DRY_RUN, YES, IGNORE_SERVER, IGNORE_KUBELET_SKEW, FormatFlag.PARAMETER);
+      List.of(
+          VERSION,
+          DRY_RUN,
+          YES,
+          FAIL_ON_WARNINGS,
+          IGNORE_SERVER,
+          IGNORE_KUBELET_SKEW,
+          FormatFlag.PARAMETER);
 
   private static final Pattern MINOR = Pattern.compile("v?(\\d+\\.\\d+)(\\.\\d+)?");
+  private static final int OK = 200;
   private static final int NOT_FOUND = 404;
+  private static final String FIRST_CRD =
+      "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=1";
+
+  /// What the other version would do with the stored objects.
+  private record Scan(ObjectValue objects, List<PreflightFinding> warnings) {
+    /// @param plan a server's response, whose warnings do not cover stored objects
+    ObjectValue addTo(ObjectValue plan) {
+      List<Value> all = new ArrayList<>(plan.items("warnings"));
+      warnings.forEach(warning -> all.add(warning.toJson()));
+      return plan.with("warnings", new ListValue(all)).with("objects", objects);
+    }
+  }
 
   private VersionChangeCommands() {}
 
@@ -94,40 +122,59 @@ public final class VersionChangeCommands {
     boolean isJson = FormatFlag.isJson(arguments);
     boolean isDryRun = arguments.isTrue(DRY_RUN.name());
     boolean isConfirmed = arguments.isTrue(YES.name());
+    boolean failsOnWarnings = arguments.isTrue(FAIL_ON_WARNINGS.name());
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
     PrintStream out = environment.out();
     try (ApiClient client = TargetServer.client(configuration, environment)) {
       ObjectValue plan =
           objectOf(
               client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All", ObjectValue.empty()));
-      boolean isReached = plan.hasTextAt(target, "from");
-      boolean isBlocked = !plan.items("blockers").isEmpty();
-      boolean proceeds = !isReached && !isBlocked && !isDryRun;
-      if (!isReached) {
-        plan = plan.with("objects", scanObjects(client, target));
-        // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
-        if (!isJson || (proceeds && !isConfirmed)) {
-          VersionChangeText.printPlan(plan, isJson ? environment.err() : out);
-        }
+      if (plan.hasTextAt(target, "from")) {
+        printResult(plan, isJson, out);
+        return ExitStatus.CLEAN;
+      }
+      Scan scan = scanObjects(client, target);
+      ObjectValue report = scan.addTo(plan);
+      Optional<String> obstacle = obstacle(report, failsOnWarnings);
+      boolean proceeds = obstacle.isEmpty() && !isDryRun;
+      // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
+      if (!isJson || (proceeds && !isConfirmed)) {
+        VersionChangeText.printPlan(report, isJson ? environment.err() : out);
       }
       if (proceeds) {
         if (!isConfirmed) {
           confirm("Change the cluster at " + client.server() + " to Kubernetes " + target + "?");
         }
         ObjectValue done = objectOf(client.post(path, ObjectValue.empty()));
-        plan = ObjectValue.builder().putAll(plan).putAll(done).build();
+        printResult(
+            scan.addTo(ObjectValue.builder().putAll(plan).putAll(done).build()), isJson, out);
+      } else if (isJson) {
+        FormatFlag.printJson(report, out);
       }
-      if (isJson) {
-        FormatFlag.printJson(plan, out);
-      } else if (isReached || proceeds) {
-        VersionChangeText.printResult(plan, out);
-      }
-      if (isBlocked) {
+      if (obstacle.isPresent()) {
         throw new StartException(
             ErrorKind.UNAVAILABLE,
-            "the " + action + " to Kubernetes " + target + " is blocked; nothing was changed");
+            "the %s to Kubernetes %s %s; nothing was changed"
+                .formatted(action, target, obstacle.get()));
       }
       return ExitStatus.CLEAN;
+    }
+  }
+
+  private static Optional<String> obstacle(ObjectValue report, boolean failsOnWarnings) {
+    if (!report.items("blockers").isEmpty()) {
+      return Optional.of("is blocked");
+    }
+    return failsOnWarnings && !report.items("warnings").isEmpty()
+        ? Optional.of("has warnings, and " + FAIL_ON_WARNINGS.name() + " is set")
+        : Optional.empty();
+  }
+
+  private static void printResult(ObjectValue result, boolean isJson, PrintStream out) {
+    if (isJson) {
+      FormatFlag.printJson(result, out);
+    } else {
+      VersionChangeText.printResult(result, out);
     }
   }
 
@@ -155,16 +202,29 @@ public final class VersionChangeCommands {
     return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
   }
 
-  private static ObjectValue scanObjects(ApiClient client, String target) throws SpiException {
+  private static Scan scanObjects(ApiClient client, String target) throws SpiException {
     CompatibilityFindings findings = new CompatibilityFindings();
     Optional<String> position = Optional.of("");
+    boolean checksCustomResources = true;
     while (position.isPresent()) {
       String query = parameter(VersionChangeHandler.CONTINUE, position.get());
       ObjectValue part = objectOf(client.get(PATH + "/objects/" + target + "?" + query));
       findings.addAll(part);
+      checksCustomResources &= part.flag(VersionChangeHandler.CHECKS_CUSTOM_RESOURCES);
       position = part.text(VersionChangeHandler.CONTINUE);
     }
-    return findings.toJson();
+    List<PreflightFinding> warnings = new ArrayList<>(findings.warnings());
+    if (!checksCustomResources && mayHaveCrds(client)) {
+      warnings.add(
+          CompatibilityFindings.warning(
+              "the server's release does not check custom resources; upgrade Binnacle first"));
+    }
+    return new Scan(findings.toJson(), warnings);
+  }
+
+  private static boolean mayHaveCrds(ApiClient client) throws SpiException {
+    ApiResponse crds = client.get(FIRST_CRD);
+    return crds.status() != OK || !crds.object().items("items").isEmpty();
   }
 
   @SuppressWarnings("SystemConsoleNull")

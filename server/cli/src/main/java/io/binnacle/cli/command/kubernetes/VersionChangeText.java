@@ -18,8 +18,7 @@ final class VersionChangeText {
   static void printPlan(ObjectValue plan, PrintStream out) {
     out.println("Kubernetes " + text(plan, "from") + " -> " + text(plan, "to"));
     printSection("Changes", changes(plan.object("changes").orElse(ObjectValue.empty())), out);
-    printSection(
-        "Stored objects", findings(plan.object("objects").orElse(ObjectValue.empty())), out);
+    printObjects(plan.object("objects").orElse(ObjectValue.empty()), out);
     printSection("Warnings", messages(plan.objects("warnings")), out);
     printSection("Blockers", messages(plan.objects("blockers")), out);
     out.println();
@@ -56,9 +55,23 @@ final class VersionChangeText {
     }
   }
 
-  private static List<String> findings(ObjectValue objects) {
+  private static void printObjects(ObjectValue objects, PrintStream out) {
+    List<ObjectValue> all = objects.objects("findings");
+    List<String> lines = findings(all.stream().filter(item -> !item.flag("system")).toList());
+    objects
+        .integer("omitted")
+        .filter(count -> count > 0)
+        .ifPresent(count -> lines.add(count + " more findings are not shown"));
+    printSection("Stored objects", lines, out);
+    List<String> system = findings(all.stream().filter(item -> item.flag("system")).toList());
+    if (!system.isEmpty()) {
+      printSection("Written by Binnacle or kubelets (no action needed)", system, out);
+    }
+  }
+
+  private static List<String> findings(List<ObjectValue> findings) {
     List<String> lines = new ArrayList<>();
-    for (ObjectValue finding : objects.objects("findings")) {
+    for (ObjectValue finding : findings) {
       lines.add(
           Stream.of(
                   (text(finding, "resource") + " " + text(finding, "field")).strip(),
@@ -73,10 +86,6 @@ final class VersionChangeText {
               + String.join(", ", examples)
               + (more > 0 ? " and " + more + " more (see -o json)" : ""));
     }
-    objects
-        .integer("omitted")
-        .filter(count -> count > 0)
-        .ifPresent(count -> lines.add(count + " more findings are not shown"));
     return lines;
   }
 

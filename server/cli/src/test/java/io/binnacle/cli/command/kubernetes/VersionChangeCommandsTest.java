@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.kubernetes;
 
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -17,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class VersionChangeCommandsTest {
   private static final String RULES = "/apis/resource.k8s.io/v1/devicetaintrules";
+
+  private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+  private static final String THINGS = "/apis/example.com/v1/things";
 
   @TempDir private Path data;
 
@@ -68,7 +72,9 @@ class VersionChangeCommandsTest {
       assertThat(server.admin().get(RULES + "/drain").status()).isEqualTo(404);
       ObjectValue result =
           JsonReader.readStored(
-              run("upgrade 1.37 --yes -o json").out().getBytes(StandardCharsets.UTF_8));
+              run("upgrade 1.37 --yes --fail-on-warnings -o json")
+                  .out()
+                  .getBytes(StandardCharsets.UTF_8));
       assertThat(result.flag("changed")).isTrue();
       assertThat(result.items("objects", "findings")).isEmpty();
     }
@@ -99,6 +105,74 @@ class VersionChangeCommandsTest {
       assertThat(run("upgrade 1.37 --yes").out())
           .contains("version is now 1.37", "controllers are paused");
     }
+  }
+
+  @Test
+  void aCustomResourceThatCannotBeUpdatedIsAWarningThatFailsOnRequest() throws Exception {
+    // Kubernetes 1.37 rejects a negative offset, and evaluation errors are not ratcheted.
+    String schema =
+        """
+        {"type": "integer", "x-kubernetes-validations": [{"rule": "'a'.indexOf('', self) < 1"}]}
+        """;
+    try (ServerHere server = ServerHere.start(data, "--store=h2")) {
+      createThing(server, schema, "-4711");
+
+      CommandRun failed = run("upgrade 1.37 --yes --fail-on-warnings");
+      assertThat(failed.status()).isEqualTo(1);
+      assertThat(failed.out())
+          .contains("Warnings:\n  things.v1.example.com: updates are rejected", "      one\n")
+          .doesNotContain("-4711");
+      assertThat(failed.err()).contains("has warnings", "nothing was changed");
+      assertThat(run("upgrade 1.37 --dry-run --fail-on-warnings").status()).isEqualTo(1);
+      assertThat(run("status").out()).contains("The cluster's version is 1.36.");
+
+      CommandRun changed = run("upgrade 1.37 --yes -o json");
+      assertThat(changed.status()).isZero();
+      assertThat(changed.out()).containsOnlyOnce("stored-objects");
+    }
+    try (ServerHere server = ServerHere.start(data)) {
+      String label = "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}";
+      assertThat(
+              server
+                  .admin()
+                  .send("PATCH", THINGS + "/one", "application/merge-patch+json", label)
+                  .status())
+          .isEqualTo(422);
+    }
+  }
+
+  @Test
+  void aValueOfACustomResourceThatRatchetingKeepsIsNoWarning() throws Exception {
+    try (ServerHere server = ServerHere.start(data, "--store=h2", "--kubernetes-version=1.35")) {
+      createThing(server, "{\"type\": \"integer\", \"format\": \"int32\"}", "5000000000");
+
+      CommandRun run = run("upgrade 1.36 --dry-run --fail-on-warnings");
+      assertThat(run.status()).isZero();
+      assertThat(run.out())
+          .contains("things.v1.example.com: rejected in new objects", "format int32 in spec")
+          .doesNotContain("5000000000");
+    }
+  }
+
+  private static void createThing(ServerHere server, String specSchema, String spec)
+      throws Exception {
+    String crd =
+        """
+        {"metadata": {"name": "things.example.com"},
+         "spec": {"group": "example.com", "scope": "Cluster",
+           "names": {"plural": "things", "kind": "Thing"},
+           "versions": [{"name": "v1", "served": true, "storage": true, "schema":
+             {"openAPIV3Schema": {"type": "object", "properties": {"spec": %s}}}}]}}
+        """
+            .formatted(specSchema);
+    String thing =
+        """
+        {"apiVersion": "example.com/v1", "kind": "Thing", "metadata": {"name": "one"}, "spec": %s}
+        """
+            .formatted(spec);
+    var _ = server.admin().send("POST", CRDS, "application/json", crd).object();
+    eventually(() -> server.admin().get(THINGS).status() == 200);
+    var _ = server.admin().send("POST", THINGS, "application/json", thing).object();
   }
 
   @Test
