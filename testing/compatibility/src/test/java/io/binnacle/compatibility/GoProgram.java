@@ -141,6 +141,9 @@ public final class GoProgram {
   /// Checks the guarantees of watches through etcd's protocol.
   static final GoProgram GUARANTEES = ofEtcd("guarantees", "./guarantees");
 
+  /// A client and a server of S3.
+  static final GoProgram RCLONE = new GoProgram("rclone", "rclone", ".", GoProgram.NO_LIBRARY);
+
   private static final String NO_LIBRARY = "";
 
   /// The modules whose programs are built from the Kubernetes release of `-Dkubernetes`.

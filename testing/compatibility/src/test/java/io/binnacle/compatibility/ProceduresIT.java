@@ -1,8 +1,8 @@
 package io.binnacle.compatibility;
 
-import io.binnacle.compatibility.MarkdownPage.CodeBlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.compatibility.MarkdownPage.CodeBlock;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.ProcessResult;
@@ -44,7 +44,7 @@ class ProceduresIT {
   void theScriptSucceeds(String script, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
     requireTools("jq", "openssl", "prometheus");
-    run(script, folder, List.of(GoProgram.ETCDCTL, GoProgram.ETCDUTL));
+    run(script, folder, List.of(GoProgram.ETCDCTL, GoProgram.ETCDUTL, GoProgram.RCLONE));
   }
 
   static Stream<String> quickStarts() throws IOException {
