@@ -188,7 +188,8 @@ final class RaftBackend implements StorageBackend {
           network.isEmpty() || member.isOnlyVoter() ? STARTING : "there is no leader with a quorum";
       return StorageHealth.down(member.snapshotProgress().orElse(reason));
     }
-    boolean caughtUp = member.hasCaughtUp();
+    // While a snapshot arrives, the member's commit index stands still, so its lag is zero.
+    boolean caughtUp = member.hasCaughtUp() && member.snapshotProgress().isEmpty();
     boolean readable = caughtUp;
     boolean writable = caughtUp;
     boolean leaderKnown = true;

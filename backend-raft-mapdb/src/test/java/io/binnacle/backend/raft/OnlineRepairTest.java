@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A lone member saves its data while it still has it in memory.
+/// A member saves its data while it still has it in memory.
 @Tag(Tier.FULL)
 class OnlineRepairTest {
   private final Random random = new Random(1);
@@ -101,6 +101,29 @@ class OnlineRepairTest {
 
   @Test
   void anUnreadableOldValueCostsOnlyTheHistory() throws Exception {
+    damageOldValue();
+
+    assertThat(maintenance().scrub()).hasSize(1);
+
+    RecordedCluster.retry(cluster::assertHealthy);
+    assertThat(maintenance().compactedRevision()).isPositive();
+  }
+
+  @Test
+  void aLeaderSendsASnapshotInsteadOfAnUnreadableEntryWithoutAQuorum() throws Exception {
+    cluster.prepare("b").start();
+    cluster.prepare("c").start();
+    members.stop("c");
+    damageOldValue();
+    members.stop("b");
+
+    members.start("c");
+
+    RecordedCluster.retry(() -> cluster.assertHasAllWrites("c"));
+    assertThat(members.failure("a")).isEmpty();
+  }
+
+  private void damageOldValue() throws Exception {
     String old = "old".repeat(500);
     cluster.put("/replaced", Bytes.utf8(old));
     Path file = StoreFile.OPEN_LOG.in(store);
@@ -110,11 +133,6 @@ class OnlineRepairTest {
       log.seek(position);
       log.write('x');
     }
-
-    assertThat(maintenance().scrub()).hasSize(1);
-
-    RecordedCluster.retry(cluster::assertHealthy);
-    assertThat(maintenance().compactedRevision()).isPositive();
   }
 
   @Test

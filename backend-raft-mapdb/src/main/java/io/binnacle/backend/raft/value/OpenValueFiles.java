@@ -105,7 +105,7 @@ public final class OpenValueFiles {
     long deletedBytes = size(deleted);
     neededBytes = Math.min(neededBytes, deletedBytes);
     long allowed = Math.min(Math.max(size(current), MIN_DELETED_BYTES), usableBytes);
-    if (deletedBytes > allowed && deletedBytes > 2 * neededBytes) {
+    if (deletedBytes > allowed && deletedBytes - neededBytes > Math.min(neededBytes, usableBytes)) {
       collectGarbage();
       closeIfUsedAtMost(PART_IN_USE);
       neededBytes = size(deleted);

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.apply;
 
+import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.call.Proposer;
 import io.binnacle.backend.raft.peer.log.FileProblems;
 import io.binnacle.backend.raft.peer.log.LogLimits;
@@ -93,12 +94,15 @@ public final class LowDiskReclaimer {
           .addKeyValue("freeBytes", machine.files().usableBytes())
           .log(
               "the disk is low on space, so the store keeps little history and no spare snapshot; free space, or delete objects");
-      machine.valueFiles().closeAllDeleted();
+      if (space.problem().isPresent()) {
+        // Only a garbage collection shows that the watch cache has let go of old values.
+        machine.valueFiles().closeAllDeleted();
+      }
     }
     RevisionTimeline timeline = machine.store().timeline();
     long revision = timeline.newest().number();
     if (timeline.replacedBytes() >= worthwhileBytes && revision > timeline.compactedRevision()) {
-      proposer.compact(revision);
+      proposer.propose(id -> new Operation.Compact(id, revision)).orThrow();
     }
     if (space.isLow(0)) {
       deleteSpareCopy();

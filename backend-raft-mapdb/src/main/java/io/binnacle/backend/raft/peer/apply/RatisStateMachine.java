@@ -301,6 +301,16 @@ public final class RatisStateMachine extends BaseStateMachine {
     return writer.hasFailed();
   }
 
+  /// Drops the history below a revision on this member only. No operation's outcome depends on it.
+  public void compactLocally(long revision) {
+    lock.lock();
+    try {
+      store.timeline().compactTo(revision);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// The snapshots and the log.
   public RatisSnapshotStorage files() {
     return snapshots;

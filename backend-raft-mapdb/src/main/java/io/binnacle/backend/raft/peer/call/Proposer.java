@@ -10,9 +10,4 @@ import java.util.function.Function;
 public interface Proposer {
   /// Returns when this member has applied the operation.
   Outcome propose(Function<OperationId, Operation> operation) throws StorageException;
-
-  /// Drops the history below a revision on all members.
-  default void compact(long revision) throws StorageException {
-    propose(id -> new Operation.Compact(id, revision)).orThrow();
-  }
 }

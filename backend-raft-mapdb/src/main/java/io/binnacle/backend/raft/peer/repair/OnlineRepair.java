@@ -92,10 +92,11 @@ public final class OnlineRepair {
       return;
     }
     if (unreadableBelow > machine.store().timeline().compactedRevision()) {
-      proposer.compact(unreadableBelow);
+      // Not through the log: the only follower may be waiting for this very snapshot.
+      machine.compactLocally(unreadableBelow);
       LOG.atWarn()
           .addKeyValue("revision", unreadableBelow)
-          .log("compacted the history, which had an unreadable value");
+          .log("compacted this member's history, which had an unreadable value");
       machine.snapshot();
       return;
     }

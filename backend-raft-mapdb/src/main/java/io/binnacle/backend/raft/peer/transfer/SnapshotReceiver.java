@@ -64,6 +64,7 @@ public final class SnapshotReceiver {
   private static final class Transfer {
     private final String id;
     private final long size;
+    private final long index;
     private volatile long receivedBytes;
     private volatile boolean isComplete;
     private volatile long lastProgressAt = System.nanoTime();
@@ -72,9 +73,10 @@ public final class SnapshotReceiver {
     private int lastChunk = -1;
     private byte[] lastAnswer = new byte[0];
 
-    Transfer(String id, long size) {
+    Transfer(String id, long size, long index) {
       this.id = id;
       this.size = size;
+      this.index = index;
     }
   }
 
@@ -95,7 +97,8 @@ public final class SnapshotReceiver {
   /// Describes the snapshot that is being received, if there is one.
   public Optional<String> progress() {
     Transfer transfer = current;
-    return transfer == null || transfer.isComplete
+    // The next leader may have sent log entries instead of the rest of the snapshot.
+    return transfer == null || transfer.isComplete || applied.getAsLong() >= transfer.index
         ? Optional.empty()
         : Optional.of(
             "this member is receiving a snapshot of the store: "
@@ -149,7 +152,8 @@ public final class SnapshotReceiver {
 
   private Transfer beginTransfer(String from, SnapshotChunkProto chunk) {
     clear();
-    Transfer transfer = new Transfer(chunk.getRequestId(), chunk.getTotalSize());
+    Transfer transfer =
+        new Transfer(chunk.getRequestId(), chunk.getTotalSize(), chunk.getTermIndex().getIndex());
     current = transfer;
     LOG.atInfo()
         .addKeyValue("from", from)

@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,7 @@ class SnapshotReceiverTest {
   private String send(String transfer, int index) {
     SnapshotChunkProto piece =
         SnapshotChunkProto.newBuilder()
+            .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(100))
             .setRequestId(transfer)
             .setRequestIndex(index)
             .setTotalSize(3_000_000)
