@@ -41,7 +41,8 @@ final class RaftMaintenance implements Maintenance {
 
   @Override
   public void compact(long revision) throws StorageException {
-    if (revision > compactedRevision()) {
+    // Also below this member's compacted revision, which may be ahead of the others'.
+    if (revision > 0) {
       backend
           .member()
           .propose(id -> new Operation.Compact(id, revision), Deadline.usual())

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A member saves its data while it still has it in memory.
 @Tag(Tier.FULL)
@@ -51,19 +51,23 @@ class OnlineRepairTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void noWriteIsAcknowledgedIntoADeletedOrReplacedLog(boolean isReplaced) throws Exception {
+  @CsvSource({"true, false", "true, true", "false, true"})
+  void noWriteIsAcknowledgedIntoADeletedOrReplacedLog(boolean isDeleted, boolean isWritten)
+      throws Exception {
     Path open = StoreFile.OPEN_LOG.in(store);
-    Files.delete(open);
-    if (isReplaced) {
+    if (isDeleted) {
+      Files.delete(open);
+    }
+    if (isWritten) {
       Files.writeString(open, "another file");
     }
 
-    assertThatThrownBy(() -> cluster.put("/unacknowledged", Bytes.utf8("x")))
+    assertThatThrownBy(() -> cluster.put("/repeated", Bytes.utf8("x")))
         .isInstanceOf(StorageException.class);
     assertThat(members.failure("a").orElseThrow()).contains(open.toString());
 
     members.restart("a");
+    cluster.put("/repeated", Bytes.utf8("x"));
     cluster.assertHealthy();
     assertThat(maintenance().fileProblems())
         .extracting(FileProblem::file)

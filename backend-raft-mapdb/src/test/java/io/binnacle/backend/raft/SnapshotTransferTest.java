@@ -115,6 +115,26 @@ class SnapshotTransferTest {
     assertNothingLeft("b");
   }
 
+  /// Its watches get no events meanwhile.
+  @Test
+  void aMemberThatFellBehindIsNotReadyWhileItReceivesASnapshot() throws Exception {
+    int port = TestNetwork.freePort();
+    long joinBytes = Files.size(snapshots("a").getLast());
+    try (Gateway gateway = new Gateway(port, joinBytes + HALF, Gateway.Harm.HOLD)) {
+      RaftBackend learner = cluster.join("b", true, port, gateway.port());
+      // The only voter keeps leading, but sends nothing.
+      first.setStalled(true);
+      put(0, 1000);
+      first.maintenance().purgeHistory();
+      first.setStalled(false);
+      gateway.awaitHarm();
+      Cluster.await(() -> learner.health().message().contains("is receiving a snapshot"));
+      assertThat(learner.health().readable()).isFalse();
+      gateway.goOn();
+      Cluster.await(() -> learner.health().readable());
+    }
+  }
+
   @Test
   void whatAnEndedMemberHadReceivedIsRemoved() throws Exception {
     int port = TestNetwork.freePort();

@@ -8,11 +8,19 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Explains why a file cannot be used. The messages of Java's own exceptions often contain only the
 /// file's name.
 public final class FileErrors {
   private FileErrors() {}
+
+  /// Returns whether the disk or the file system has failed. Java has only the text of the error,
+  /// so this is false if the system translates it.
+  public static boolean isDeviceError(FileSystemException failure) {
+    return List.of("Input/output error", "I/O error", "Structure needs cleaning")
+        .contains(String.valueOf(failure.getReason()));
+  }
 
   /// Returns the reason without the file's name.
   public static String reason(IOException failure) {

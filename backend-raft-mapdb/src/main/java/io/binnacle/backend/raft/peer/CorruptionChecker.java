@@ -10,6 +10,7 @@ import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -81,7 +82,11 @@ final class CorruptionChecker {
     try {
       while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
         if (status.isLeader()) {
-          compare();
+          try {
+            compare();
+          } catch (UncheckedIOException e) {
+            // The unreadable value is reported and repaired elsewhere.
+          }
         }
       }
     } catch (InterruptedException e) {

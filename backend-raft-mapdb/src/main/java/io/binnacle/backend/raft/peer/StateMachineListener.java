@@ -103,7 +103,7 @@ final class StateMachineListener implements RatisStateMachine.Listener {
   @Override
   public void onSnapshotLoaded(long index) {
     applied.advance(index);
-    metadata.lastIndex().advance(index);
+    metadata.lastIndex().setApplied(index);
   }
 
   @Override
@@ -113,7 +113,7 @@ final class StateMachineListener implements RatisStateMachine.Listener {
       members.saveAddresses();
     }
     applied.advance(index);
-    metadata.lastIndex().advance(index);
+    metadata.lastIndex().setApplied(index);
     lag.update();
   }
 

@@ -1,9 +1,11 @@
 package io.binnacle.backend.raft.snapshot;
 
+import io.binnacle.files.FileErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -45,6 +47,10 @@ final class SnapshotFooter {
   static void check(Path path, SnapshotThrottle throttle) throws IOException {
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
       check(file, path, throttle);
+    } catch (FileSystemException e) {
+      throw FileErrors.isDeviceError(e)
+          ? new DamagedSnapshotException(path, "it cannot be read: " + e.getReason(), e)
+          : e;
     }
   }
 

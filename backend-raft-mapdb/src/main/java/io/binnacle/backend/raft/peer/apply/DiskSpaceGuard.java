@@ -15,8 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Ratis allocates a whole log file at a time, so the margins are counted in log files.
 public final class DiskSpaceGuard {
-  /// The margin of the snapshot itself, and one more for the writes that are still accepted.
-  private static final int RESERVED_FILES = 2;
+  private static final int RESERVED_FILES = 3;
+
+  /// Small updates may begin another file, which must leave the margin of a snapshot, and space for
+  /// a small one. Otherwise deleting objects would not help.
+  private static final double RESERVED_FROM_UPDATES = 2.5;
 
   /// Space is reclaimed well before commits are rejected.
   private static final int LOW_FILES = 5;
@@ -57,7 +60,7 @@ public final class DiskSpaceGuard {
     this.fileBytes = limits.segmentBytes();
   }
 
-  /// Deletions always get space, and small updates while the log can begin another file.
+  /// Deletions always get space, and small updates for longer than new data.
   ///
   /// @throws StorageException `NO_SPACE`
   public Reservation reserve(List<Change> changes) throws StorageException {
@@ -71,7 +74,8 @@ public final class DiskSpaceGuard {
     Reservation reservation = () -> endedBytes.addAndGet(bytes);
     if (bytes == 0
         || usable >= disk.needed()
-        || (usable >= fileBytes && changes.stream().allMatch(this::isSmall))) {
+        || (usable >= RESERVED_FROM_UPDATES * fileBytes
+            && changes.stream().allMatch(this::isSmall))) {
       return reservation;
     }
     reservation.close();
@@ -133,7 +137,7 @@ public final class DiskSpaceGuard {
                 StorageProblem.critical(
                     StorageProblem.NO_SPACE,
                     describe(disk),
-                    "delete objects, or free space on the disk"));
+                    "delete objects, or free space on the disk, such as that of the store's directory `damaged`"));
   }
 
   private static String describe(Measurement disk) {

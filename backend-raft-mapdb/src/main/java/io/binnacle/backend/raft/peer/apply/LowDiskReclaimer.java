@@ -10,7 +10,6 @@ import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -78,7 +77,7 @@ public final class LowDiskReclaimer {
           }
         } catch (DamagedSnapshotException e) {
           problems.readFailed(e.file(), e);
-        } catch (IOException | UncheckedIOException | StorageException e) {
+        } catch (IOException | RuntimeException | StorageException e) {
           LOG.atDebug().setCause(e).log("cannot free disk space; retrying");
         }
       }
@@ -102,7 +101,12 @@ public final class LowDiskReclaimer {
     RevisionTimeline timeline = machine.store().timeline();
     long revision = timeline.newest().number();
     if (timeline.replacedBytes() >= worthwhileBytes && revision > timeline.compactedRevision()) {
-      proposer.propose(id -> new Operation.Compact(id, revision)).orThrow();
+      // The leader's history decides when the followers' is compacted.
+      if (division.getInfo().isLeader()) {
+        proposer.propose(id -> new Operation.Compact(id, revision)).orThrow();
+      } else {
+        machine.compactLocally(revision);
+      }
     }
     if (space.isLow(0)) {
       deleteSpareCopy();

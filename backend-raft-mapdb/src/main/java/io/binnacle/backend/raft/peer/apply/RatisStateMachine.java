@@ -171,7 +171,7 @@ public final class RatisStateMachine extends BaseStateMachine {
       throw new UncheckedIOException("the received snapshot cannot be synced to disk", e);
     }
     isLoadingSnapshot = true;
-    logDirectory.expectDeletion();
+    logDirectory.beforeSnapshotInstallation();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
@@ -335,6 +335,12 @@ public final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
+  /// The same, after the snapshot in progress, which may be too old.
+  public void snapshotUrgently() {
+    writer.awaitIdle();
+    snapshot();
+  }
+
   /// Called on the log's thread before written entries are forced.
   @Override
   public CompletableFuture<Void> flush(long index) {
@@ -349,7 +355,7 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Void> truncate(long index) {
-    logDirectory.expectDeletion();
+    logDirectory.beforeTruncation();
     return CompletableFuture.completedFuture(null);
   }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +68,8 @@ final class SnapshotWriter {
   /// What the newest snapshot takes beyond the size of its data.
   private volatile long overheadBytes;
 
+  private volatile long newestDataBytes;
+
   private volatile SnapshotThrottle throttle = SnapshotThrottle.none();
 
   /// The index that [#newPurgeIndex] returned last.
@@ -108,6 +111,7 @@ final class SnapshotWriter {
     long size = storage.newestBytes();
     dueBytes = limits.snapshotBytes(size);
     overheadBytes = Math.max(0, size - dataBytes);
+    newestDataBytes = dataBytes;
     storage.newestFile().ifPresent(reports.snapshots()::setNewest);
     retry = Optional.empty();
     reports.problems().resolve(storage.store().directory());
@@ -115,7 +119,8 @@ final class SnapshotWriter {
 
   /// Estimates the size of a snapshot with this much data.
   long estimateSize(long dataBytes) {
-    return dataBytes + overheadBytes;
+    double remainingPart = Math.min(1, (dataBytes + 1.0) / (newestDataBytes + 1));
+    return dataBytes + (long) (overheadBytes * remainingPart);
   }
 
   /// Returns whether a snapshot with this much data leaves space for the next log file.
@@ -235,6 +240,15 @@ final class SnapshotWriter {
       if (!thread.isShutdown()) {
         whenWritten.run();
       }
+    }
+  }
+
+  /// Waits for the snapshot in progress, which is written at full speed from now on.
+  void awaitIdle() {
+    throttle.lift();
+    Deadline deadline = Deadline.after(Duration.ofSeconds(CLOSE_TIMEOUT_SECONDS));
+    while (busy.get() && !deadline.passed()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
   }
 

@@ -1,10 +1,12 @@
 package io.binnacle.backend.raft.peer.log;
 
+import io.binnacle.files.FileErrors;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -84,6 +86,8 @@ public final class FileBuffer implements AutoCloseable {
         throw new UnreadableFileException(file, e);
       }
       return bytes.flip().asReadOnlyBuffer();
+    } catch (FileSystemException e) {
+      throw FileErrors.isDeviceError(e) ? new UnreadableFileException(file, e) : e;
     }
   }
 

@@ -4,6 +4,7 @@ import io.binnacle.spi.Meters;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.FileProblem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -85,6 +86,11 @@ public final class FileProblems {
 
   /// The same for a value, of which the member may have no other copy while it runs.
   public void valueReadFailed(Path file, IOException cause) {
+    // A cache may hold an old value for long after the repair has deleted its file.
+    if (Files.notExists(file)) {
+      errors.increment();
+      return;
+    }
     hasUnreadableValue.set(true);
     readFailed(file, cause);
   }

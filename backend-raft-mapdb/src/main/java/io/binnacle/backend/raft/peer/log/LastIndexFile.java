@@ -6,18 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Saves the index of the last applied log entry, as a [ChecksummedLine] of 16 hexadecimal digits.
-/// At the next start, the file shows whether the end of the log was lost, which the log alone
-/// cannot show. Ratis applies only entries that are on this member's own disk, and no later leader
-/// can remove them.
+/// Saves how far the log has reached. At the next start, the file shows whether the end of the log
+/// was lost, which the log alone cannot show. It is a [ChecksummedLine] with three numbers of 16
+/// hexadecimal digits: the last applied entry, the last entry acknowledged to a leader, and the
+/// term of that acknowledgment. Only a later leader can remove an acknowledged entry, and none an
+/// applied one.
 ///
-/// The line is overwritten after each entry, but not forced: after a power failure it may have an
-/// earlier index, which is still true. Thread-safe.
+/// The line is overwritten each time, but not forced: after a power failure it may have earlier
+/// numbers, which are still true. Thread-safe.
 public final class LastIndexFile {
   private static final Logger LOG = LoggerFactory.getLogger(LastIndexFile.class);
 
@@ -25,26 +27,37 @@ public final class LastIndexFile {
   private static final String FORMER_FILE = "reached";
 
   private final Path path;
-  private long index;
+  private long applied;
+  private long acknowledged;
+  private long term;
 
   /// Not a channel, which an interrupt would close.
   private @Nullable RandomAccessFile file;
 
-  /// @param directory the member's directory
-  public LastIndexFile(Path directory, long index) {
+  /// Reads the file in a member's directory. A missing or damaged one shows no entries.
+  public LastIndexFile(Path directory) throws IOException {
     this.path = path(directory);
-    this.index = index;
+    long[] numbers =
+        ChecksummedLine.read(path)
+            .filter(text -> text.matches("[0-9a-f]{16}( [0-9a-f]{16}){2}"))
+            .map(
+                text ->
+                    Stream.of(text.split(" ", -1))
+                        .mapToLong(HexFormat::fromHexDigitsToLong)
+                        .toArray())
+            .orElse(new long[] {-1, -1, 0});
+    this.applied = numbers[0];
+    this.acknowledged = numbers[1];
+    this.term = numbers[2];
   }
 
   public static Path path(Path directory) {
     return directory.resolve("last-index");
   }
 
-  /// Returns the index; empty if the file is missing or damaged.
-  public static Optional<Long> read(Path directory) throws IOException {
-    return ChecksummedLine.read(path(directory))
-        .filter(text -> text.matches("[0-9a-f]{16}"))
-        .map(HexFormat::fromHexDigitsToLong);
+  /// Returns an entry that the member must have; -1 for none.
+  public synchronized long index(long currentTerm) {
+    return currentTerm == term ? Math.max(applied, acknowledged) : applied;
   }
 
   /// Returns the index that an earlier release has saved, if any.
@@ -72,11 +85,23 @@ public final class LastIndexFile {
     return FileBuffer.readSmall(path).equals(Optional.of(line()));
   }
 
-  public synchronized void advance(long applied) {
-    if (applied <= index) {
-      return;
+  public synchronized void setApplied(long index) {
+    if (index > applied) {
+      applied = index;
+      write();
     }
-    index = applied;
+  }
+
+  /// Called before the acknowledgment is sent.
+  public synchronized void setAcknowledged(long currentTerm, long index) {
+    if (currentTerm > term || (currentTerm == term && index > acknowledged)) {
+      term = currentTerm;
+      acknowledged = index;
+      write();
+    }
+  }
+
+  private void write() {
     try {
       if (file != null) {
         file.seek(0);
@@ -90,7 +115,10 @@ public final class LastIndexFile {
 
   /// The length is fixed, so that one write replaces the line atomically.
   private ByteString line() {
-    return ChecksummedLine.encode(HexFormat.of().toHexDigits(index));
+    HexFormat hex = HexFormat.of();
+    return ChecksummedLine.encode(
+        String.join(
+            " ", hex.toHexDigits(applied), hex.toHexDigits(acknowledged), hex.toHexDigits(term)));
   }
 
   public synchronized void close() throws IOException {

@@ -1,10 +1,13 @@
 package io.binnacle.backend.raft.peer.log;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
 /// Forces changes of Ratis' log directory to the disk. The directory contains the log files and the
@@ -33,8 +36,8 @@ public final class LogDirectory {
 
   private String forcedVote = NO_VOTE;
 
-  /// Whether Ratis itself may delete the open file before the next flush.
-  private volatile boolean expectsDeletion;
+  /// The truncations and snapshots for which Ratis itself may yet delete the open file.
+  private final AtomicInteger expectedDeletions = new AtomicInteger();
 
   /// Guards the fields below.
   private final Object openFileLock = new Object();
@@ -116,13 +119,23 @@ public final class LogDirectory {
   ///   which a new file may have the name of an earlier one
   public void beforeFlush(long index, long flushed) throws IOException {
     synchronized (openFileLock) {
-      if (flushed != forcedIndex || openFile.isEmpty() || !openFile.get().isInPlace()) {
+      OpenLogFile.State state =
+          flushed != forcedIndex || openFile.isEmpty()
+              ? OpenLogFile.State.GONE
+              : openFile.get().check();
+      if (state == OpenLogFile.State.TRUNCATED) {
+        lostFile = openFile.map(OpenLogFile::path);
+        throw new IOException(
+            lostFile.orElseThrow()
+                + " was truncated; saving a snapshot, so start the server again");
+      }
+      if (state == OpenLogFile.State.GONE) {
         if (findLostFile().isPresent() || !trackOpenFile()) {
           throw new IOException("the open log file in " + path + " was deleted or replaced");
         }
         force();
         if (flushed != forcedIndex) {
-          expectsDeletion = false;
+          expectedDeletions.updateAndGet(count -> Math.max(0, count - 1));
         }
       }
       forcedIndex = index;
@@ -132,21 +145,25 @@ public final class LogDirectory {
   /// Begins to watch the file that Ratis has opened at its start, unless it has written since.
   public void afterStart(long flushed) throws IOException {
     synchronized (openFileLock) {
-      if (openFile.isEmpty() && trackOpenFile()) {
-        force();
-        forcedIndex = flushed;
+      try {
+        if (openFile.isEmpty() && trackOpenFile()) {
+          force();
+          forcedIndex = flushed;
+        }
+      } catch (NoSuchFileException | FileNotFoundException closedForNewTerm) {
+        // The first flush of that term follows.
       }
     }
   }
 
-  /// Returns the open log file if it was deleted or replaced. It is then back in its place, and the
-  /// member has failed.
+  /// Returns the open log file if it was deleted or replaced, after putting it back, or if a flush
+  /// has found it truncated. The member has failed then.
   public Optional<Path> findLostFile() throws IOException {
     synchronized (openFileLock) {
       if (lostFile.isEmpty()
           && openFile.isPresent()
           && openFile.get().isLost()
-          && !expectsDeletion) {
+          && expectedDeletions.get() == 0) {
         lostFile = Optional.of(openFile.get().path());
         String message = "the open log file " + lostFile.get() + " was deleted or replaced";
         try {
@@ -160,9 +177,13 @@ public final class LogDirectory {
     }
   }
 
-  /// Called before Ratis truncates the log or installs a snapshot.
-  public void expectDeletion() {
-    expectsDeletion = true;
+  public void beforeTruncation() {
+    expectedDeletions.incrementAndGet();
+  }
+
+  /// Ratis then drops the truncations that it has queued.
+  public void beforeSnapshotInstallation() {
+    expectedDeletions.set(1);
   }
 
   /// Stops watching the open file.

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -135,6 +136,16 @@ public record LogFile(Path path, long first, Optional<Long> last) {
         consumer.accept(LogEntryProto.parseFrom(entry));
         frame = finder.apply(bytes, frame.get().end());
       }
+    }
+  }
+
+  boolean mayHaveEntryAfter(long index) throws IOException {
+    AtomicLong highest = new AtomicLong(-1);
+    try {
+      scanEntries(entry -> highest.accumulateAndGet(entry.getIndex(), Math::max));
+      return highest.get() > index;
+    } catch (UnreadableFileException e) {
+      return true;
     }
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The log file to which Ratis appends. If it is deleted or replaced, Ratis keeps writing to a file
@@ -17,26 +18,36 @@ import java.util.Optional;
 final class OpenLogFile implements Closeable {
   private final Path path;
   private final long first;
-  private final Optional<Object> inode;
+  private final Object inode;
 
   /// Empty on Windows, which can neither delete nor rename an open file.
   private final Optional<InputStream> contents;
 
+  private long size;
+
+  /// @throws IOException also if Ratis has just closed the file
   OpenLogFile(LogFile file) throws IOException {
     this.path = file.path();
     this.first = file.first();
+    BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+    this.inode = inode(attributes);
+    this.size = attributes.size();
     this.contents =
         OpenValueFiles.SUPPORTED
             ? Optional.of(new FileInputStream(path.toFile()))
             : Optional.empty();
-    this.inode = inode(path);
   }
 
-  /// Returns what identifies the file at a path; empty if there is none.
-  private static Optional<Object> inode(Path path) throws IOException {
+  private Object inode(BasicFileAttributes attributes) {
+    return Objects.requireNonNullElse(attributes.fileKey(), path);
+  }
+
+  /// Returns the size of the file; empty if it does not have its name any more.
+  private Optional<Long> sizeInPlace() throws IOException {
     try {
-      Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
-      return Optional.of(key == null ? path : key);
+      return Optional.of(Files.readAttributes(path, BasicFileAttributes.class))
+          .filter(found -> inode(found).equals(inode))
+          .map(BasicFileAttributes::size);
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -46,13 +57,25 @@ final class OpenLogFile implements Closeable {
     return path;
   }
 
-  boolean isInPlace() throws IOException {
-    return inode(path).equals(inode);
+  enum State {
+    IN_PLACE,
+    TRUNCATED,
+    GONE
+  }
+
+  /// Only for the log's thread, because Ratis truncates the file before it renames it.
+  State check() throws IOException {
+    Optional<Long> found = sizeInPlace();
+    if (found.isEmpty()) {
+      return State.GONE;
+    }
+    size = Math.max(size, found.get());
+    return found.get() < size ? State.TRUNCATED : State.IN_PLACE;
   }
 
   /// Returns whether the file is gone, and not because Ratis has closed and renamed it.
   boolean isLost() throws IOException {
-    return !isInPlace()
+    return sizeInPlace().isEmpty()
         && LogFile.list(path.resolveSibling("")).stream()
             .noneMatch(
                 file -> file.first() > first || (file.first() == first && file.last().isPresent()));

@@ -84,7 +84,7 @@ public final class RaftLogVerifier {
       RaftLogVerifier verifier = new RaftLogVerifier(logDirectory, files, await(snapshots));
       for (int i = 0; i < files.size(); i++) {
         verifier.verifyContinuity(i, examined.get(i).extent());
-        verifier.verifyEntries(i, examined.get(i), buffer);
+        verifier.verifyEntries(i, examined.get(i), lastIndex, buffer);
       }
       verifier.verifySnapshots(snapshotDirectory);
       verifier.verifyEnd(lastIndex);
@@ -177,7 +177,7 @@ public final class RaftLogVerifier {
     }
   }
 
-  private void verifyEntries(int number, LogFile.Finding finding, FileBuffer buffer)
+  private void verifyEntries(int number, LogFile.Finding finding, long lastIndex, FileBuffer buffer)
       throws IOException {
     LogFile file = files.get(number);
     continueAfter(file, finding.extent());
@@ -187,7 +187,12 @@ public final class RaftLogVerifier {
       }
       return;
     }
-    boolean isCovered = file.last().filter(last -> last <= covered).isPresent();
+    boolean isCovered =
+        file.last().isPresent()
+            ? file.last().get() <= covered
+            : finding.extent().next() <= covered
+                && lastIndex == covered
+                && !file.mayHaveEntryAfter(covered);
     Optional<LogFile.Tail> intactTail =
         isCovered
             ? Optional.empty()

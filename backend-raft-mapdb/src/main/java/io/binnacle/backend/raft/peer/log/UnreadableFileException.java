@@ -4,8 +4,8 @@ import io.binnacle.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Thrown when a file could be opened, but not read. This counts as damage, unlike wrong
-/// permissions or too many open files.
+/// Thrown when the disk fails to deliver a file. This counts as damage, unlike wrong permissions or
+/// too many open files.
 public final class UnreadableFileException extends IOException {
   private static final long serialVersionUID = 1;
 

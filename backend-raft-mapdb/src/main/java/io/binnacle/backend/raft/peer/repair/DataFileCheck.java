@@ -79,11 +79,17 @@ record DataFileCheck(
         FileCorruption.gap(log.path(), first, last, /* fatal= */ false), last, Optional.empty());
   }
 
-  /// Returns whether the files that a start needs exist. Also works after the log has failed.
+  /// Returns whether the files that a start needs exist, and the newest is intact. Also works after
+  /// the log has failed.
   boolean hasFilesForStart() throws IOException {
     long applied = machine.getLastAppliedTermIndex().getIndex();
-    return gaps(LogFile.list(log.path()), machine.files().newestIndex().orElse(-1L) + 1, applied)
-        .isEmpty();
+    List<LogFile> files = LogFile.list(log.path());
+    try (FileBuffer buffer = new FileBuffer()) {
+      return gaps(files, machine.files().newestIndex().orElse(-1L) + 1, applied).isEmpty()
+          && (files.isEmpty() || files.getLast().findDamage(applied, buffer).isEmpty());
+    } catch (NoSuchFileException justClosed) {
+      return true;
+    }
   }
 
   /// Compares every file with its checksums, and reports damage as soon as it is found.

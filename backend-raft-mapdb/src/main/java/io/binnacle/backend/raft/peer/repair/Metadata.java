@@ -94,14 +94,17 @@ record Metadata(MemberIdentity identity, long term, Optional<LogEntryProto> conf
     return isOlder ? this : new Metadata(identity, term, Optional.of(entry));
   }
 
-  /// Returns whether an entry from `raft-meta.conf` is this configuration or another real one. The
-  /// file is ahead of the copy for a moment, or if an earlier release has run. Such an entry has
-  /// another index, and also another term or other members; a changed bit affects only one of them.
+  /// Returns whether an entry from `raft-meta.conf` can be a real one. An older one is replayed,
+  /// and a start ignores it. The file is ahead of the copy for a moment, or if an earlier release
+  /// has run; it then differs in more than the index, unlike after a changed bit.
   boolean isPlausible(LogEntryProto entry) {
     LogEntryProto known = configuration.orElse(entry);
-    return entry.equals(known)
-        || (entry.getIndex() != known.getIndex()
-            && !entry.toBuilder().setIndex(known.getIndex()).build().equals(known));
+    if (entry.getIndex() == known.getIndex()) {
+      return entry.getConfigurationEntry().equals(known.getConfigurationEntry())
+          && (entry.getTerm() == known.getTerm() || entry.getTerm() == 0 || known.getTerm() == 0);
+    }
+    return entry.getIndex() < known.getIndex()
+        || !entry.toBuilder().setIndex(known.getIndex()).build().equals(known);
   }
 
   /// Compares the three original files with this copy.

@@ -21,11 +21,11 @@ public final class MetadataFiles {
   /// What the file `metadata` contains. Guarded by this.
   private Metadata saved;
 
-  MetadataFiles(Path directory, Metadata metadata, long lastIndex) throws IOException {
+  MetadataFiles(Path directory, Metadata metadata) throws IOException {
     this.directory = directory;
     this.identity = metadata.identity();
     this.addresses = new MemberAddressFile(directory);
-    this.lastIndex = new LastIndexFile(directory, lastIndex);
+    this.lastIndex = new LastIndexFile(directory);
     this.saved = metadata;
   }
 

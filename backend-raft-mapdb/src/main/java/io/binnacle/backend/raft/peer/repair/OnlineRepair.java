@@ -68,7 +68,7 @@ public final class OnlineRepair {
     } catch (IOException e) {
       // The snapshot fails as well, and reports it.
     }
-    machine.snapshot();
+    machine.snapshotUrgently();
   }
 
   /// Called after a value could not be read. If the store needs that value, the member stops, so

@@ -8,19 +8,20 @@ import io.binnacle.backend.raft.peer.log.FileProblems;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,47 +110,97 @@ public final class Scrubber {
   private void checkAndRepair(Optional<CompletableFuture<List<FileCorruption>>> request)
       throws InterruptedException {
     FileProblems problems = files.reports().problems();
+    boolean hadUnreadableValue = problems.takeUnreadableValue();
+    Round round = new Round(request.isPresent());
     try {
-      boolean hadUnreadableValue = problems.takeUnreadableValue();
-      List<FileCorruption> found = check(request.isPresent());
-      request.ifPresent(waiting -> waiting.complete(found));
-      if (hadUnreadableValue) {
-        repair.checkLiveValues();
+      round.checkQuickly();
+      if (request.isPresent() || (schedule.isDue() && !repair.isPending())) {
+        schedule.endPass(round.attempt(round::readAll));
       }
-      repair.advance();
-      problems.resolve(files.directory());
-    } catch (StorageException e) {
-      LOG.atDebug().setCause(e).log("the repair has to wait for a leader");
-    } catch (IOException | RuntimeException e) {
-      request.ifPresent(waiting -> waiting.completeExceptionally(e));
-      schedule.endPass(/* isComplete= */ false);
-      // A member whose log has failed reports that itself.
-      if (division.getRaftLog().isOpened()) {
-        problems.report(files.directory(), "cannot check or repair the files: " + e + "; retrying");
-      }
+      request.ifPresent(round::answer);
     } finally {
       request.ifPresent(
           waiting -> waiting.completeExceptionally(RevisionTimeline.closedException()));
     }
+    if (hadUnreadableValue) {
+      repair.checkLiveValues();
+    }
+    round.attempt(repair::advance);
+    if (round.failure.isEmpty()) {
+      problems.resolve(files.directory());
+    } else if (division.getRaftLog().isOpened()) {
+      // Otherwise the member has failed, and reports why.
+      problems.report(
+          files.directory(),
+          "cannot check or repair the files: " + round.failure.get() + "; retrying");
+    }
   }
 
-  private List<FileCorruption> check(boolean isRequested) throws IOException, InterruptedException {
-    Optional<FileCorruption> lost = findLostOpenLog();
-    if (lost.isPresent()) {
-      files.scrubRequests().close();
-      return List.of(lost.get());
+  private interface Step {
+    void run() throws IOException, StorageException, InterruptedException;
+  }
+
+  /// The checks between two pauses. One that fails does not keep the others from running.
+  private final class Round {
+    private final boolean isRequested;
+    private final Set<FileCorruption> found = new LinkedHashSet<>();
+    private Optional<Exception> failure = Optional.empty();
+    private Deadline nextQuickCheck = Deadline.after(QUICK_CHECK_INTERVAL);
+
+    Round(boolean isRequested) {
+      this.isRequested = isRequested;
     }
-    List<FileCorruption> found = new ArrayList<>(checkSmallFiles());
-    Consumer<DamagedData> whenFound =
-        damaged -> {
-          found.add(damaged.damage());
-          repair.begin(damaged);
-        };
-    data.findMissing().forEach(whenFound);
-    if (isRequested || (schedule.isDue() && !repair.isPending())) {
-      readAll(isRequested, whenFound);
+
+    /// @return whether the step has succeeded
+    boolean attempt(Step step) throws InterruptedException {
+      try {
+        step.run();
+        return true;
+      } catch (StorageException e) {
+        LOG.atDebug().setCause(e).log("the repair has to wait for a leader");
+      } catch (IOException | RuntimeException e) {
+        failure = Optional.of(e);
+      }
+      return false;
     }
-    return found;
+
+    void checkQuickly() throws InterruptedException {
+      attempt(() -> findLostOpenLog().ifPresent(found::add));
+      attempt(() -> found.addAll(checkSmallFiles()));
+      attempt(() -> data.findMissing().forEach(this::add));
+      nextQuickCheck = Deadline.after(QUICK_CHECK_INTERVAL);
+    }
+
+    void readAll() throws IOException, InterruptedException {
+      try (FileBuffer buffer = FileBuffer.direct(MemberIdentity.file(files.directory()))) {
+        data.readAll(buffer, this::afterRead, this::add);
+      }
+      // A leader's snapshot, and a repair at startup, leave only one copy of the data.
+      if (!machine.files().hasSpareCopy() && !space.isLow(/* furtherSnapshots= */ 1)) {
+        machine.snapshot();
+      }
+    }
+
+    private void afterRead(long bytes) throws InterruptedException {
+      Duration pause = schedule.countRead(bytes);
+      files.scrubRequests().pause(isRequested || repair.isPending() ? Duration.ZERO : pause);
+      if (nextQuickCheck.passed()) {
+        checkQuickly();
+      }
+    }
+
+    private void add(DamagedData damaged) {
+      found.add(damaged.damage());
+      repair.begin(damaged);
+    }
+
+    void answer(CompletableFuture<List<FileCorruption>> request) {
+      if (found.isEmpty() && failure.isPresent()) {
+        request.completeExceptionally(failure.get());
+      } else {
+        request.complete(List.copyOf(found));
+      }
+    }
   }
 
   private Optional<FileCorruption> findLostOpenLog() throws IOException {
@@ -158,7 +209,8 @@ public final class Scrubber {
         .findLostFile()
         .map(
             file ->
-                FileCorruption.recoverable(file, "it was deleted or replaced while it was open"));
+                FileCorruption.recoverable(
+                    file, "it was deleted, replaced or truncated while it was open"));
   }
 
   private List<FileCorruption> checkSmallFiles() throws IOException {
@@ -178,24 +230,6 @@ public final class Scrubber {
     return found;
   }
 
-  private void readAll(boolean isRequested, Consumer<DamagedData> whenFound)
-      throws IOException, InterruptedException {
-    try (FileBuffer buffer = FileBuffer.direct(MemberIdentity.file(files.directory()))) {
-      data.readAll(
-          buffer,
-          bytes -> {
-            Duration pause = schedule.countRead(bytes);
-            files.scrubRequests().pause(isRequested || repair.isPending() ? Duration.ZERO : pause);
-          },
-          whenFound);
-    }
-    schedule.endPass(/* isComplete= */ true);
-    // A leader's snapshot, and a repair at startup, leave only one copy of the data.
-    if (!machine.files().hasSpareCopy() && !space.isLow(/* furtherSnapshots= */ 1)) {
-      machine.snapshot();
-    }
-  }
-
   /// Stops, and saves the state if the files lack some of it. Called before Ratis closes, which
   /// waits for that snapshot.
   public void close() {
@@ -207,7 +241,9 @@ public final class Scrubber {
       var _ = thread.join(CLOSE_TIMEOUT);
       // Whoever deletes the whole store does not want it back.
       if (Files.exists(files.directory())) {
-        findLostOpenLog().ifPresent(lost -> files.damaged().setAside(lost, "restored it"));
+        findLostOpenLog()
+            .ifPresent(
+                lost -> files.damaged().setAside(lost, "saving its entries for the next start"));
         if (repair.isPending() || !data.hasFilesForStart()) {
           repair.saveState();
         }

@@ -108,7 +108,7 @@ public record StartupRepair(Path directory, DamagedFiles damaged, Optional<Quoru
         && !ratis.readConfiguration().equals(metadata.configuration())) {
       DamagedPath.replace(ratis.configurationFile(), metadata.configuration().get()::writeTo);
     }
-    MetadataFiles files = new MetadataFiles(directory, metadata, store.lastIndex());
+    MetadataFiles files = new MetadataFiles(directory, metadata);
     files.repair(metadata.term());
     LastIndexFile.deleteFormer(ratis.group());
     store.findings().forEach(damaged::markRepaired);

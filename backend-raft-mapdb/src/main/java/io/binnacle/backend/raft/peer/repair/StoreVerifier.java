@@ -58,11 +58,11 @@ public final class StoreVerifier {
           FileCorruption.fatal(ratis.configurationFile(), "the list of the members is lost"));
     }
 
-    lastIndex = readLastIndex(configured);
+    Optional<Long> term = ratis.readTerm();
+    lastIndex = readLastIndex(configured.withTerm(term.orElse(0L)));
     log = RaftLogVerifier.verify(ratis.group(), lastIndex, decodesSnapshots);
     findings.addAll(log.findings());
 
-    Optional<Long> term = ratis.readTerm();
     metadata = configured.withTerm(log.lastTerm()).withTerm(term.orElse(0L));
     // An earlier release does not update the copy.
     boolean isTermLost =
@@ -146,15 +146,15 @@ public final class StoreVerifier {
   }
 
   private long readLastIndex(Metadata known) throws IOException {
-    Optional<Long> saved = LastIndexFile.read(directory);
-    checkOptional(LastIndexFile.path(directory), saved.isPresent());
+    LastIndexFile saved = new LastIndexFile(directory);
+    checkOptional(LastIndexFile.path(directory), saved.isIntact());
     // A leader sends its configuration with a snapshot, before the log entries that precede it.
     Optional<Long> configured =
         known.configuration().map(entry -> known.isOnlyVoter() ? entry.getIndex() : 0);
     return Stream.of(
-            saved, configured, LastIndexFile.readFormer(known.identity().groupDirectory(directory)))
+            configured, LastIndexFile.readFormer(known.identity().groupDirectory(directory)))
         .flatMap(Optional::stream)
-        .reduce(-1L, Math::max);
+        .reduce(saved.index(known.term()), Math::max);
   }
 
   /// Returns the message for a finding with its least destructive remedy.

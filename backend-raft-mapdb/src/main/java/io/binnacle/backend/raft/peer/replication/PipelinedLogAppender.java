@@ -281,6 +281,9 @@ final class PipelinedLogAppender extends LogAppenderBase {
       AppendEntriesRequestProto request = nextRequest();
       if (request != null) {
         send(request, /* mayConnect= */ true);
+      } else if (hasAppendEntries()) {
+        // The entry before them is in a snapshot that is being replaced.
+        getServer().properties().rpcSleepTime().sleep();
       }
       return null;
     } catch (RaftLogIOException e) {

@@ -234,7 +234,7 @@ class LogRepairTest {
     write(LogLimits.DEFAULT, new Random(2), WRITES);
     // As releases up to 0.4.0 write it.
     Path note = open.resolve("../../reached").normalize();
-    long reached = LastIndexFile.read(directory).orElseThrow();
+    long reached = new LastIndexFile(directory).index(0);
     assertThat(reached).isGreaterThanOrEqualTo(2 * WRITES);
     // The note may be behind by what the log took while the member ended, never by so much.
     long beyond = reached + WRITES;

@@ -29,7 +29,8 @@ class MetadataTest {
   private static final String METADATA =
       "1 00000000-0000-0001-0000-000000000002 a-01 FOUNDER 7 CAcQrAIiEAoGCgRhLTAxCgYKBGItMDI= 849f8913\n";
 
-  private static final String LAST_INDEX = "0000000000001234 a06daa59\n";
+  private static final String LAST_INDEX =
+      "0000000000001234 0000000000001236 0000000000000007 0d0873ba\n";
 
   private static final MemberIdentity IDENTITY =
       new MemberIdentity(new UUID(1, 2), "a-01", MemberIdentity.Origin.FOUNDER);
@@ -54,7 +55,8 @@ class MetadataTest {
     assertThat(metadata.configuration().orElseThrow().getIndex()).isEqualTo(300);
     assertThat(metadata.isOnlyVoter()).isFalse();
     assertThat(metadata.damagedOriginals(directory)).isEmpty();
-    assertThat(LastIndexFile.read(directory)).contains(4660L);
+    assertThat(new LastIndexFile(directory).index(7)).isEqualTo(4662);
+    assertThat(new LastIndexFile(directory).index(8)).isEqualTo(4660);
 
     metadata.write(directory);
     assertThat(Metadata.file(directory)).content().isEqualTo(METADATA);
@@ -69,12 +71,15 @@ class MetadataTest {
   }
 
   @Test
-  void everyChangedBitAndTruncationIsNoticed() throws Exception {
+  void everyChangedBitAndTruncationIsNoticedOrIgnored() throws Exception {
     assertAlwaysNoticed(
         metadata.ratisFiles(directory).configurationFile(),
-        () -> metadata.damagedOriginals(directory).size() == 1);
+        () ->
+            new StoreVerifier(directory, IDENTITY, /* decodesSnapshots= */ false)
+                .metadata()
+                .equals(metadata));
     assertAlwaysNoticed(
-        LastIndexFile.path(directory), () -> LastIndexFile.read(directory).isEmpty());
+        LastIndexFile.path(directory), () -> !new LastIndexFile(directory).isIntact());
     assertAlwaysNoticed(Metadata.file(directory), () -> Metadata.read(directory).isEmpty());
   }
 
