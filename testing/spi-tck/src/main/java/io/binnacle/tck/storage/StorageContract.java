@@ -102,6 +102,14 @@ public abstract class StorageContract {
   }
 
   @Nested
+  class FileIntegrity extends FileIntegrityContract {
+    @Override
+    StorageFixture newFixture() {
+      return StorageContract.this.fixture();
+    }
+  }
+
+  @Nested
   class Limits extends LimitsContract {
     @Override
     StorageFixture newFixture() {
