@@ -47,6 +47,42 @@ groups:
         annotations:
           summary: "The store of {{ $labels.instance }} reports a problem"
           action: "Run binnacle doctor on that server to see the problem."
+      - alert: StoreFileDamaged
+        expr: binnacle_storage_file_problems{state="unrepaired"} > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged or unwritable file that it has not repaired"
+          action: "Run binnacle doctor to see the file, and take a backup. See docs/operations/damaged-files.md."
+      - alert: StoreFileRepaired
+        expr: binnacle_storage_file_problems{state="repaired"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has repaired a file, so its disk may be failing"
+          action: "Run binnacle doctor to see the file, and check the disk. See docs/operations/damaged-files.md."
+      - alert: ScrubOverdue
+        # The timestamp is 0 until the first scrub, which takes about 4 minutes per GiB.
+        expr: time() - binnacle_storage_scrub_last_completion_timestamp_seconds > 12 * 3600
+        for: 12h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not finished a check of its files for at least 12 hours"
+          action: "Run binnacle scrub on that server, and check its scrub-interval and its log."
+      - alert: SnapshotsFail
+        # The age of the newest snapshot is no signal, because an idle store takes none.
+        expr: increase(binnacle_storage_snapshot_failures_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} failed to write a snapshot, so its log keeps growing"
+          action: "Check the free disk space, and the server's log for the cause."
+      - alert: SnapshotTransfersFail
+        # A restart of the receiver causes a few failures.
+        expr: increase(binnacle_storage_snapshot_transfers_total{result="failure"}[10m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps failing to send its snapshot to a member"
+          action: "Find the member in the server's log, and check its disk space and network."
       - alert: SlowDisk
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) > 0.5
         for: 10m

@@ -3,11 +3,13 @@ package io.binnacle.doctor;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.FileChecks;
 import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.ScheduledBackups;
 import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.cluster.maintenance.StorageQuota;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
@@ -36,6 +38,7 @@ public record ResourceChecks(
     List<Finding> findings = new ArrayList<>();
     heap.finding(now).ifPresent(findings::add);
     lag().ifPresent(findings::add);
+    storage.maintenance().fileProblems().forEach(problem -> findings.add(storeFile(problem)));
     status()
         .flatMap(known -> quota(quota.usedBytes(known), quota.bytes(), options.isStoreOnly()))
         .ifPresent(findings::add);
@@ -67,6 +70,15 @@ public record ResourceChecks(
                         .formatted(lag.toSeconds()),
                     "check that server's disk latency, CPU and network")
                 .about("time"));
+  }
+
+  static Finding storeFile(FileProblem problem) {
+    return Check.STORE_FILES
+        .finding(
+            problem.repaired() ? Severity.WARNING : Severity.CRITICAL,
+            problem.file() + (problem.repaired() ? " (repaired): " : ": ") + problem.description(),
+            FileChecks.DAMAGE_REMEDY)
+        .about(problem.file());
   }
 
   static Optional<Finding> quota(long usedBytes, long quotaBytes, boolean isStoreOnly) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 public enum Check {
   SERVER,
   STORE,
+  STORE_FILES,
   QUORUM,
   MEMBER,
   LAG,

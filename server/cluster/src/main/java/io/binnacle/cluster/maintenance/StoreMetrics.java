@@ -61,6 +61,16 @@ public final class StoreMetrics {
     metrics.healthGauge(meters, "has_leader", StorageHealth::leader);
     meters.gauge("is_leader", () -> isLeader(storage) ? 1 : 0);
     meters.gauge("lag_seconds", () -> storage.health().lag().toNanos() / 1e9);
+    meters.gauge(
+        "file_problems", () -> metrics.fileProblems(/* repaired= */ false), "state", "unrepaired");
+    meters.gauge(
+        "file_problems", () -> metrics.fileProblems(/* repaired= */ true), "state", "repaired");
+  }
+
+  private long fileProblems(boolean repaired) {
+    return storage.maintenance().fileProblems().stream()
+        .filter(problem -> problem.repaired() == repaired)
+        .count();
   }
 
   private static boolean hasNoSpace(StorageBackend storage) {

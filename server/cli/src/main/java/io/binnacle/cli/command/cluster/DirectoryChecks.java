@@ -122,10 +122,7 @@ final class DirectoryChecks {
   }
 
   private static Finding damage(String what) {
-    return Check.STORE.critical(
-        "the store is damaged: " + what,
-        "if other members are healthy, remove this one and join it again with an empty data"
-            + " directory; otherwise restore a backup");
+    return Check.STORE.critical("the store is damaged: " + what, FileChecks.DAMAGE_REMEDY);
   }
 
   private Optional<Finding> backups(Path directory) {
