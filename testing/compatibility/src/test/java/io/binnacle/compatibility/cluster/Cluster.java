@@ -191,15 +191,6 @@ final class Cluster implements AutoCloseable {
     };
   }
 
-  /// Lets a server that has ended join anew, as an operator does whose server lost its data.
-  void rejoin(Server server) throws Exception {
-    Server by = servers.stream().filter(other -> other != server).findFirst().orElseThrow();
-    by.run("member", "remove", server.name(), "--data-dir", by.data().toString());
-    server.forget();
-    server.launch(joining(by));
-    server.awaitReady();
-  }
-
   List<Server> servers() {
     return List.copyOf(servers);
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Servers that are killed, paused and cut off at random while clients write, read and watch.
+/// Servers that are killed, paused, cut off and damaged while clients write, read and watch.
 @Tag(Tier.FULL)
 class ClusterFaultIT {
   private static final Duration LONG_RUN = Duration.ofMinutes(15);

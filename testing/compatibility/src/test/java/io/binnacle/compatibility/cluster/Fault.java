@@ -19,8 +19,10 @@ enum Fault {
   TEAR_LOG,
   /// It is killed, and a bit of the last entry in its log turns.
   FLIP_ENTRY,
-  /// It is killed, and a bit of its newest snapshot turns.
-  FLIP_SNAPSHOT,
+  /// It is killed, and one file of its store is damaged.
+  DAMAGE_KILLED,
+  /// One file of its store is damaged while it runs, and it is made to scrub.
+  DAMAGE_RUNNING,
   /// No packet passes between it and the database.
   UNPLUG,
   /// It is unplugged and killed, so that the database is not told.
@@ -38,7 +40,8 @@ enum Fault {
       case CLOCK -> victim.clock().isPresent();
       case UNPLUG, POWER_LOSS, DATABASE -> isExternal;
       case TEAR_LOG -> !isExternal;
-      case ISOLATE, CUT_ONE_WAY, CUT_PAIR, FLIP_ENTRY, FLIP_SNAPSHOT -> several && !isExternal;
+      case ISOLATE, CUT_ONE_WAY, CUT_PAIR, FLIP_ENTRY, DAMAGE_KILLED, DAMAGE_RUNNING ->
+          several && !isExternal;
       case SLOW_DISK -> !isExternal && victim.disk().filter(ServerDisk::canBeSlow).isPresent();
       case FULL_DISK -> !isExternal && several && victim.disk().isPresent();
     };

@@ -44,7 +44,6 @@ final class FaultRun {
   private void run(Duration time, int clientsPerServer, FaultTally tally) throws Exception {
     long seed = tally.seed();
     List<Server> servers = cluster.servers();
-    Nemesis nemesis = new Nemesis(cluster, seed, violations);
     long began = System.nanoTime();
     createEvent(servers.getFirst());
     long start = servers.getFirst().client().list("?limit=1").revision();
@@ -52,8 +51,10 @@ final class FaultRun {
     Workload workload = new Workload("r", servers, violations);
     LargeObjects largeObjects = new LargeObjects(cluster, violations, seed);
     LeaseHolders holders = new LeaseHolders(cluster.leaseClients(), violations, seed);
+    VoteWatch votes = new VoteWatch(servers, violations);
+    Nemesis nemesis = new Nemesis(cluster, seed, violations, votes);
     try (holders;
-        VoteWatch _ = new VoteWatch(servers, violations)) {
+        votes) {
       for (int i = 0; i < servers.size(); i++) {
         watchers.add(new Watcher(servers, i, start, violations, seed + i));
       }

@@ -1,12 +1,19 @@
 package io.binnacle.compatibility.cluster;
 
+import static io.binnacle.testing.Polling.eventually;
+
+import io.binnacle.testing.FileDamage;
+import io.binnacle.testing.TestRun;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /// Does servers harm, one way after the other, and makes it good again each time. Each way comes
 /// once before one comes again.
@@ -14,7 +21,6 @@ final class Nemesis {
   private static final Duration HEALS_WITHIN = Duration.ofMinutes(3);
   private static final Duration FULL_WITHIN = Duration.ofMinutes(3);
   private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
-  private static final long POLL_MILLIS = 100;
 
   /// More than the store sets aside for its log, in values as large as a ConfigMap allows.
   private static final int LARGE_BYTES = 900_000;
@@ -33,11 +39,14 @@ final class Nemesis {
   private final Cluster cluster;
   private final Random random;
   private final Violations violations;
+  private final VoteWatch votes;
   private final List<String> done = new ArrayList<>();
   private final List<Fault> next = new ArrayList<>();
+  private final List<StoreFile> nextFiles = new ArrayList<>();
   private final List<Server> dead = new ArrayList<>();
 
-  Nemesis(Cluster cluster, long seed, Violations violations) {
+  Nemesis(Cluster cluster, long seed, Violations violations, VoteWatch votes) {
+    this.votes = votes;
     this.cluster = cluster;
     this.random = new Random(seed);
     this.violations = violations;
@@ -51,7 +60,7 @@ final class Nemesis {
   private Fault choose(Server victim) {
     while (true) {
       if (next.isEmpty()) {
-        next.addAll(List.of(Fault.values()));
+        next.addAll(selectedFaults(victim));
         Collections.shuffle(next, random);
       }
       Fault fault = next.removeFirst();
@@ -59,6 +68,17 @@ final class Nemesis {
         return fault;
       }
     }
+  }
+
+  /// Returns the faults that `-Donly` selects; all if it is meant for another test of the suite.
+  private List<Fault> selectedFaults(Server victim) {
+    List<Fault> selected =
+        Stream.of(Fault.values())
+            .filter(fault -> TestRun.current().includes(fault.name()))
+            .toList();
+    return selected.stream().anyMatch(fault -> fault.possible(cluster, victim))
+        ? selected
+        : List.of(Fault.values());
   }
 
   /// Harms once, for a while, and returns when a write succeeded on every server afterwards.
@@ -95,7 +115,7 @@ final class Nemesis {
       case CLOCK -> jump(harmed);
       case TEAR_LOG -> tear(harmed);
       case FLIP_ENTRY -> flipEntry(harmed);
-      case FLIP_SNAPSHOT -> flipSnapshot(harmed);
+      case DAMAGE_KILLED, DAMAGE_RUNNING -> damage(harmed, fault == Fault.DAMAGE_KILLED);
       case UNPLUG -> network().unplug(victim);
       case POWER_LOSS -> {
         network().unplug(victim);
@@ -175,44 +195,74 @@ final class Nemesis {
     server.kill();
     Path file = new ServerLog(server.data()).flipEntry(random);
     server.launch();
-    if (!server.awaitRefusal()) {
-      violations.add(server.name() + " starts with a turned bit in " + file);
-    } else if (!server.log().contains(String.valueOf(file.getFileName()))) {
-      violations.add(server.name() + " does not name " + file + ": " + server.log());
-    } else {
-      rejoin(server);
-    }
-  }
-
-  /// The one before it and the log have what a damaged snapshot held; whoever lacks them refuses.
-  private void flipSnapshot(Server server) throws Exception {
-    awaitSnapshot(server);
-    server.kill();
-    Path file = new ServerLog(server.data()).flipSnapshot(random);
-    server.launch();
     if (server.awaitRefusal()) {
-      if (!server.log().contains(String.valueOf(file.getFileName()))) {
-        violations.add(server.name() + " does not name " + file + ": " + server.log());
-      }
-      rejoin(server);
+      say("refused");
+    }
+    if (!server.log().contains(String.valueOf(file.getFileName()))) {
+      violations.add(server.name() + " does not name " + file + ": " + server.log());
+    }
+    awaitRepair(server);
+  }
+
+  /// Each kind of file comes once before one comes again.
+  private void damage(Server server, boolean isKilled) throws Exception {
+    if (nextFiles.isEmpty()) {
+      nextFiles.addAll(List.of(StoreFile.values()));
+      Collections.shuffle(nextFiles, random);
+    }
+    StoreFile kind = nextFiles.removeFirst();
+    awaitFile(server, kind);
+    votes.suspend(server.name());
+    if (isKilled) {
+      server.kill();
+    }
+    say(damageOne(kind.in(server.data()), anyOf(kind.damages())).orElse("no " + kind + " left"));
+    if (isKilled) {
+      server.launch();
+    }
+    awaitRepair(server);
+    votes.resume(server.name(), server.data());
+  }
+
+  /// Returns what was done; empty if the server has just renamed or purged the file.
+  private Optional<String> damageOne(List<Path> files, FileDamage damage) throws IOException {
+    if (files.isEmpty()) {
+      return Optional.empty();
+    }
+    Path file = anyOf(files);
+    try {
+      damage.apply(file, random);
+      return Optional.of(damage + " of " + file.getFileName());
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
     }
   }
 
-  /// A server that has just started or joined may have no snapshot yet.
-  private static void awaitSnapshot(Server server) throws Exception {
+  private <T> T anyOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  /// A server that has just joined or repaired itself may have no snapshot or closed log file.
+  private void awaitFile(Server server, StoreFile kind) {
+    eventually(
+        kind + " of " + server.name(),
+        () -> {
+          if (!kind.in(server.data()).isEmpty()) {
+            return true;
+          }
+          if (kind == StoreFile.SNAPSHOT) {
+            server.client().send("POST", "/binnacle/defragment", "");
+          } else if (kind == StoreFile.CLOSED_LOG) {
+            writeLarge(server);
+          }
+          return false;
+        });
+  }
+
+  private void awaitRepair(Server server) throws Exception {
     long began = System.nanoTime();
-    while (!new ServerLog(server.data()).hasSnapshot()) {
-      ServerClient.Answer answer = server.client().send("POST", "/binnacle/defragment", "");
-      if (System.nanoTime() - began > HEALS_WITHIN.toNanos()) {
-        throw new AssertionError(server.name() + " makes no snapshot: " + answer);
-      }
-      Thread.sleep(POLL_MILLIS);
-    }
-  }
-
-  private void rejoin(Server server) throws Exception {
-    say("refused, joins anew");
-    cluster.rejoin(server);
+    int exits = new SelfRepair(cluster, server).await();
+    say("repaired in " + (System.nanoTime() - began) / 1_000_000 + " ms with " + exits + " exits");
   }
 
   private ServerNetwork network() {

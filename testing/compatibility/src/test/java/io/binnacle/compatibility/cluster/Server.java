@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +31,7 @@ final class Server implements AutoCloseable {
   private final Parts parts;
   private final List<String> prefix;
   private final List<String> arguments;
+  private final Set<Integer> endedByDamage = new HashSet<>();
   private @Nullable Process process;
   private int starts;
   private volatile boolean paused;
@@ -168,15 +171,19 @@ final class Server implements AutoCloseable {
     }
   }
 
-  /// Empties the data directory of a server that has ended.
-  void forget() throws IOException {
-    try (Stream<Path> all = Files.walk(data())) {
-      for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-        if (!each.equals(data())) {
-          Files.delete(each);
-        }
-      }
-    }
+  /// Starts a server that has exited because its files were damaged on purpose.
+  synchronized void restartAfterDamage() throws IOException {
+    // After status 2, systemd would not restart it.
+    assertThat(Objects.requireNonNull(process).exitValue())
+        .as("the exit status of %s: %s", name, log())
+        .isEqualTo(1);
+    endedByDamage.add(starts);
+    launch();
+  }
+
+  /// Deletes the files that the store has set aside.
+  void deleteDamagedFiles() throws IOException {
+    Shell.run("rm", "-rf", data().resolve("store/damaged").toString());
   }
 
   /// The way to the server as it was last ready.
@@ -193,10 +200,14 @@ final class Server implements AutoCloseable {
     return Files.readString(err());
   }
 
-  /// Returns the lines with this text that the server has logged since its first start.
+  /// Returns the lines with this text that the server has logged since its first start, except in
+  /// runs that [ended because of damage][#restartAfterDamage].
   synchronized List<String> linesEverLogged(String text) throws IOException {
     List<String> found = new ArrayList<>();
     for (int start = 1; start <= starts; start++) {
+      if (endedByDamage.contains(start)) {
+        continue;
+      }
       // A kill may have cut a character in two.
       try (Stream<String> lines = Files.lines(err(start), StandardCharsets.ISO_8859_1)) {
         lines.filter(line -> line.contains(text)).forEach(found::add);

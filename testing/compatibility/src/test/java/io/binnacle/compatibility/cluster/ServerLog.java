@@ -3,7 +3,6 @@ package io.binnacle.compatibility.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -70,26 +69,6 @@ final class ServerLog {
     return file;
   }
 
-  boolean hasSnapshot() throws IOException {
-    try {
-      return !snapshots().isEmpty();
-    } catch (UncheckedIOException renamedMeanwhile) {
-      return false;
-    }
-  }
-
-  /// Those that are complete, the newest last.
-  private List<Path> snapshots() throws IOException {
-    return files("snapshot").stream().filter(file -> file.toString().endsWith(".mapdb")).toList();
-  }
-
-  /// Turns a bit of the newest snapshot.
-  Path flipSnapshot(Random random) throws IOException {
-    Path file = snapshots().getLast();
-    flip(file, random.nextInt((int) Files.size(file)), random);
-    return file;
-  }
-
   private static void flip(Path file, int position, Random random) throws IOException {
     ByteBuffer one = ByteBuffer.allocate(1);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -115,7 +94,7 @@ final class ServerLog {
 
   /// Files of a kind, the newest last.
   private List<Path> files(String prefix) throws IOException {
-    try (Stream<Path> all = Files.walk(store)) {
+    try (Stream<Path> all = Files.walk(store.resolve("log"))) {
       return all.filter(Files::isRegularFile)
           .filter(file -> file.getFileName().toString().startsWith(prefix))
           .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))

@@ -3,13 +3,16 @@ package io.binnacle.compatibility.cluster;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Watches which term and vote each member has on its disk. A server that goes back to an earlier
@@ -19,6 +22,11 @@ final class VoteWatch implements AutoCloseable {
 
   private final Violations violations;
   private final Map<String, Vote> last = new HashMap<>();
+  private final Set<String> suspended = new HashSet<>();
+
+  /// By server, what its file had after the last damage, which need not be a vote that it cast.
+  private final Map<String, Vote> afterDamage = new HashMap<>();
+
   private final Thread thread;
   private volatile boolean closed;
 
@@ -43,13 +51,24 @@ final class VoteWatch implements AutoCloseable {
     }
   }
 
+  /// Ignores a server while its files are damaged.
+  synchronized void suspend(String server) {
+    suspended.add(server);
+  }
+
+  /// The repaired server may have lost whom it voted for, but not its term or that it has voted.
+  synchronized void resume(String server, Path data) throws IOException {
+    read(data.resolve("store/log")).ifPresent(vote -> afterDamage.put(server, vote));
+    suspended.remove(server);
+  }
+
   /// Compares what a server has on its disk with what it had as the same member. A server that
   /// joins anew is another member, which has not voted.
   ///
   /// @param data its data directory
-  void look(String server, Path data) {
+  synchronized void look(String server, Path data) {
     Optional<String> member = member(data);
-    if (member.isEmpty()) {
+    if (member.isEmpty() || suspended.contains(server)) {
       return;
     }
     try {
@@ -91,7 +110,7 @@ final class VoteWatch implements AutoCloseable {
 
   private static Vote vote(Path file) throws IOException {
     Properties content = new Properties();
-    try (Reader reader = Files.newBufferedReader(file)) {
+    try (Reader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
       content.load(reader);
     }
     return new Vote(
@@ -99,7 +118,8 @@ final class VoteWatch implements AutoCloseable {
   }
 
   private void judge(String server, String member, Vote now) {
-    Vote before = last.put(member, now);
+    boolean mayBeDamaged = now.equals(afterDamage.get(server));
+    Vote before = mayBeDamaged ? last.get(member) : last.put(member, now);
     if (before == null) {
       return;
     }
@@ -113,7 +133,9 @@ final class VoteWatch implements AutoCloseable {
               + ", a rename is lost");
     } else if (now.term() == before.term()
         && !before.candidate().isEmpty()
-        && !now.candidate().equals(before.candidate())) {
+        && (mayBeDamaged
+            ? now.candidate().isEmpty()
+            : !now.candidate().equals(before.candidate()))) {
       violations.add(
           server + " forgot its vote for " + before.candidate() + " in term " + now.term());
     }

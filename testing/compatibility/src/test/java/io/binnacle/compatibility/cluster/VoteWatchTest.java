@@ -70,4 +70,19 @@ class VoteWatchTest {
     }
     assertThat(violations.all()).isEmpty();
   }
+
+  @Test
+  void aRepairMayReplaceAVoteButNotFreeIt() throws Exception {
+    try (VoteWatch votes = new VoteWatch(List.of(), violations)) {
+      has(votes, 7, "b");
+      for (String repaired : List.of("a", "")) {
+        votes.suspend("a");
+        has(votes, 3, "b");
+        has(votes, 7, repaired);
+        votes.resume("a", data);
+        votes.look("a", data);
+      }
+    }
+    assertThat(violations.all()).containsExactly("a forgot its vote for b in term 7");
+  }
 }
