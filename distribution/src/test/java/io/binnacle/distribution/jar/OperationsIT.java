@@ -276,7 +276,11 @@ class OperationsIT {
       assertThat(backup.waitFor(60, TimeUnit.SECONDS)).isTrue();
       assertThat(backup.exitValue()).isZero();
       succeeds("piped: good: .*", "verify", "piped");
-      refused(1, "verify data: in use by process " + server.process().pid(), "verify", "data");
+      refused(
+          1,
+          "verify data: in use by process " + server.process().pid() + "; .*binnacle scrub.*",
+          "verify",
+          "data");
     }
     byte[] good = Files.readAllBytes(folder.resolve("b"));
     byte[] flipped = good.clone();

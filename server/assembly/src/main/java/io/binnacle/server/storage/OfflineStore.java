@@ -20,6 +20,7 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.LastGoodState;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
@@ -156,8 +157,27 @@ public final class OfflineStore implements AutoCloseable {
   ///
   /// @return empty when the store cannot do that
   public Optional<Salvage> salvage(OutputStream snapshot) throws StorageException {
+    return ifSupported(() -> storage.maintenance().salvage(snapshot));
+  }
+
+  /// As [#salvage], but without the writes that damage has made unreadable, and all later ones.
+  public Optional<LastGoodState> salvageLastGoodState(OutputStream snapshot)
+      throws StorageException {
+    return ifSupported(() -> storage.maintenance().salvageLastGoodState(snapshot));
+  }
+
+  /// Whether [#verify] finds a problem; false if the store cannot verify its files.
+  public boolean isDamaged() throws StorageException {
+    return !ifSupported(storage.maintenance()::verify).orElse(List.of()).isEmpty();
+  }
+
+  private interface StoreCall<T> {
+    T call() throws StorageException;
+  }
+
+  private static <T> Optional<T> ifSupported(StoreCall<T> call) throws StorageException {
     try {
-      return Optional.of(storage.maintenance().salvage(snapshot));
+      return Optional.of(call.call());
     } catch (StorageException e) {
       if (e.reason() == StorageException.Code.UNSUPPORTED) {
         return Optional.empty();

@@ -11,6 +11,7 @@ import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.cluster.maintenance.QuotaStore;
 import io.binnacle.cluster.maintenance.ReencryptionHandler;
 import io.binnacle.cluster.maintenance.ScheduledBackups;
+import io.binnacle.cluster.maintenance.ScrubHandler;
 import io.binnacle.cluster.maintenance.ServerIdentity;
 import io.binnacle.cluster.maintenance.ServerResources;
 import io.binnacle.cluster.maintenance.StorageQuota;
@@ -33,9 +34,11 @@ import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -124,6 +127,12 @@ public final class StoreMaintenance {
     return new StoreMaintenanceHandler(
             storage, quota, backup, identity, () -> encryption.get().writeKeys())
         .routes();
+  }
+
+  /// Returns the handler that checks the store's files. Closing the store ends a running check.
+  PathHandler scrubHandler() {
+    Executor newThread = scrub -> Thread.ofVirtual().name("scrub-request").start(scrub);
+    return new ScrubHandler(storage.maintenance(), newThread, new SecureRandom()).routes();
   }
 
   /// Returns the handler that encrypts stored objects again.

@@ -65,6 +65,7 @@ public record StoreServices(
             runtime.metrics());
     List<PathHandler> paths = new ArrayList<>();
     paths.add(maintenance.requestHandler());
+    paths.add(maintenance.scrubHandler());
     paths.add(doctor.requestHandler());
     paths.add(new MembershipHandler(storage).routes());
     store.rotation().ifPresent(rotation -> paths.add(rotation.requestHandler(runtime.random())));

@@ -10,6 +10,7 @@ import io.binnacle.cli.command.cluster.LogLevelCommands;
 import io.binnacle.cli.command.cluster.MemberCommands;
 import io.binnacle.cli.command.cluster.NodeTokenCommand;
 import io.binnacle.cli.command.cluster.ReencryptCommand;
+import io.binnacle.cli.command.cluster.ScrubCommand;
 import io.binnacle.cli.command.cluster.StatusCommand;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -48,6 +49,13 @@ final class ClusterCommandTable {
                 (configuration, _, environment) ->
                     StatusCommand.defragment(configuration, environment))
             .withExample("Defragment the local server", "binnacle defragment"),
+        command(
+                "scrub",
+                "Check the files of a running server's store for damage. Prints each damaged file,"
+                    + " and the server starts to repair it. The exit code is 1 if a file is damaged.",
+                CommandSettings.CLIENT,
+                (configuration, _, environment) -> ScrubCommand.run(configuration, environment))
+            .withExample("Check the files of the local server", "binnacle scrub"),
         group(
             "secrets",
             "Manage encryption at rest.",

@@ -71,6 +71,18 @@ record CommandDefinition(
         name, description, command, listedSettings, parameters, List.of(others), examples);
   }
 
+  /// For a group whose commands nearly fill the screen.
+  CommandDefinition withFirstExampleOnly() {
+    return new CommandDefinition(
+        name,
+        description,
+        command,
+        listedSettings,
+        parameters,
+        subcommands,
+        List.of(examples.getFirst()));
+  }
+
   CommandDefinition withExample(String purpose, String line) {
     List<Example> extended = new ArrayList<>(examples);
     extended.add(new Example(purpose, line));

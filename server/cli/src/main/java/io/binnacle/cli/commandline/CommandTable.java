@@ -55,7 +55,8 @@ final class CommandTable {
             .withExample(
                 "Enable completion in the current shell", "source <(binnacle completion bash)"));
     return group(
-        PROGRAM, "Binnacle is a Kubernetes control plane in one Java jar.", List.copyOf(all));
+            PROGRAM, "Binnacle is a Kubernetes control plane in one Java jar.", List.copyOf(all))
+        .withFirstExampleOnly();
   }
 
   private static List<CommandDefinition> servers(ServerStarter starter) {

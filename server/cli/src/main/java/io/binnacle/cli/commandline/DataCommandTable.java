@@ -90,8 +90,8 @@ final class DataCommandTable {
                 "binnacle migrate --to h2 --data-dir /var/lib/binnacle"),
         command(
                 "recover",
-                "Recover from permanent quorum loss. Turns one stopped member into a new cluster."
-                    + " Without --confirm, it only prints a report.",
+                "Recover from permanent quorum loss or damaged files. Turns one stopped server into a"
+                    + " new cluster with its last good state. Without --confirm, it only prints a report.",
                 CommandSettings.STOPPED_STORE,
                 quiet(RecoverCommand::run),
                 RecoverCommand.PARAMETERS)

@@ -18,6 +18,7 @@ import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.LastGoodState;
 import io.binnacle.spi.storage.Salvage;
 import io.binnacle.spi.storage.StorageException;
 import java.io.BufferedInputStream;
@@ -54,6 +55,11 @@ public final class StoppedStore implements AutoCloseable {
   public interface Precondition {
     /// @throws SpiException with the reason not to replace it
     void check(Salvage state) throws SpiException;
+  }
+
+  /// Writes the state of a store as a snapshot.
+  private interface StateReader {
+    Salvage read(OfflineStore files, OutputStream snapshot) throws SpiException;
   }
 
   /// A finished replacement.
@@ -103,9 +109,16 @@ public final class StoppedStore implements AutoCloseable {
   }
 
   /// Reads the files without changing them; empty if the store cannot do that.
-  public Optional<Salvage> inspect() throws SpiException {
+  public Optional<LastGoodState> inspect() throws SpiException {
     try (OfflineStore files = OfflineStore.of(data, store, plugins)) {
-      return files.salvage(OutputStream.nullOutputStream());
+      return files.salvageLastGoodState(OutputStream.nullOutputStream());
+    }
+  }
+
+  /// Whether a file is damaged, even if no data is lost.
+  public boolean isDamaged() throws SpiException {
+    try (OfflineStore files = OfflineStore.of(data, store, plugins)) {
+      return files.isDamaged();
     }
   }
 
@@ -113,7 +126,7 @@ public final class StoppedStore implements AutoCloseable {
   public void writeBackup(Path file, Instant now) throws IOException, SpiException {
     Path snapshot = file.resolveSibling(file.getFileName() + ".snapshot.tmp");
     try {
-      long revision = copyTo(snapshot).revision();
+      long revision = copyTo(snapshot, OfflineStore::read).revision();
       BackupHeader header = new BackupHeader(now, revision, store.name(), ThisRelease.version());
       BackupFile.write(
           file,
@@ -142,8 +155,8 @@ public final class StoppedStore implements AutoCloseable {
     }
   }
 
-  /// Builds a new store with the state of this one, compares both, and exchanges them. If this one
-  /// is a member of a cluster, the new one begins a cluster that supersedes it.
+  /// Builds a new store with the state of this one, compares both, and exchanges them. Fails if
+  /// damage has made a write unreadable.
   ///
   /// @param revisionBump by how much the new store's revision is higher
   public Replaced replace(ExtensionChoice target, long revisionBump, Precondition precondition)
@@ -154,16 +167,36 @@ public final class StoppedStore implements AutoCloseable {
             target,
             staging -> {
               Path snapshot = staging.resolve("snapshot");
-              Salvage state = copyForReplacement(snapshot);
+              Salvage state = copyForReplacement(snapshot, OfflineStore::read);
               precondition.check(state);
               fill(staging, target, snapshot, state, revisionBump);
-              if (state.replica().isPresent()) {
-                // The backups of the former cluster may have writes that this member lacks.
-                new BackupIdentity(data).forgetIds();
-              }
               copied.set(state);
             });
     return new Replaced(Objects.requireNonNull(copied.get()), previous);
+  }
+
+  /// As [#replace], with the last good state. If this store is a member of a cluster, the new one
+  /// begins a cluster that supersedes it.
+  ///
+  /// @param accepted what [#inspect] returned
+  /// @return the directory in which the old store is kept
+  public Path recover(LastGoodState accepted, long revisionBump) throws SpiException {
+    StateReader reader =
+        (files, out) -> {
+          if (!files.salvageLastGoodState(out).equals(Optional.of(accepted))) {
+            throw new StartException(
+                ErrorKind.CORRUPT, "two reads of its files differ; check the disk");
+          }
+          return accepted.state();
+        };
+    return swap(
+        store,
+        staging -> {
+          Path snapshot = staging.resolve("snapshot");
+          fill(staging, store, snapshot, copyForReplacement(snapshot, reader), revisionBump);
+          // The scheduled backups so far may have writes that the new store lacks.
+          new BackupIdentity(data).forgetIds();
+        });
   }
 
   /// Exchanges the store for one of the same kind with other contents, and deletes the old one. The
@@ -224,16 +257,17 @@ public final class StoppedStore implements AutoCloseable {
     }
   }
 
-  private Salvage copyTo(Path snapshot) throws IOException, SpiException {
+  private Salvage copyTo(Path snapshot, StateReader reader) throws IOException, SpiException {
     try (OfflineStore files = OfflineStore.of(data, store, plugins);
         OutputStream out = new BufferedOutputStream(Files.newOutputStream(snapshot))) {
-      return files.read(out);
+      return reader.read(files, out);
     }
   }
 
-  private Salvage copyForReplacement(Path snapshot) throws IOException, StartException {
+  private Salvage copyForReplacement(Path snapshot, StateReader reader)
+      throws IOException, StartException {
     try {
-      return copyTo(snapshot);
+      return copyTo(snapshot, reader);
     } catch (SpiException e) {
       throw notReplaced(String.valueOf(e.getMessage()), e);
     }

@@ -1,6 +1,7 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -31,6 +33,7 @@ final class FakeBackend implements StorageBackend, Maintenance {
   byte[] snapshot = new byte[0];
   volatile Optional<StorageException> failure = Optional.empty();
   int defragmented;
+  List<FileProblem> damage = List.of();
 
   /// Whether it has no quotas.
   boolean unsupported;
@@ -124,6 +127,12 @@ final class FakeBackend implements StorageBackend, Maintenance {
     statusAsked.incrementAndGet();
     check();
     return sound.maintenance().status();
+  }
+
+  @Override
+  public List<FileProblem> scrub() throws StorageException {
+    check();
+    return damage;
   }
 
   @Override

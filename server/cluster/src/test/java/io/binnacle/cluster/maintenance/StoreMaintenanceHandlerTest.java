@@ -55,7 +55,7 @@ class StoreMaintenanceHandlerTest {
           .routes();
   private final PathHandler members = new MembershipHandler(storage).routes();
 
-  private static RawRequest request(String method, String path, String body) {
+  static RawRequest request(String method, String path, String body) {
     return new RawRequest(
         method,
         path,
@@ -66,7 +66,7 @@ class StoreMaintenanceHandlerTest {
         List.of());
   }
 
-  private static ObjectValue object(Response response) {
+  static ObjectValue object(Response response) {
     assertThat(response.status()).isEqualTo(200);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.writeBytes(((Response.Content) response).body().toArray());

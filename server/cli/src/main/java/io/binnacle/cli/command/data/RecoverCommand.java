@@ -3,33 +3,34 @@ package io.binnacle.cli.command.data;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.datadirectory.StoppedStore;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.LastGoodState;
 import io.binnacle.spi.storage.Salvage;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/// Makes a new cluster of one member of a cluster that has lost its quorum for good.
+/// Makes a new cluster of one member of a cluster that has lost its quorum for good, or returns a
+/// damaged store to its last good state.
 ///
-/// Without `--confirm` it only reports. The code that confirms fits one member of one cluster, so
-/// the same command line does nothing on another server, or a second time.
+/// Without `--confirm` it only reports. The code that confirms fits one store and its losses, so
+/// the same command line does nothing on another server, after further damage, or a second time.
 public final class RecoverCommand {
   private static final String CONFIRM = "--confirm";
   private static final String ASSUME_STOPPED = "--assume-stopped";
@@ -57,105 +58,67 @@ public final class RecoverCommand {
     long bump = RestoreCommand.bumpAfterLostWrites(arguments);
     try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
         StoppedStore store = StoppedStore.open(configuration, plugins)) {
+      LastGoodState found = inspect(store);
+      String code = code(found, store.data());
+      RecoveryText text = new RecoveryText(found, environment.out());
       if (arguments.explicitFlags().contains(CONFIRM)) {
-        recover(store, arguments, bump, environment.out());
+        requireCode(code, arguments.get(CONFIRM));
+        requireOthersStopped(found.state(), arguments.list(ASSUME_STOPPED));
+        text.printResult(store.recover(found, bump), bump);
       } else {
-        report(store, environment.out());
+        text.printPlan(
+            "binnacle recover --data-dir %s %s %s".formatted(store.data(), CONFIRM, code));
       }
     }
     return ExitStatus.CLEAN;
   }
 
-  private static void report(StoppedStore store, PrintStream out) throws SpiException {
-    Salvage state = store.inspect().orElseThrow(() -> alone(store.data()));
-    Salvage.Replica member = member(store.data(), state);
-    describe(state, member, out);
-    out.print(
-        """
-
-        Nothing was changed. A recovery makes this member the only one of a new cluster:
-        - Writes that were acknowledged after its last log entry are LOST.
-        - Writes in its log that were never acknowledged take effect.
-        - The other members cannot reuse their data; they must rejoin the cluster.
-        If a majority of the members can still be started, start them instead. If their addresses
-        have changed, start them with --peer-addresses.
-
-        Run this on every remaining member. Choose the one with the highest term; if terms are
-        equal, the highest index. Stop all other members, then run this on the chosen one:
-
-            binnacle recover --data-dir %s %s %s
-        """
-            .formatted(store.data(), CONFIRM, code(member)));
+  /// @throws SpiException also if there is nothing to recover from
+  private static LastGoodState inspect(StoppedStore store) throws SpiException {
+    Optional<LastGoodState> found = store.inspect();
+    boolean mayLackWrites =
+        found
+            .filter(last -> last.state().replica().isPresent() || !last.losses().isEmpty())
+            .isPresent();
+    // Damage can keep a server from starting even if it loses no write.
+    if (!mayLackWrites && !store.isDamaged()) {
+      throw SpiException.misconfigured(
+          store.data()
+              + ": its store has no other members and no damaged files, so it needs no recovery;"
+              + " start the server");
+    }
+    return found.orElseThrow(
+        () ->
+            new StartException(
+                ErrorKind.CORRUPT,
+                "%s: the store %s cannot recover damaged files; run \"binnacle verify\" for the remedy"
+                    .formatted(store.data(), store.store().name())));
   }
 
-  private static void describe(Salvage state, Salvage.Replica member, PrintStream out) {
-    TextTable table = new TextTable();
-    table.add(
-        "member:",
-        member.name()
-            + (member.removed() ? " (REMOVED from its cluster, which continued without it)" : ""));
-    table.add(
-        "others:",
-        member.others().entrySet().stream()
-            .map(other -> other.getKey() + " at " + other.getValue())
-            .collect(Collectors.joining(", ")));
-    table.add("log:", "term " + member.term() + ", index " + member.index());
-    table.add("state:", "revision " + state.revision() + ", " + state.keys() + " keys");
-    table.print(out);
+  private static String code(LastGoodState found, Path data) {
+    Salvage state = found.state();
+    List<String> facts = new ArrayList<>();
+    facts.add(
+        state
+            .replica()
+            .map(member -> member.cluster() + "\n" + member.id())
+            .orElseGet(() -> HexFormat.of().formatHex(state.digest().unsafeArray())));
+    // The code must not depend on how the data directory is spelled.
+    String directory = OfflineStore.directory(data).toString();
+    found.losses().forEach(loss -> facts.add(loss.replace(directory, "")));
+    byte[] hash = Sha256.of(String.join("\n", facts).getBytes(StandardCharsets.UTF_8));
+    return state.replica().map(Salvage.Replica::name).orElse(Long.toString(state.revision()))
+        + "-"
+        + HexFormat.of().formatHex(hash, 0, CODE_BYTES);
   }
 
-  private static void recover(StoppedStore store, Arguments arguments, long bump, PrintStream out)
-      throws SpiException {
-    StoppedStore.Replaced replaced =
-        store.replace(
-            store.store(),
-            bump,
-            state -> {
-              Salvage.Replica member = member(store.data(), state);
-              requireCode(member, arguments.get(CONFIRM));
-              requireOthersStopped(member, arguments.list(ASSUME_STOPPED));
-            });
-    Salvage state = replaced.state();
-    Salvage.Replica member = member(store.data(), state);
-    describe(state, member, out);
-    out.print(
-        """
-
-        RECOVERED: %s is the only member of a new cluster. Writes after revision %s are lost.
-        The revision is now %s, so that all clients list again.
-        1. Start this server as before, at the same address.
-        2. Empty the data directories of the others (%s), and let them join with new tokens.
-        3. When everything works, delete the old store: %s
-        """
-            .formatted(
-                member.name(),
-                state.revision(),
-                state.revision() + bump,
-                String.join(", ", member.others().keySet()),
-                replaced.previous()));
-  }
-
-  private static Salvage.Replica member(Path data, Salvage state) throws SpiException {
-    return state.replica().orElseThrow(() -> alone(data));
-  }
-
-  private static SpiException alone(Path data) {
-    return SpiException.misconfigured(
-        data + ": its store has no other members, so it has lost no quorum; start the server");
-  }
-
-  private static String code(Salvage.Replica member) {
-    byte[] identity = (member.cluster() + "\n" + member.id()).getBytes(StandardCharsets.UTF_8);
-    return member.name() + "-" + HexFormat.of().formatHex(Sha256.of(identity), 0, CODE_BYTES);
-  }
-
-  private static void requireCode(Salvage.Replica member, String given) throws SpiException {
-    if (!given.equals(code(member))) {
+  private static void requireCode(String code, String given) throws SpiException {
+    if (!given.equals(code)) {
       throw SpiException.misconfigured(
           CONFIRM
               + ": \""
               + given
-              + "\" is not the confirmation code for this member and cluster; run the command"
+              + "\" is not the confirmation code for this member and its data; run the command"
               + " without "
               + CONFIRM
               + " to get the code");
@@ -163,9 +126,10 @@ public final class RecoverCommand {
   }
 
   /// A member that runs may have a quorum, or newer data, and the new cluster would stop it.
-  private static void requireOthersStopped(Salvage.Replica member, List<String> assumedStopped)
+  private static void requireOthersStopped(Salvage state, List<String> assumedStopped)
       throws StartException {
-    for (Map.Entry<String, String> other : member.others().entrySet()) {
+    Map<String, String> others = state.replica().map(Salvage.Replica::others).orElse(Map.of());
+    for (Map.Entry<String, String> other : others.entrySet()) {
       if (!assumedStopped.contains(other.getKey()) && acceptsConnections(other.getValue())) {
         throw new StartException(
             ErrorKind.UNAVAILABLE,

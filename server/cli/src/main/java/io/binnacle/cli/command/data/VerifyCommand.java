@@ -79,7 +79,7 @@ public final class VerifyCommand {
     }
     List<String> damages;
     ExtensionChoice choice;
-    try (DataDirectory directory = DataDirectory.open(path, "verify")) {
+    try (DataDirectory directory = lock(path)) {
       String storeName = DataDirectory.storeIn(path, configuration.text(Setting.STORE));
       choice = EnabledExtensions.storage(configuration, storeName);
       directory.requireStore(choice.name(), configuration.sourceOf(Setting.STORE));
@@ -99,6 +99,23 @@ public final class VerifyCommand {
           ErrorKind.CORRUPT, path + ": damaged: " + String.join("; ", damages));
     }
     return "store " + choice.name();
+  }
+
+  private static DataDirectory lock(Path path) throws StartException {
+    try {
+      return DataDirectory.open(path, "verify");
+    } catch (StartException e) {
+      if (e.kind() != ErrorKind.UNAVAILABLE || !DataDirectory.isLocked(path)) {
+        throw e;
+      }
+      throw new StartException(
+          e.kind(),
+          e.getMessage()
+              + "; to check a running server, run \"binnacle scrub --data-dir "
+              + path
+              + "\"",
+          e);
+    }
   }
 
   /// Restores the backup into a temporary store, since only that shows that it is usable.

@@ -3,18 +3,28 @@ package io.binnacle.cli.command.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cluster.join.StoredJoinTokens;
 import io.binnacle.process.ExitStatus;
+import io.binnacle.spi.storage.LastGoodState;
+import io.binnacle.spi.storage.Salvage;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.testing.RaftLogDamage;
 import io.binnacle.testing.ReservedPorts;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What `recover` says and refuses, with two store-only nodes within this JVM.
+/// What `recover` says and refuses, with store-only nodes within this JVM.
 @Timeout(120)
 class RecoverCommandTest {
   @TempDir private Path folder;
@@ -34,6 +44,16 @@ class RecoverCommandTest {
     assertThat(run.status()).isEqualTo(status);
   }
 
+  private static String confirmation(String report) {
+    return "--confirm=" + report.substring(report.lastIndexOf(' ')).strip();
+  }
+
+  /// Returns the key that was written.
+  private String write(String name) {
+    String token = CommandRun.of(folder, "member", "token", dataDir(name)).out();
+    return StoredJoinTokens.PREFIX + token.substring(0, token.indexOf('.'));
+  }
+
   @Test
   void itIsDoneOnceOnTheMemberThatWasLookedAt() throws Exception {
     int portOfA = ReservedPorts.next();
@@ -48,7 +68,7 @@ class RecoverCommandTest {
         .containsPattern("others: +a at 127.0.0.1:" + portOfA)
         .containsPattern("log: +term \\d+, index \\d+")
         .contains("Nothing was changed", "LOST", "the highest term");
-    String confirm = "--confirm=" + report.substring(report.lastIndexOf(' ')).strip();
+    String confirm = confirmation(report);
 
     assertRefused(
         CommandRun.of(folder, "migrate", dataDir("b"), "--to=h2"),
@@ -73,5 +93,63 @@ class RecoverCommandTest {
 
     assertThat(folder.resolve("b/entrance.json")).doesNotExist();
     assertRefused(recover("b", confirm), ExitStatus.USAGE, "has no other members");
+  }
+
+  @Test
+  void aSingleServerLosesOnlyWhatWasConfirmed() throws Exception {
+    Path data = folder.resolve("a");
+    int port = ReservedPorts.next();
+    List<String> keys;
+    try (StoreOnlyMember _ = StoreOnlyMember.start(folder, "a", port, "--init")) {
+      keys = List.of(write("a"), write("a"), write("a"), write("a"));
+    }
+    Path log = RaftLogDamage.changeBit(data, keys.get(1));
+
+    String first = recover("a").out();
+    assertThat(first).contains(log.toString(), keys.get(2), "LOST").doesNotContain(keys.get(0));
+    assertRefused(
+        CommandRun.of(folder, "migrate", dataDir("a"), "--to=h2"),
+        ExitStatus.FAILURE,
+        log.toString());
+
+    RaftLogDamage.changeBit(data, keys.get(2));
+    assertRefused(recover("a", confirmation(first)), ExitStatus.USAGE, "is not the confirmation");
+    byte[] damaged = Files.readAllBytes(log);
+    String confirm = confirmation(recover("a/../a").out());
+    CommandRun done = recover("a", confirm);
+
+    assertThat(done.out()).as(done.err()).contains("RECOVERED");
+    assertThat(data.resolve("previous-1").resolve(data.relativize(log))).hasBinaryContent(damaged);
+    assertRefused(recover("a", confirm), ExitStatus.USAGE, "needs no recovery");
+    try (StoreOnlyMember _ = StoreOnlyMember.start(folder, "a", port)) {
+      assertThat(CommandRun.of(folder, "scrub", dataDir("a")).out()).contains("intact");
+    }
+  }
+
+  @Test
+  void damageThatLosesNoWriteIsNoObstacle() throws Exception {
+    try (StoreOnlyMember _ = StoreOnlyMember.start(folder, "a", ReservedPorts.next(), "--init")) {
+      write("a");
+    }
+    Files.writeString(folder.resolve("a/store/member"), "damaged");
+
+    String report = recover("a").out();
+    assertThat(report).contains("all writes are readable");
+    assertThat(recover("a", confirmation(report)).out()).contains("RECOVERED");
+    CommandRun migrated = CommandRun.of(folder, "migrate", dataDir("a/previous-1"), "--to=h2");
+    assertThat(migrated.status()).as(migrated.err()).isZero();
+  }
+
+  @Test
+  void aLostKeyCannotControlTheTerminal() {
+    Salvage state = new Salvage(2, 1, Bytes.utf8("digest"), Optional.empty());
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    new RecoveryText(
+            new LastGoodState(state, List.of("/a\033[2J\nb")),
+            new PrintStream(printed, true, StandardCharsets.UTF_8))
+        .printPlan("command");
+
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("/a\\u001b[2J\\u000ab");
   }
 }

@@ -60,6 +60,8 @@ class VerifyCommandTest {
                 plugins)) {
       directory.recordStore("raft-mapdb", "--store");
       store.loadStatus();
+      assertThat(CommandRun.of(folder, "verify", data.toString()).err())
+          .contains("in use by process", "binnacle scrub --data-dir " + data);
     }
 
     CommandRun told = CommandRun.of(folder, "verify", data.toString());

@@ -1,0 +1,82 @@
+package io.binnacle.cli.command.cluster;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.cli.client.ClientException;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.TerminalText;
+import io.binnacle.cluster.maintenance.ScrubHandler;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Has a running server check all files of its store, and prints the damaged ones.
+public final class ScrubCommand {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final int NOT_FOUND = 404;
+
+  private ScrubCommand() {}
+
+  public static int run(Configuration configuration, CommandEnvironment environment)
+      throws SpiException {
+    List<ObjectValue> problems;
+    try (ApiClient client = TargetServer.client(configuration, environment)) {
+      ObjectValue scrub = start(client);
+      while (!scrub.flag("finished")) {
+        scrub = poll(client, scrub.text("id").orElse(""));
+      }
+      problems = scrub.objects("problems");
+    }
+    if (problems.isEmpty()) {
+      environment.out().println("all files of this server's store are intact");
+      return ExitStatus.CLEAN;
+    }
+    descriptionsByFile(problems)
+        .forEach(
+            (file, text) -> environment.out().println(TerminalText.escaped(file + ": " + text)));
+    return ExitStatus.FAILURE;
+  }
+
+  private static ObjectValue start(ApiClient client) throws ClientException {
+    ApiResponse response = client.post(ScrubHandler.PATH, ObjectValue.empty());
+    if (response.status() == NOT_FOUND) {
+      throw new ClientException(
+          "the server's release cannot scrub; upgrade it, or stop it and run \"binnacle verify\"");
+    }
+    return response.object();
+  }
+
+  private static ObjectValue poll(ApiClient client, String id) throws ClientException {
+    ApiResponse response;
+    try {
+      Thread.sleep(POLL_INTERVAL);
+      response = client.get(ScrubHandler.PATH + "/" + id);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClientException("interrupted", e);
+    } catch (ClientException e) {
+      throw new ClientException(
+          "the server may have stopped because the scrub found damage, so read its log: "
+              + e.getMessage(),
+          e);
+    }
+    return response.object();
+  }
+
+  private static Map<String, String> descriptionsByFile(List<ObjectValue> problems) {
+    Map<String, String> byFile = new TreeMap<>();
+    for (ObjectValue problem : problems) {
+      byFile.merge(
+          problem.text("file").orElse(""),
+          problem.text("description").orElse(""),
+          (first, second) -> first + "; " + second);
+    }
+    return byFile;
+  }
+}
