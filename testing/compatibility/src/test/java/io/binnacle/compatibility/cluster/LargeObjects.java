@@ -35,7 +35,7 @@ final class LargeObjects {
   private static final int FIRST_SNAPSHOT_STEP = 5;
 
   /// Part of the message with which a server exits if it cannot read a value.
-  private static final String UNREADABLE_VALUE = "restart the server, which checks its files";
+  private static final String UNREADABLE_VALUE = "restart the server, which repairs the damage";
 
   private record Write(long revision, int number) {}
 

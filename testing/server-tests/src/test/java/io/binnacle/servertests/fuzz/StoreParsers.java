@@ -38,7 +38,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -199,6 +198,7 @@ final class StoreParsers {
   /// Entries whose length fits get their checksum. The rest of the input is the end of the file.
   private static Object log(byte[] input) throws Throwable {
     ByteBuffer file = ByteBuffer.allocate(8 + 3 * input.length).put("RaftLog1".getBytes(UTF_8));
+    int headerBytes = file.position();
     int at = 0;
     for (; at < input.length && input[at] > 0 && at + input[at] < input.length; ) {
       int length = 1 + input[at];
@@ -206,8 +206,7 @@ final class StoreParsers {
       at += length;
     }
     file.put(input, at, input.length - at).flip();
-    Object log = call(PEER + "log.LogFile.new", Path.of("log_inprogress_1"), 1L, Optional.empty());
-    return call(PEER + "log.LogFile.examine", log, file);
+    return call(PEER + "log.LogFile.examine", file, headerBytes, 1L);
   }
 
   static int crc(byte[] bytes, int from, int length) {
