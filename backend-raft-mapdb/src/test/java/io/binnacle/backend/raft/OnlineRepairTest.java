@@ -54,6 +54,8 @@ class OnlineRepairTest {
   @CsvSource({"true, false", "true, true", "false, true"})
   void noWriteIsAcknowledgedIntoADeletedOrReplacedLog(boolean isDeleted, boolean isWritten)
       throws Exception {
+    // A new term begins a file that has room for the next write.
+    members.restart("a");
     Path open = StoreFile.OPEN_LOG.in(store);
     if (isDeleted) {
       Files.delete(open);
