@@ -6,7 +6,7 @@ ancient=(binnacle-2001010{1,2,3,4}T000000.000Z.backup)
 future=binnacle-29990101T000000.000Z.backup
 for name in "${ancient[@]}" "$future" README; do echo other > "$stored/$name"; done
 quietly until-ready 'Starting s3 server' rclone serve s3 s3 --addr 127.0.0.1:9000 --auth-key ACCESS_KEY,SECRET_KEY
-configure() { save 'type = s3' etc/binnacle/rclone.conf https://s3.example.com=http://127.0.0.1:9000 "$@"; }
+endpoint=https://s3.example.com=http://127.0.0.1:9000
 holds() { quietly diff <(printf '%s\n' "$@" | sort) <(ls "$stored"); }
 
 page operations/backup-and-restore
@@ -18,7 +18,7 @@ save 'deletefile' "$hook" 28=3
 chmod +x "$hook"
 
 # A failed upload deletes nothing, although deletions would work and there are too many backups.
-configure
+save 'type = s3' etc/binnacle/rclone.conf "$endpoint"
 next=binnacle-20020101T000000.000Z.backup
 refuses 'not found' "$hook" "$WORK/$next"
 holds "${ancient[@]}" "$future" README
@@ -29,13 +29,13 @@ quietly "$hook" "$WORK/$next"
 quietly "$hook" "$WORK/$next"
 holds "${ancient[@]:2}" "$next" "$future" README
 
-configure SECRET_KEY=revoked
+save 'type = s3' etc/binnacle/rclone.conf "$endpoint" SECRET_KEY=revoked
 run 'binnacle server' 'DATA=DATA --init --bind-address 127.0.0.1 --backup-interval 2s'
 quietly kubectl create secret generic kept --from-literal=word=before
 eventually prints 'binnacle_backup_hook_failed 1' kubectl get --raw /metrics
 prints 'the backup hook failed' binnacle status --data-dir DATA
 holds "${ancient[@]:2}" "$next" "$future" README
-configure
+save 'type = s3' etc/binnacle/rclone.conf "$endpoint"
 eventually test ! -e "$stored/$next"
 eventually prints 'binnacle_backup_hook_failed 0' kubectl get --raw /metrics
 

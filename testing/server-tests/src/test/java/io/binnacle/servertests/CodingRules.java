@@ -174,6 +174,8 @@ final class CodingRules {
                               .or(simpleName("Http1DisconnectMonitor"))
                               .or(simpleName("JarResource"))
                               .or(simpleName("SeparateThread"))
+                              // Closing the store ends a scrub.
+                              .or(simpleName("ScrubHandler"))
                               .or(simpleName("DeletedRangeSweep"))
                               .or(simpleName("WatchService"))
                               .or(simpleName("MemberList"))

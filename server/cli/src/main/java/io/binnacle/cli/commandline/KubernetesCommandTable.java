@@ -43,10 +43,9 @@ final class KubernetesCommandTable {
                     CommandSettings.CLIENT,
                     VersionChangeCommands::upgrade,
                     VersionChangeCommands.PARAMETERS)
-                .withExample("Check an upgrade", "binnacle kubernetes upgrade 1.37 --dry-run")
                 .withExample(
-                    "Upgrade in a pipeline",
-                    "binnacle kubernetes upgrade 1.37 --yes --fail-on-warnings")
+                    "Check an upgrade",
+                    "binnacle kubernetes upgrade 1.37 --dry-run --fail-on-warnings")
                 .withExample(
                     "Upgrade a named cluster", "binnacle kubernetes upgrade 1.37 --context demo"),
             command(
