@@ -36,8 +36,7 @@ final class RatisSettings {
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     RaftConfigKeys.Rpc.setType(properties, new RatisTransportType());
     configureElections(properties, isAlone, electionTimeout);
-    // How long a new member may be silent, for example while its connection is opened again.
-    RaftServerConfigKeys.setStagingTimeout(properties, seconds(30));
+
     configureLog(properties, limits);
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     // The state machine itself decides when to take a snapshot and what may be purged, so Ratis
@@ -52,16 +51,29 @@ final class RatisSettings {
 
   private static void configureElections(
       RaftProperties properties, boolean isAlone, Duration electionTimeout) {
-    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(electionTimeout.toMillis()));
-    RaftServerConfigKeys.Rpc.setTimeoutMax(
-        properties, millis(electionTimeout.plus(ELECTION_SPREAD).toMillis()));
-    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(isAlone ? 20 : 300));
-    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(isAlone ? 40 : 900));
+    TimeDuration timeoutMin = millis(electionTimeout.toMillis());
+    TimeDuration timeoutMax = timeoutMin.add(scaled(ELECTION_SPREAD, electionTimeout));
+    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, timeoutMin);
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, timeoutMax);
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
+        properties, millis(isAlone ? 20 : electionTimeout.toMillis() / 3));
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
+        properties, isAlone ? millis(40) : timeoutMin);
+    // How long a new member may be silent, for example while its connection is opened again.
+    RaftServerConfigKeys.setStagingTimeout(
+        properties, TimeDuration.max(seconds(30), timeoutMax.multiply(3)));
     RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(3));
     // How long a leader that has lost its followers waits before it steps down. This must be short:
     // when they come back, perhaps only this member has the newest entries and can be elected. But
     // a leader also steps down when its machine pauses for longer than this.
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, seconds(2));
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+        properties, scaled(Duration.ofSeconds(2), electionTimeout));
+  }
+
+  /// Scales a duration that suits the default election timeout to another one.
+  private static TimeDuration scaled(Duration atDefault, Duration electionTimeout) {
+    return millis(
+        atDefault.toMillis() * electionTimeout.toMillis() / RaftMember.ELECTION_TIMEOUT.toMillis());
   }
 
   private static void configureLog(RaftProperties properties, LogLimits limits) {
