@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer.replication;
 import io.binnacle.backend.raft.channel.CallHandler.Answer;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -12,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
@@ -28,6 +30,14 @@ public record RaftCallHandler(
 
   public void vote(byte[] body, Answer answer) throws IOException {
     RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(body);
+    RaftGroupId group = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+    Optional<RequestVoteReplyProto> ownReply =
+        new SecondVoter(server.getDivision(group)).vote(request);
+    if (ownReply.isPresent()) {
+      logDirectory.forceTerm(ownReply.get().getTerm());
+      send(ownReply.get(), answer);
+      return;
+    }
     RequestVoteReplyProto reply = server.requestVote(request);
     boolean voteGranted = reply.getServerReply().getSuccess() && !request.getPreVote();
     String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
