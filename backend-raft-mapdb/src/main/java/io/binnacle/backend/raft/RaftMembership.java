@@ -34,6 +34,11 @@ final class RaftMembership implements Membership {
     return backend.member().members();
   }
 
+  @Override
+  public List<Member> joining() throws StorageException {
+    return backend.member().joining();
+  }
+
   /// Always fails: members of this store add themselves, since each one generates its own id.
   @Override
   public void addLearner(String id, String address) throws StorageException {

@@ -22,7 +22,17 @@ public interface Membership {
   /// needs it to join.
   String cluster();
 
+  /// Returns the voters and the learners.
   List<Member> members() throws StorageException;
+
+  /// Returns the servers whose join, promotion or removal is in progress or was interrupted, with
+  /// the role `LEARNER`. They are not among the [#members], but [#promote] and [#remove] accept
+  /// them.
+  ///
+  /// @since 1.5
+  default List<Member> joining() throws StorageException {
+    return List.of();
+  }
 
   /// Adds a member that receives all data but does not vote.
   void addLearner(String id, String address) throws StorageException;

@@ -467,6 +467,10 @@ public final class RaftMember {
     return membership.members();
   }
 
+  public List<Member> joining() {
+    return membership.joining();
+  }
+
   public MemberReleases releases() {
     return releases;
   }

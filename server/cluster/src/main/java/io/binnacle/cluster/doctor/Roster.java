@@ -11,17 +11,24 @@ import java.util.TreeSet;
 ///
 /// @param members those of a replicated store; none for other stores
 /// @param all the names of the members, or of the running servers of a shared store, and `self`
-record Roster(String self, List<Member> members, Set<String> all) {
+/// @param joining the servers with an unfinished membership change, which are not members
+record Roster(String self, List<Member> members, Set<String> all, List<Member> joining) {
+  Roster(String self, List<Member> members, Set<String> all) {
+    this(self, members, all, List.of());
+  }
+
   static Roster of(StorageBackend storage, String self) throws StorageException {
     Set<String> all = new TreeSet<>(Set.of(self));
     List<Member> members = List.of();
+    List<Member> joining = List.of();
     if (storage.membership().isPresent()) {
       members = storage.membership().get().members();
       members.forEach(member -> all.add(member.id()));
+      joining = storage.membership().get().joining();
     } else {
       storage.leadership().ifPresent(leadership -> all.addAll(leadership.servers()));
     }
-    return new Roster(self, members, all);
+    return new Roster(self, members, all, joining);
   }
 
   static Roster alone(String self) {

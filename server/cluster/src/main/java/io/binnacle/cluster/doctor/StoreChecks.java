@@ -54,6 +54,7 @@ final class StoreChecks {
         findings.add(Check.LAG.warning(message, LAG_REMEDY).onServer(member.id()));
       }
     }
+    roster.joining().forEach(member -> findings.add(joining(member)));
     if (voters.size() == 2) {
       findings.add(
           Check.QUORUM.info(
@@ -82,6 +83,21 @@ final class StoreChecks {
         reachable >= needed
             ? "wait for the election; if it does not end, read the logs of the members"
             : QUORUM_REMEDY);
+  }
+
+  private static Finding joining(Member member) {
+    String message = "the join, promotion or removal of %s is unfinished".formatted(member.id());
+    String remove = "run \"binnacle member remove %s\"".formatted(member.id());
+    Finding finding =
+        member.reachable()
+            ? Check.MEMBER.warning(
+                message,
+                "wait while it catches up; otherwise run \"binnacle member promote %s\", or %s"
+                    .formatted(member.id(), remove))
+            : Check.MEMBER.warning(
+                message + ", and it is unreachable at " + member.address(),
+                "start it, join a new server under its name, or " + remove);
+    return finding.onServer(member.id());
   }
 
   private static Finding unreachable(Member member) {

@@ -24,15 +24,9 @@ final class MemberList {
     CompletableFuture<Map<String, Optional<Release>>> releases =
         CompletableFuture.supplyAsync(membership::releases, Thread::startVirtualThread);
     List<Value> members = new ArrayList<>();
-    for (Member member : membership.members()) {
-      ObjectValue.Builder item =
-          ObjectValue.builder()
-              .put("name", member.id())
-              .put("role", member.role().name().toLowerCase(Locale.ROOT))
-              .put("address", member.address())
-              .put("appliedIndex", member.appliedIndex())
-              .put("lag", member.lag())
-              .put("reachable", member.reachable());
+    List<Member> current = membership.members();
+    for (Member member : current) {
+      ObjectValue.Builder item = item(member, member.role().name().toLowerCase(Locale.ROOT));
       Optional<Release> release = releases.join().getOrDefault(member.id(), Optional.empty());
       if (release.isPresent()) {
         item.put("version", release.get().version())
@@ -40,10 +34,28 @@ final class MemberList {
       }
       members.add(item.build());
     }
+    ObjectValue list =
+        ObjectValue.builder()
+            .put("cluster", membership.cluster())
+            .put("self", membership.self())
+            .put("members", new ListValue(members))
+            .build();
+    // Apart from the members, since clients take those for the servers that they can use.
+    List<Value> joining =
+        membership.joining().stream()
+            .filter(server -> current.stream().noneMatch(member -> member.id().equals(server.id())))
+            .<Value>map(server -> item(server, "joining").build())
+            .toList();
+    return joining.isEmpty() ? list : list.with("joining", new ListValue(joining));
+  }
+
+  private static ObjectValue.Builder item(Member member, String role) {
     return ObjectValue.builder()
-        .put("cluster", membership.cluster())
-        .put("self", membership.self())
-        .put("members", new ListValue(members))
-        .build();
+        .put("name", member.id())
+        .put("role", role)
+        .put("address", member.address())
+        .put("appliedIndex", member.appliedIndex())
+        .put("lag", member.lag())
+        .put("reachable", member.reachable());
   }
 }

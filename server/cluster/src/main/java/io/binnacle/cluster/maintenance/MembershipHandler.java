@@ -9,6 +9,7 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import java.util.stream.Stream;
 
 /// Handles `/binnacle/members`, which lists the members, and the paths below it, which promote a
 /// member, transfer leadership to it or remove it. Thread-safe.
@@ -52,7 +53,8 @@ public final class MembershipHandler {
   /// The membership; fails with 404 when it has no member of this name.
   private Membership membershipWith(String name) throws StorageException {
     Membership membership = membership();
-    if (membership.members().stream().noneMatch(member -> member.id().equals(name))) {
+    if (Stream.concat(membership.joining().stream(), membership.members().stream())
+        .noneMatch(member -> member.id().equals(name))) {
       throw notFound("there is no member \"" + name + "\"");
     }
     return membership;

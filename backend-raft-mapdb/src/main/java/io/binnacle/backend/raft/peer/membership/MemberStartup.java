@@ -126,7 +126,7 @@ public final class MemberStartup {
   /// learner the address file shows it.
   private boolean isMember() {
     return status.isVoter(identity.member())
-        || (identity.origin() == MemberIdentity.Origin.LEARNER
+        || (status.learners().contains(identity.member())
             && addresses.find(identity.member()).isPresent());
   }
 

@@ -132,6 +132,12 @@ public final class MembershipClient {
         return;
       } catch (IOException e) {
         failure = e;
+      } catch (StorageException e) {
+        if (e.reason() != StorageException.Code.NO_LEADER) {
+          throw e;
+        }
+        // The next member may know a leader.
+        failure = new IOException(e.getMessage(), e);
       }
     }
     throw failure;
@@ -175,7 +181,9 @@ public final class MembershipClient {
   /// Makes a change if this member is the leader, otherwise sends it to the leader. Tries again
   /// while there is no leader.
   public void change(MemberChange change) throws StorageException, IOException {
-    Deadline deadline = Deadline.after(Duration.ofMillis(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS));
+    Deadline deadline =
+        Deadline.after(
+            status.maxElectionTimeout().plusMillis(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS));
     while (true) {
       try {
         if (status.isLeader()) {
@@ -221,6 +229,11 @@ public final class MembershipClient {
       }
     }
     return coordinator.list();
+  }
+
+  /// Returns the members that are registered, but neither voters nor learners.
+  public List<Member> joining() {
+    return coordinator.joining();
   }
 
   /// Returns the addresses to which a request to join can be sent: all except this member's own.

@@ -14,7 +14,9 @@ import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +28,28 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Lists the members and, on the leader, changes them. Thread-safe.
+///
+/// A member enters the registry before the Raft configuration, and leaves it afterward. So each
+/// interrupted change leaves at most a *joining* member, which is only in the registry. Every
+/// change can continue from there.
 public final class MembershipCoordinator {
   /// The maximum number of log entries by which a learner may lag when it is promoted. It receives
-  /// them during the promotion.
+  /// them before it becomes a voter.
   private static final long MAX_PROMOTION_LAG = 1000;
 
   private static final long ANSWER_MILLIS = 1000;
+
+  /// How long a member may take to answer when a change depends on whether it runs.
+  private static final long PROBE_MILLIS = 5000;
+
+  /// Long enough for Ratis to give up on a new member that has stopped.
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(45);
+
+  private static final long LOCK_POLL_MILLIS = 100;
 
   private static final Executor VIRTUAL_THREADS =
       task -> Thread.ofVirtual().name("raft-progress").start(task);
@@ -67,21 +82,28 @@ public final class MembershipCoordinator {
   /// Lists the members as this member knows them, and asks the others how far they have applied the
   /// log.
   public List<Member> list() {
-    Map<String, RegisteredMember> entries = registry.get().members();
+    return describe(status::isConfigured);
+  }
+
+  /// Lists the joining members. Without a leader there are none, since the registry may then be
+  /// much older than the configuration.
+  List<Member> joining() {
+    return status.leader().isEmpty() ? List.of() : describe(id -> !status.isConfigured(id));
+  }
+
+  private List<Member> describe(Predicate<String> isListed) {
+    Map<String, RegisteredMember> entries = new TreeMap<>(registry.get().members());
+    entries.keySet().removeIf(isListed.negate());
     List<String> voters = status.voters();
-    List<String> learners = status.learners();
     Optional<String> leader = status.leader();
     long newest = Math.max(applied.get(), status.commitIndex());
     List<Member> members = new ArrayList<>();
-    Map<String, Long> indexes = otherAppliedIndexes();
+    Map<String, Long> indexes = otherAppliedIndexes(entries.keySet());
     indexes.put(status.self(), applied.get());
     for (Map.Entry<String, RegisteredMember> entry : entries.entrySet()) {
       String id = entry.getKey();
-      if (!voters.contains(id) && !learners.contains(id)) {
-        continue;
-      }
       Member.Role role =
-          learners.contains(id)
+          !voters.contains(id)
               ? Member.Role.LEARNER
               : leader.equals(Optional.of(id)) ? Member.Role.LEADER : Member.Role.FOLLOWER;
       long index = indexes.getOrDefault(id, 0L);
@@ -97,13 +119,16 @@ public final class MembershipCoordinator {
     return members;
   }
 
-  /// Asks the other members for the index of their last applied log entry.
-  private Map<String, Long> otherAppliedIndexes() {
+  /// Asks members, apart from this one, for the index of their last applied log entry.
+  private Map<String, Long> otherAppliedIndexes(Collection<String> members) {
     Map<String, CompletableFuture<Optional<Long>>> pending = new TreeMap<>();
-    for (String member : status.others()) {
+    for (String member : members) {
+      if (member.equals(status.self())) {
+        continue;
+      }
       pending.put(
           member,
-          CompletableFuture.supplyAsync(() -> appliedIndex(member), VIRTUAL_THREADS)
+          CompletableFuture.supplyAsync(() -> appliedIndex(member, ANSWER_MILLIS), VIRTUAL_THREADS)
               // The timeout in appliedIndex does not cover the time to connect.
               .completeOnTimeout(Optional.empty(), ANSWER_MILLIS, TimeUnit.MILLISECONDS));
     }
@@ -113,12 +138,12 @@ public final class MembershipCoordinator {
     return indexes;
   }
 
-  private Optional<Long> appliedIndex(String member) {
+  private Optional<Long> appliedIndex(String member, long timeoutMillis) {
     try {
       byte[] answer =
           connections
               .call(member, ConnectionType.REQUESTS, CallKind.PROGRESS.code(), new byte[0])
-              .get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+              .get(timeoutMillis, TimeUnit.MILLISECONDS);
       return Optional.of(ByteBuffer.wrap(answer).getLong());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -133,12 +158,12 @@ public final class MembershipCoordinator {
   /// @throws StorageException `NO_LEADER` when this member is not the leader, or has lost the
   ///   leadership
   void apply(MemberChange change) throws StorageException, IOException {
-    if (!status.isLeader()) {
-      throw new StorageException(
-          StorageException.Code.NO_LEADER, "only the leader can change the members");
-    }
-    changeLock.lock();
+    lockFor(change);
     try {
+      if (!status.isLeader()) {
+        throw new StorageException(
+            StorageException.Code.NO_LEADER, "only the leader can change the members");
+      }
       switch (change) {
         case MemberChange.Add add -> add(add);
         case MemberChange.Promote promote -> promote(id(promote.name()));
@@ -150,39 +175,83 @@ public final class MembershipCoordinator {
     }
   }
 
+  /// Waits for the change that is in progress. A removal cancels the join or promotion of its
+  /// member.
+  private void lockFor(MemberChange change) throws StorageException, IOException {
+    Deadline deadline = Deadline.after(LOCK_TIMEOUT);
+    try {
+      while (!changeLock.tryLock(LOCK_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (change instanceof MemberChange.Remove remove) {
+          reconfiguration.cancelStaging(id(remove.name()));
+        }
+        if (deadline.passed()) {
+          throw new StorageException(
+              StorageException.Code.TIMEOUT,
+              "another membership change is in progress; wait for it, or remove the joining member");
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StorageException(
+          StorageException.Code.TIMEOUT, "the wait for another change was interrupted", e);
+    }
+  }
+
   private void add(MemberChange.Add add) throws StorageException, IOException {
+    if (registry.get().removed().contains(add.id())) {
+      throw refusal("the member " + add.id() + " was removed from the cluster");
+    }
     if (add.replaces().isPresent()) {
       removeReplaced(add.replaces().get());
     }
+    freeName(add);
+    RegisteredMember member = new RegisteredMember(add.name(), add.address());
+    if (!member.equals(registry.get().members().get(add.id()))) {
+      batcher
+          .propose(
+              operationId -> new Operation.PutMember(operationId, add.id(), member),
+              Deadline.usual())
+          .orThrow();
+    }
+    if (status.isConfigured(add.id())) {
+      return;
+    }
+    if (!isRunning(add.id())) {
+      throw new StorageException(
+          StorageException.Code.TIMEOUT,
+          "the leader cannot reach " + add.name() + " at " + add.address());
+    }
+    if (add.learner()) {
+      reconfiguration.addLearner(add.id());
+    } else {
+      reconfiguration.addVoter(add.id());
+    }
+  }
+
+  /// Removes a member of the same name that never finished joining.
+  private void freeName(MemberChange.Add add) throws StorageException, IOException {
     for (Map.Entry<String, RegisteredMember> entry : registry.get().members().entrySet()) {
       if (entry.getValue().name().equals(add.name()) && !entry.getKey().equals(add.id())) {
-        throw refusal(
-            "a member named "
-                + add.name()
-                + " already exists; remove it first, or give the new member another name");
+        if (status.isConfigured(entry.getKey())) {
+          throw refusal(
+              "a member named "
+                  + add.name()
+                  + " already exists; remove it first, or give the new member another name");
+        }
+        removeReplaced(entry.getKey());
       }
     }
-    batcher
-        .propose(
-            operationId ->
-                new Operation.PutMember(
-                    operationId, add.id(), new RegisteredMember(add.name(), add.address())),
-            Deadline.usual())
-        .orThrow();
-    if (!status.isVoter(add.id()) && !status.learners().contains(add.id())) {
-      if (add.learner()) {
-        reconfiguration.addLearner(add.id());
-      } else {
-        reconfiguration.addVoter(add.id());
-      }
-    }
+  }
+
+  private boolean isRunning(String id) {
+    return id.equals(status.self()) || appliedIndex(id, PROBE_MILLIS).isPresent();
   }
 
   private void removeReplaced(String id) throws StorageException, IOException {
     if (registry.get().removed().contains(id)) {
       return;
     }
-    if (id.equals(status.self()) || appliedIndex(id).isPresent()) {
+    if (isRunning(id)) {
       throw refusal(name(id) + " is still running, so it cannot be replaced; stop it first");
     }
     remove(id);
@@ -192,11 +261,15 @@ public final class MembershipCoordinator {
     if (status.isVoter(id)) {
       return;
     }
-    long lag = status.commitIndex() - appliedIndex(id).orElse(0L);
-    if (lag > MAX_PROMOTION_LAG) {
+    long lag =
+        status.commitIndex()
+            - appliedIndex(id, PROBE_MILLIS)
+                .orElseThrow(() -> refusal(name(id) + " is unreachable; start it, or remove it"));
+    // A joining member receives no entries until it is promoted.
+    if (lag > MAX_PROMOTION_LAG && status.isConfigured(id)) {
       throw refusal(name(id) + " has not caught up: it lags by " + lag + " log entries");
     }
-    reconfiguration.promote(id);
+    reconfiguration.addVoter(id);
   }
 
   private void remove(String id) throws StorageException, IOException {
@@ -217,7 +290,7 @@ public final class MembershipCoordinator {
   }
 
   private String mostAdvancedOther() throws StorageException {
-    Map<String, Long> indexes = otherAppliedIndexes();
+    Map<String, Long> indexes = otherAppliedIndexes(status.voters());
     return status.voters().stream()
         .filter(id -> !id.equals(status.self()))
         .filter(indexes::containsKey)

@@ -6,12 +6,14 @@ import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -21,12 +23,21 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Changes the configuration of the Raft group while this member leads, and waits until the change
-/// is committed. Used for one change at a time.
+/// is committed. Used for one change at a time; [#cancelStaging] may be called by any thread.
+///
+/// Ratis *stages* a new member: it sends it the log, and changes the configuration only when the
+/// member has caught up. Meanwhile, it accepts no other change.
 public final class RaftReconfiguration {
+  private static final Logger LOG = LoggerFactory.getLogger(RaftReconfiguration.class);
+
   /// The maximum time without progress. While a new member receives a large snapshot, it makes
   /// progress.
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
@@ -41,6 +52,9 @@ public final class RaftReconfiguration {
   private final SnapshotTransferState transfers;
   private final ClientId client = ClientId.randomId();
 
+  /// The member that is being staged; empty once that is canceled.
+  private final AtomicReference<Optional<String>> staged = new AtomicReference<>(Optional.empty());
+
   /// @param transfers tells whether a new member makes progress
   public RaftReconfiguration(
       RaftServer server,
@@ -54,34 +68,106 @@ public final class RaftReconfiguration {
   }
 
   void addLearner(String id) throws StorageException, IOException {
-    List<String> learners = new ArrayList<>(status.learners());
-    learners.add(id);
-    configure(id, status.voters(), learners);
+    renewConfiguration();
+    stage(id, status.voters(), with(status.learners(), id));
   }
 
-  /// Adds a voter. Ratis first sends it the log, and changes the configuration when it has caught
-  /// up.
+  /// Makes a voter of a new member or of a learner, once it has the log.
+  ///
+  /// A learner is removed first. In one step, Ratis would not wait for it to catch up, and could
+  /// not start a leader while the joint configuration has the member in both roles.
   void addVoter(String id) throws StorageException, IOException {
-    List<String> voters = new ArrayList<>(status.voters());
-    voters.add(id);
-    configure(id, voters, status.learners());
+    if (status.learners().contains(id)) {
+      remove(id);
+    } else {
+      renewConfiguration();
+    }
+    stage(id, with(status.voters(), id), status.learners());
   }
 
-  /// Makes a learner a voter, in two steps: removes it, then adds it as a voter. In one step, the
-  /// leader would keep the learner's log appender, and Ratis would treat the learner as a member
-  /// that never caught up.
-  void promote(String id) throws StorageException, IOException {
-    configure(id, status.voters(), without(status.learners(), id));
-    addVoter(id);
+  /// Writes the configuration to the end of the log again.
+  ///
+  /// For Ratis, a member has caught up when it has the last configuration entry and lags by less
+  /// than 1,000 entries, which may be the whole log. A smaller limit might never be met under load.
+  /// With this entry, the member needs everything that was written before it was staged.
+  ///
+  /// Ratis skips a configuration that is unchanged, so this one has another priority. That has no
+  /// effect on elections, since all members have the same.
+  private void renewConfiguration() throws StorageException, IOException {
+    configure(status.self(), status.voters(), status.learners(), priority() + 1);
+  }
+
+  private int priority() {
+    return division.getRaftConf().getCurrentPeers().stream()
+        .mapToInt(RaftPeer::getPriority)
+        .max()
+        .orElse(0);
+  }
+
+  /// Changes to a configuration with the new member `id`. After a failure, Ratis does not go on
+  /// staging.
+  private void stage(String id, List<String> voters, List<String> learners)
+      throws StorageException, IOException {
+    staged.set(Optional.of(id));
+    try {
+      configure(id, voters, learners, priority());
+    } catch (StorageException | IOException e) {
+      if (staged.get().isEmpty() && !status.isConfigured(id)) {
+        throw new StorageException(
+            StorageException.Code.MEMBER,
+            "the member " + id + " is being removed from the cluster",
+            e);
+      }
+      if (!replicatesToConfiguration()) {
+        stepDown(id);
+      }
+      throw e;
+    } finally {
+      staged.set(Optional.empty());
+    }
+  }
+
+  /// Returns false if this member leads, and sends the log to more or fewer members than are
+  /// configured. There are more while Ratis is staging. There are fewer when it has given up: it
+  /// then also drops the learners that were added in this term, and the log appenders that it
+  /// restarted.
+  private boolean replicatesToConfiguration() {
+    long[] followers = division.getInfo().getFollowerNextIndices();
+    return followers == null || followers.length == status.others().size();
+  }
+
+  /// Ends the staging of a member, at the cost of an election. Does nothing if it is not being
+  /// staged.
+  void cancelStaging(String id) throws StorageException, IOException {
+    Optional<String> current = staged.get();
+    if (current.equals(Optional.of(id))
+        && !status.isConfigured(id)
+        && staged.compareAndSet(current, Optional.empty())) {
+      stepDown(id);
+    }
+  }
+
+  /// Only a new term makes Ratis end a staging early, or create the log appenders again.
+  private void stepDown(String id) throws StorageException, IOException {
+    LOG.atWarn()
+        .addKeyValue("member", id)
+        .log("stepping down as the leader to end an unfinished join or promotion");
+    requestTransfer(null);
   }
 
   void remove(String id) throws StorageException, IOException {
-    configure(id, without(status.voters(), id), without(status.learners(), id));
+    configure(id, without(status.voters(), id), without(status.learners(), id), priority());
   }
 
   void transferLeadership(String id) throws StorageException, IOException {
+    requestTransfer(RaftPeerId.valueOf(id));
+  }
+
+  /// @param successor null to leave the choice to an election
+  private void requestTransfer(@Nullable RaftPeerId successor)
+      throws StorageException, IOException {
     carryOut(
-        id,
+        status.self(),
         () ->
             server.transferLeadershipAsync(
                 new TransferLeadershipRequest(
@@ -89,19 +175,19 @@ public final class RaftReconfiguration {
                     server.getId(),
                     division.getGroup().getGroupId(),
                     CallId.getAndIncrement(),
-                    RaftPeerId.valueOf(id),
+                    successor,
                     TRANSFER_MILLIS)));
   }
 
   /// @param id the member that is added, promoted or removed
-  private void configure(String id, List<String> voters, List<String> learners)
+  private void configure(String id, List<String> voters, List<String> learners, int priority)
       throws StorageException, IOException {
     SetConfigurationRequest.Arguments configuration =
         SetConfigurationRequest.Arguments.newBuilder()
-            .setServersInNewConf(peers(voters))
-            .setListenersInNewConf(peers(learners))
-            .setServersInCurrentConf(peers(status.voters()))
-            .setListenersInCurrentConf(peers(status.learners()))
+            .setServersInNewConf(peers(voters, priority))
+            .setListenersInNewConf(peers(learners, priority))
+            .setServersInCurrentConf(peers(status.voters(), priority))
+            .setListenersInCurrentConf(peers(status.learners(), priority))
             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
             .build();
     carryOut(
@@ -145,6 +231,14 @@ public final class RaftReconfiguration {
       if (failure instanceof NotLeaderException || failure instanceof LeaderNotReadyException) {
         throw new StorageException(StorageException.Code.NO_LEADER, "leadership was lost");
       }
+      if (failure instanceof ReconfigurationTimeoutException) {
+        throw new StorageException(
+            StorageException.Code.TIMEOUT,
+            "the member "
+                + id
+                + " was not added, because it or a learner stopped responding; try again",
+            failure);
+      }
       if (!(failure instanceof ReconfigurationInProgressException) || attempt == ATTEMPTS) {
         throw new IOException(
             failure == null ? "Ratis gave no reason" : failure.getMessage(), failure);
@@ -180,13 +274,19 @@ public final class RaftReconfiguration {
     return new StorageException(StorageException.Code.INDETERMINATE, message);
   }
 
+  private static List<String> with(List<String> ids, String id) {
+    return Stream.concat(ids.stream(), Stream.of(id)).toList();
+  }
+
   private static List<String> without(List<String> ids, String id) {
     return ids.stream().filter(other -> !other.equals(id)).toList();
   }
 
   /// Converts ids to Ratis' peers. These need no addresses, since `RatisTransport` finds the
   /// members.
-  private static List<RaftPeer> peers(List<String> ids) {
-    return ids.stream().map(id -> RaftPeer.newBuilder().setId(id).build()).toList();
+  private static List<RaftPeer> peers(List<String> ids, int priority) {
+    return ids.stream()
+        .map(id -> RaftPeer.newBuilder().setId(id).setPriority(priority).build())
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.status;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -55,6 +56,11 @@ public final class RaftStatus {
   /// Returns the leader's id when it is another member.
   public Optional<String> otherLeader() {
     return leader().filter(leader -> !leader.equals(self()));
+  }
+
+  /// Returns the longest time that a follower waits for the leader before it asks for votes.
+  public Duration maxElectionTimeout() {
+    return Duration.ofMillis(division.properties().maxRpcTimeoutMs());
   }
 
   public long term() {
@@ -117,6 +123,11 @@ public final class RaftStatus {
 
   public boolean isVoter(String member) {
     return voters().contains(member);
+  }
+
+  /// Returns whether a member is a voter or a learner.
+  public boolean isConfigured(String member) {
+    return isVoter(member) || learners().contains(member);
   }
 
   /// Returns whether this member is the only voter.

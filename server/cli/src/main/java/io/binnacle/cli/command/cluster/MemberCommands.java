@@ -63,7 +63,9 @@ public final class MemberCommands {
   /// that cannot be reached, index and lag are `-` and `unreachable`. An unknown version is `-`.
   static void print(ObjectValue members, PrintStream out) {
     TextTable table = new TextTable();
-    for (Value value : members.items("members")) {
+    List<Value> rows = new ArrayList<>(members.items("members"));
+    rows.addAll(members.items("joining"));
+    for (Value value : rows) {
       if (value instanceof ObjectValue member) {
         boolean isReachable = !StatusCommand.text(member, "reachable").equals("false");
         table.add(

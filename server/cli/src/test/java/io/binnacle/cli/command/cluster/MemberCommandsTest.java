@@ -25,14 +25,18 @@ class MemberCommandsTest {
            "reachable": true, "version": "1.2.3"},
           {"name": "b", "role": "follower", "address": "b:1", "appliedIndex": 0, "lag": 9,
            "reachable": false},
-          {"name": "c", "role": "follower", "address": "c:1", "appliedIndex": 7, "lag": 2}]}
+          {"name": "c", "role": "follower", "address": "c:1", "appliedIndex": 7, "lag": 2}],
+         "joining": [{"name": "d", "role": "joining", "address": "d:1", "reachable": false}]}
         """;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     MemberCommands.print(
         JsonReader.readStored(members.getBytes(UTF_8)), new PrintStream(printed, true, UTF_8));
     assertThat(printed.toString(UTF_8).lines().map(line -> line.replaceAll(" +", " ")))
         .containsExactly(
-            "a leader a:1 9 0 1.2.3", "b follower b:1 - unreachable -", "c follower c:1 7 2 -");
+            "a leader a:1 9 0 1.2.3",
+            "b follower b:1 - unreachable -",
+            "c follower c:1 7 2 -",
+            "d joining d:1 - unreachable -");
   }
 
   @Test
