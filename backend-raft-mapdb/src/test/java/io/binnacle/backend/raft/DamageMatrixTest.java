@@ -26,7 +26,7 @@ class DamageMatrixTest {
   private static final int SAMPLE = 24;
 
   /// The cases mostly wait for elections.
-  private static final int AT_ONCE = 6;
+  private static final int AT_ONCE = 8;
 
   @TestFactory
   Stream<DynamicTest> damageIsRepairedOrNamed(@TempDir Path directory) {

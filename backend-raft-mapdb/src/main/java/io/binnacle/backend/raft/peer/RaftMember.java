@@ -212,7 +212,11 @@ public final class RaftMember {
     Path group = identity.groupDirectory(directory);
     RaftCallHandler raft =
         new RaftCallHandler(
-            server, logDirectory, status::flushIndex, new ElectionPause(division)::update);
+            server,
+            logDirectory,
+            status::flushIndex,
+            files.metadata().lastIndex(),
+            new ElectionPause(division)::update);
     ReceivedSnapshotFiles received = new ReceivedSnapshotFiles(group);
     SnapshotReceiver snapshots =
         new SnapshotReceiver(

@@ -7,6 +7,7 @@ import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.log.FileReports;
+import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.membership.ElectionPause;
@@ -141,7 +142,12 @@ class JoiningMemberTest {
       division = server.getDivision(identity.groupId());
       status = new RaftStatus(division);
       calls =
-          new RaftCallHandler(server, log, status::flushIndex, new ElectionPause(division)::update);
+          new RaftCallHandler(
+              server,
+              log,
+              status::flushIndex,
+              new LastIndexFile(directory),
+              new ElectionPause(division)::update);
       server.start();
     }
 

@@ -8,6 +8,7 @@ import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.log.FileReports;
+import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
@@ -163,7 +164,8 @@ class LogDirectoryTest {
     Electors others = new Electors();
     try (RaftServer server = server(others)) {
       server.start();
-      RaftCallHandler calls = new RaftCallHandler(server, log, () -> 0, () -> {});
+      RaftCallHandler calls =
+          new RaftCallHandler(server, log, () -> 0, new LastIndexFile(directory), () -> {});
       events.clear();
       calls.vote(askedBy("b"), new Noted());
       calls.vote(askedBy("b"), new Noted());

@@ -9,6 +9,7 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.log.FileReports;
+import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogRepair;
@@ -54,7 +55,13 @@ class PowerFailureTest {
   private static final long TERM = 1000;
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 2));
 
-  @TempDir Path directory;
+  private final Path directory;
+  private final LastIndexFile lastIndex;
+
+  PowerFailureTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    this.lastIndex = new LastIndexFile(directory);
+  }
 
   /// What is planted, to see that it is found.
   private enum Fault {
@@ -66,6 +73,9 @@ class PowerFailureTest {
   @Test
   void votesAndAcknowledgedEntriesOutliveAPowerFailure() throws Exception {
     assertThat(brokenPromises(Fault.NONE)).isEmpty();
+    assertThat(lastIndex.index(TERM))
+        .as("the entry that was acknowledged, but not applied")
+        .isZero();
   }
 
   @Test
@@ -194,9 +204,10 @@ class PowerFailureTest {
     }
   }
 
-  private static RaftCallHandler calls(RaftServer server, LogDirectory log) throws IOException {
+  private RaftCallHandler calls(RaftServer server, LogDirectory log) throws IOException {
     RaftServer.Division division = server.getDivision(GROUP);
-    return new RaftCallHandler(server, log, () -> division.getRaftLog().getFlushIndex(), () -> {});
+    return new RaftCallHandler(
+        server, log, () -> division.getRaftLog().getFlushIndex(), lastIndex, () -> {});
   }
 
   private static RaftRpcRequestProto from(String member) {
@@ -207,8 +218,7 @@ class PowerFailureTest {
         .build();
   }
 
-  private static boolean votesFor(String candidate, RaftServer server, LogDirectory log)
-      throws Exception {
+  private boolean votesFor(String candidate, RaftServer server, LogDirectory log) throws Exception {
     RequestVoteRequestProto request =
         RequestVoteRequestProto.newBuilder()
             .setServerRequest(from(candidate))
@@ -221,7 +231,7 @@ class PowerFailureTest {
   }
 
   /// Whether `a` takes an entry from `b`, which leads.
-  private static boolean acknowledgesEntry(RaftServer server, LogDirectory log) throws Exception {
+  private boolean acknowledgesEntry(RaftServer server, LogDirectory log) throws Exception {
     byte[] operations =
         LogEntryCodec.encode(
             List.of(new Operation.SetQuota(new OperationId(new UUID(1, 1), 1), 0)));

@@ -236,6 +236,15 @@ final class PipelinedLogAppender extends LogAppenderBase {
       sendLock.lockInterruptibly();
       try {
         sendWhatIsDue();
+      } catch (RuntimeException e) {
+        // The appender must not end while this member leads, see `sendEntries`.
+        if (isRunning()) {
+          LOG.atWarn()
+              .setCause(e)
+              .addKeyValue("member", getFollowerId())
+              .log("failed to replicate to a member; retrying");
+          getServer().properties().minRpcTimeout().sleep();
+        }
       } finally {
         sendLock.unlock();
       }

@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.peer.replication;
 
 import io.binnacle.backend.raft.channel.CallHandler.Answer;
+import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import java.io.IOException;
 import java.util.Optional;
@@ -26,13 +27,22 @@ public record RaftCallHandler(
     RaftServer server,
     LogDirectory logDirectory,
     LongSupplier flushIndex,
+    LastIndexFile lastIndex,
     Runnable afterLeaderMessage) {
 
   public void vote(byte[] body, Answer answer) throws IOException {
     RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(body);
     RaftGroupId group = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-    Optional<RequestVoteReplyProto> ownReply =
-        new SecondVoter(server.getDivision(group)).vote(request);
+    RaftServer.Division division = server.getDivision(group);
+    // With an empty log, Ratis compares the candidate with the newest snapshot, which may be under
+    // repair.
+    if (division.getRaftLog().getLastEntryTermIndex() == null
+        && request.getCandidateLastEntry().getIndex()
+            < division.getRaftLog().getLastCommittedIndex()) {
+      answer.fail("the candidate lacks committed entries");
+      return;
+    }
+    Optional<RequestVoteReplyProto> ownReply = new SecondVoter(division).vote(request);
     if (ownReply.isPresent()) {
       logDirectory.forceTerm(ownReply.get().getTerm());
       send(ownReply.get(), answer);
@@ -71,6 +81,9 @@ public record RaftCallHandler(
     } catch (IOException e) {
       answer.fail(e);
       return;
+    }
+    if (reply.getResult() == AppendResult.SUCCESS && !reply.getIsHearbeat()) {
+      lastIndex.setAcknowledged(reply.getTerm(), reply.getMatchIndex());
     }
     send(reply, answer);
   }
