@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -87,7 +88,9 @@ public final class FileBuffer implements AutoCloseable {
       }
       return bytes.flip().asReadOnlyBuffer();
     } catch (FileSystemException e) {
-      throw FileErrors.isDeviceError(e) ? new UnreadableFileException(file, e) : e;
+      throw FileErrors.isDeviceError(e) || Files.isDirectory(file)
+          ? new UnreadableFileException(file, e)
+          : e;
     }
   }
 
