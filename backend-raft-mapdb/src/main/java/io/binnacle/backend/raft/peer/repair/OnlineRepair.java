@@ -105,10 +105,15 @@ public final class OnlineRepair {
       return;
     }
     RatisSnapshotStorage files = machine.files();
+    long logStart = division.getRaftLog().getStartIndex();
     // Ratis gives up a purge at the first missing file.
-    files.deleteLogFilesUpTo(division.getRaftLog().getStartIndex() - 1);
+    files.deleteLogFilesUpTo(logStart - 1);
     DamagedData first = pending.getFirst();
-    if (files.newestIndex().orElse(-1L) <= first.index() || files.hasFilesFrom(first.index())) {
+    // A missing file is not on the disk, but Ratis counts on it until it is purged.
+    boolean isInLog = logStart >= 0 && logStart <= first.index();
+    if (isInLog
+        || files.newestIndex().orElse(-1L) <= first.index()
+        || files.hasFilesFrom(first.index())) {
       new HistoryPurge(proposer, machine).step(first.index());
     } else {
       pending.removeFirst();
