@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A member saves its data while it still has it in memory.
 @Tag(Tier.FULL)
@@ -76,9 +77,16 @@ class OnlineRepairTest {
         .containsExactly(open.toString());
   }
 
-  @Test
-  void aStopSavesTheStateAfterTheWholeLogDirectoryWasDeleted() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStopSavesTheStateAfterTheWholeLogDirectoryWasDeleted(boolean beginsNextFile)
+      throws Exception {
     DurableDirectory.deleteTree(store.resolve("log"));
+    if (beginsNextFile) {
+      // Ratis closes itself when it cannot rename the open file.
+      assertThatThrownBy(() -> cluster.put("/large", Bytes.wrap(new byte[7800])))
+          .isInstanceOf(StorageException.class);
+    }
 
     members.restart("a");
 

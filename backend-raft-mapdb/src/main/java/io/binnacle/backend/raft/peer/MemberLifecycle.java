@@ -12,10 +12,13 @@ import io.binnacle.backend.raft.peer.status.LeaderMonitor;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
 
 /// Starts and closes the parts of a member in the order of their dependencies.
@@ -91,6 +94,12 @@ record MemberLifecycle(
     snapshots.close();
     stateMachine.store().timeline().close(RevisionTimeline.closedException());
     server.close();
+    // After a failure, Ratis closes on a thread of its own, and the call above does not wait for
+    // it.
+    Deadline deadline = Deadline.usual();
+    while (status.isClosing() && !deadline.passed()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    }
     connections.close();
     files.close();
   }

@@ -324,21 +324,25 @@ public final class RatisStateMachine extends BaseStateMachine {
   /// Starts a snapshot, unless no entry was applied since the last one, or a backup or a leader's
   /// snapshot is about to replace the state.
   public void snapshot() {
+    snapshot(/* isUrgent= */ false);
+  }
+
+  private void snapshot(boolean isUrgent) {
     lock.lock();
     try {
       TermIndex lastApplied = getLastAppliedTermIndex();
       if (lastApplied.getIndex() >= 0 && !store.isRestoring() && !isLoadingSnapshot) {
-        writer.begin(lastApplied.getTerm(), lastApplied.getIndex(), store);
+        writer.begin(lastApplied.getTerm(), lastApplied.getIndex(), store, isUrgent);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  /// The same, after the snapshot in progress, which may be too old.
+  /// Starts a snapshot after the one in progress, which may be too old.
   public void snapshotUrgently() {
     writer.awaitIdle();
-    snapshot();
+    snapshot(/* isUrgent= */ true);
   }
 
   /// Called on the log's thread before written entries are forced.

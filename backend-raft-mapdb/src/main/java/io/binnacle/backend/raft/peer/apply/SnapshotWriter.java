@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -182,8 +183,11 @@ final class SnapshotWriter {
   /// Called by one thread at a time.
   ///
   /// @param machine has the state to write, which is read before this method returns
-  void begin(long term, long index, StoreStateMachine machine) {
-    if (busy.get() || thread.isShutdown() || isCovered(index)) {
+  /// @param isUrgent whether to write it at full speed, and on this thread if Ratis has closed
+  ///   after a failure
+  void begin(long term, long index, StoreStateMachine machine, boolean isUrgent) {
+    boolean isClosed = thread.isShutdown();
+    if (busy.get() || (isClosed && !isUrgent) || isCovered(index)) {
       return;
     }
     busy.set(true);
@@ -192,7 +196,11 @@ final class SnapshotWriter {
     SnapshotContents contents = SnapshotContents.of(machine.currentState());
     long dataBytes = machine.snapshotDataBytes();
     throttle = SnapshotThrottle.withPauses(this::requireSpaceForLog);
-    thread.execute(() -> write(term, index, contents, dataBytes));
+    if (isUrgent) {
+      throttle.lift();
+    }
+    Executor executor = isClosed ? Runnable::run : thread;
+    executor.execute(() -> write(term, index, contents, dataBytes));
   }
 
   private boolean isCovered(long index) {

@@ -15,6 +15,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
 
 /// Reads the leader, the voters, the learners and the indices of the log from Ratis, as this member
 /// knows them. Thread-safe.
@@ -33,6 +34,11 @@ public final class RaftStatus {
   /// Returns whether the Ratis server still runs.
   public boolean isRunning() {
     return division.getInfo().isAlive();
+  }
+
+  /// Returns whether the Ratis server has begun to close, but still has its files.
+  public boolean isClosing() {
+    return division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING;
   }
 
   /// Returns whether this member leads, and has applied everything that earlier leaders committed.
