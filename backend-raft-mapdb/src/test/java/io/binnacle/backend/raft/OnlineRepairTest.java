@@ -96,7 +96,11 @@ class OnlineRepairTest {
   @Test
   void aDamagedOpenLogIsReplacedWithoutARestartAndKept() throws Exception {
     Path open = StoreFile.OPEN_LOG.in(store);
-    FileDamage.ZEROED_BLOCK.apply(open, random);
+    try (RandomAccessFile log = new RandomAccessFile(open.toFile(), "rw")) {
+      // Within the first entry. A zeroed end would stop the member, like a truncation.
+      log.seek(100);
+      log.write(new byte[100]);
+    }
 
     assertThat(maintenance().scrub())
         .extracting(FileProblem::file)

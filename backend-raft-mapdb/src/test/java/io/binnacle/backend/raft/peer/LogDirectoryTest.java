@@ -197,14 +197,16 @@ class LogDirectoryTest {
         .extracting(event -> event.split(" ", -1)[1])
         .contains("store", "log", "group");
     events.clear();
-    Path first = Files.createFile(current.resolve("log_inprogress_0"));
+    // The length, the tag of the term, and four bytes in place of a checksum.
+    String entries = "RaftLog1" + "\1\bxxxx".repeat(1000);
+    Path first = Files.writeString(current.resolve("log_inprogress_0"), entries);
     log.beforeFlush(0, -1);
     for (int index = 1; index < 1000; index++) {
       log.beforeFlush(index, index - 1);
     }
     assertThat(events).hasSize(1);
     Files.move(first, current.resolve("log_0-999"));
-    Files.createFile(current.resolve("log_inprogress_1000"));
+    Files.writeString(current.resolve("log_inprogress_1000"), entries);
     log.beforeFlush(1000, 999);
     log.beforeFlush(1001, 1000);
     assertThat(events).hasSize(2);

@@ -119,17 +119,7 @@ public final class LogDirectory {
   ///   which a new file may have the name of an earlier one
   public void beforeFlush(long index, long flushed) throws IOException {
     synchronized (openFileLock) {
-      OpenLogFile.State state =
-          flushed != forcedIndex || openFile.isEmpty()
-              ? OpenLogFile.State.GONE
-              : openFile.get().check();
-      if (state == OpenLogFile.State.TRUNCATED) {
-        lostFile = openFile.map(OpenLogFile::path);
-        throw new IOException(
-            lostFile.orElseThrow()
-                + " was truncated; saving a snapshot, so start the server again");
-      }
-      if (state == OpenLogFile.State.GONE) {
+      if (flushed != forcedIndex || openFile.isEmpty() || !openFile.get().isInPlace()) {
         if (findLostFile().isPresent() || !trackOpenFile()) {
           throw new IOException("the open log file in " + path + " was deleted or replaced");
         }
@@ -137,6 +127,10 @@ public final class LogDirectory {
         if (flushed != forcedIndex) {
           expectedDeletions.updateAndGet(count -> Math.max(0, count - 1));
         }
+      } else if (!openFile.get().reaches(flushed)) {
+        lostFile = Optional.of(openFile.get().path());
+        throw new IOException(
+            lostFile.get() + " was truncated; saving a snapshot, so start the server again");
       }
       forcedIndex = index;
     }

@@ -121,12 +121,16 @@ record LogFrame(int start, int end, long term, long index) {
     return width;
   }
 
+  static boolean beginsWithTerm(ByteBuffer file, Length length) {
+    return length.body() < file.limit() && file.get(length.body()) == TERM_TAG;
+  }
+
   /// Reads the term and the index at the beginning of an entry; empty if no entry follows the
   /// length.
   private static Optional<LogFrame> readTermAndIndex(ByteBuffer file, int start, Length length) {
     int end = length.body() + length.bytes();
     int frameEnd = (int) length.frameEnd();
-    if (file.get(length.body()) != TERM_TAG) {
+    if (!beginsWithTerm(file, length)) {
       return Optional.empty();
     }
     Optional<Varint> term = readVarint(file, length.body() + 1, end);

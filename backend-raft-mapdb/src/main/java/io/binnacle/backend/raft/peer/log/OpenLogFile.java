@@ -2,9 +2,10 @@ package io.binnacle.backend.raft.peer.log;
 
 import io.binnacle.backend.raft.value.OpenValueFiles;
 import java.io.Closeable;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,75 +17,78 @@ import java.util.Optional;
 /// that no start will find. This class has it open as well, and so can put it back. Used by one
 /// thread at a time.
 final class OpenLogFile implements Closeable {
-  private final Path path;
-  private final long first;
+  private final LogFile file;
   private final Object inode;
 
   /// Empty on Windows, which can neither delete nor rename an open file.
-  private final Optional<InputStream> contents;
+  private final Optional<RandomAccessFile> contents;
 
-  private long size;
+  /// The last entry that [#reaches] has looked at, and where it begins.
+  private long index;
+
+  private long position = LogFile.HEADER_BYTES;
 
   /// @throws IOException also if Ratis has just closed the file
   OpenLogFile(LogFile file) throws IOException {
-    this.path = file.path();
-    this.first = file.first();
-    BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
-    this.inode = inode(attributes);
-    this.size = attributes.size();
+    this.file = file;
+    this.index = file.first();
+    this.inode = inode(file.path());
     this.contents =
         OpenValueFiles.SUPPORTED
-            ? Optional.of(new FileInputStream(path.toFile()))
+            ? Optional.of(new RandomAccessFile(file.path().toFile(), "r"))
             : Optional.empty();
   }
 
-  private Object inode(BasicFileAttributes attributes) {
-    return Objects.requireNonNullElse(attributes.fileKey(), path);
-  }
-
-  /// Returns the size of the file; empty if it does not have its name any more.
-  private Optional<Long> sizeInPlace() throws IOException {
-    try {
-      return Optional.of(Files.readAttributes(path, BasicFileAttributes.class))
-          .filter(found -> inode(found).equals(inode))
-          .map(BasicFileAttributes::size);
-    } catch (NoSuchFileException e) {
-      return Optional.empty();
-    }
+  private static Object inode(Path path) throws IOException {
+    return Objects.requireNonNullElse(
+        Files.readAttributes(path, BasicFileAttributes.class).fileKey(), path);
   }
 
   Path path() {
-    return path;
+    return file.path();
   }
 
-  enum State {
-    IN_PLACE,
-    TRUNCATED,
-    GONE
-  }
-
-  /// Only for the log's thread, because Ratis truncates the file before it renames it.
-  State check() throws IOException {
-    Optional<Long> found = sizeInPlace();
-    if (found.isEmpty()) {
-      return State.GONE;
+  boolean isInPlace() throws IOException {
+    try {
+      return inode(path()).equals(inode);
+    } catch (NoSuchFileException e) {
+      return false;
     }
-    size = Math.max(size, found.get());
-    return found.get() < size ? State.TRUNCATED : State.IN_PLACE;
   }
 
   /// Returns whether the file is gone, and not because Ratis has closed and renamed it.
   boolean isLost() throws IOException {
-    return sizeInPlace().isEmpty()
-        && LogFile.list(path.resolveSibling("")).stream()
+    return !isInPlace()
+        && LogFile.list(path().resolveSibling("")).stream()
             .noneMatch(
-                file -> file.first() > first || (file.first() == first && file.last().isPresent()));
+                other ->
+                    other.first() > file.first()
+                        || (other.first() == file.first() && other.last().isPresent()));
   }
 
-  /// Writes the file again under its name. Ratis does not append to that copy. Called at most once.
+  /// Returns false if the file was truncated or overwritten before an entry that was flushed. Its
+  /// size does not show that, because Ratis fills it with zeros again.
+  boolean reaches(long flushed) throws IOException {
+    byte[] head = new byte[Long.BYTES];
+    while (contents.isPresent() && index <= flushed) {
+      contents.get().seek(position);
+      ByteBuffer bytes = ByteBuffer.wrap(head, 0, Math.max(0, contents.get().read(head)));
+      Optional<LogFrame.Length> length =
+          LogFrame.length(bytes, 0).filter(found -> LogFrame.beginsWithTerm(bytes, found));
+      if (length.isEmpty() || index == flushed) {
+        return length.isPresent();
+      }
+      position += length.get().frameEnd();
+      index++;
+    }
+    return true;
+  }
+
+  /// Writes the file again under its name. Ratis does not append to that copy.
   void restore() throws IOException {
     if (contents.isPresent()) {
-      DamagedPath.replace(path, contents.get()::transferTo);
+      contents.get().seek(0);
+      DamagedPath.replace(path(), Channels.newInputStream(contents.get().getChannel())::transferTo);
     }
   }
 
