@@ -3,9 +3,9 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.files.DurableDirectory;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Tier;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A server that a failure stops ends with a line that gives the cause.
 @Tag(Tier.FULL)
 class FatalExitIT {
-  private static final int DISK_MEGABYTES = 24;
+  private static final int DISK_MEGABYTES = 48;
   private static final String LARGE_CONFIG_MAP =
       "{\"metadata\":{\"generateName\":\"c\"},\"data\":{\"k\":\"%s\"}}"
           .formatted("x".repeat(1_000_000));
@@ -26,16 +26,26 @@ class FatalExitIT {
   @TempDir Path folder;
 
   @Test
-  void theDiskIsFull() throws Exception {
+  void aFullDiskIsNotFatalButADeletedLogIs() throws Exception {
     String disk = Files.createDirectory(folder.resolve("data")).toString();
     run("mount", "-t", "tmpfs", "-o", "size=" + DISK_MEGABYTES + "m,mode=700", "tmpfs", disk);
     try (JarProcess server = JarProcess.ready(folder, "--storage-quota=0")) {
-      fillDisk(server);
+      assertThat(fillDisk(server)).isEqualTo(507);
+      assertThat(server.process().isAlive()).isTrue();
+
+      Path logs =
+          DurableDirectory.list(Path.of(disk, "store", "log")).getFirst().resolve("current");
+      Path open =
+          DurableDirectory.list(logs).stream()
+              .filter(file -> file.toString().contains("log_inprogress_"))
+              .findAny()
+              .orElseThrow();
+      Files.delete(open);
 
       assertThat(server.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
       assertThat(server.complaints().lines().toList().getLast())
           .startsWith("binnacle: the server stopped: ")
-          .contains("No space left on device");
+          .contains(open.getFileName() + " was deleted");
     } finally {
       run("umount", "--lazy", disk);
     }
@@ -53,16 +63,14 @@ class FatalExitIT {
         .contains("no-such-command");
   }
 
-  private static void fillDisk(JarProcess server) throws Exception {
+  /// Returns the status of the first write that fails.
+  private static int fillDisk(JarProcess server) throws Exception {
     try (AdminClient admin = server.admin()) {
-      for (int i = 0; i < 2 * DISK_MEGABYTES && server.process().isAlive(); i++) {
-        if (admin.post("/api/v1/namespaces/default/configmaps", LARGE_CONFIG_MAP).statusCode()
-            != 201) {
-          return;
-        }
+      int status = 201;
+      for (int i = 0; i < 2 * DISK_MEGABYTES && status == 201; i++) {
+        status = admin.post("/api/v1/namespaces/default/configmaps", LARGE_CONFIG_MAP).statusCode();
       }
-    } catch (IOException stopped) {
-      // The server can exit before it responds.
+      return status;
     }
   }
 
