@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StuckDiskIT {
   private static final String SOURCE =
       "distribution/src/test/resources/io/binnacle/distribution/jar/stuck-disk.c";
-  private static final String STALLED = "the server is stalled";
+  private static final String STALLED = "StallWatchdog the server is stalled";
 
   @TempDir Path folder;
   private final Map<String, String> environment = new HashMap<>(JarServer.WITHOUT_CONTROLLERS);
