@@ -7,9 +7,9 @@ import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.files.Fsync;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +40,7 @@ class ClosedGroupTest {
         new RatisStateMachine(
             LogLimits.DEFAULT,
             new LogDirectory(Fsync::force, (reason, _) -> failed.complete(reason)),
-            FileReports.logOnly(),
+            StorageMonitoring.logOnly(),
             (reason, _) -> failed.complete(reason));
     machine.setListener(
         new RatisStateMachine.Listener() {

@@ -6,10 +6,10 @@ import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.membership.ElectionPause;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
@@ -128,7 +128,7 @@ class JoiningMemberTest {
       MemberIdentity identity = new MemberIdentity(new UUID(1, 2), "b", origin);
       LogDirectory log = new LogDirectory(_ -> {}, (_, _) -> {});
       RatisStateMachine machine =
-          new RatisStateMachine(LogLimits.DEFAULT, log, FileReports.logOnly(), (_, _) -> {});
+          new RatisStateMachine(LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (_, _) -> {});
       server =
           RatisServerFactory.create(
               directory,
@@ -138,7 +138,11 @@ class JoiningMemberTest {
               ELECTION_TIMEOUT,
               machine,
               RatisTransportType.parameters(
-                  leader, new WaitingFollowers(), machine.transfers(), log, FileReports.logOnly()));
+                  leader,
+                  new WaitingFollowers(),
+                  machine.transfers(),
+                  log,
+                  StorageMonitoring.logOnly()));
       division = server.getDivision(identity.groupId());
       status = new RaftStatus(division);
       calls =

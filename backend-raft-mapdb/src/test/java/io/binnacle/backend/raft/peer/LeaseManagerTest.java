@@ -12,9 +12,9 @@ import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.call.LeaderCalls;
 import io.binnacle.backend.raft.peer.lease.LeaseCall;
 import io.binnacle.backend.raft.peer.lease.LeaseManager;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.backend.raft.peer.proposal.ProposalForwarder;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaseManagerTest {
   private final LogDirectory log = new LogDirectory(Fsync::force, (_, _) -> {});
   private final RatisStateMachine machine =
-      new RatisStateMachine(LogLimits.DEFAULT, log, FileReports.logOnly(), (_, _) -> {});
+      new RatisStateMachine(LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (_, _) -> {});
 
   private final Semaphore terms = new Semaphore(0);
 
@@ -77,7 +77,7 @@ class LeaseManagerTest {
                 new WaitingFollowers(),
                 machine.transfers(),
                 log,
-                FileReports.logOnly()));
+                StorageMonitoring.logOnly()));
     group = identity.groupId();
     RaftServer.Division division = server.getDivision(identity.groupId());
     RaftStatus status = new RaftStatus(division);

@@ -7,10 +7,10 @@ import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
 import io.binnacle.backend.raft.peer.replication.RatisTransportType;
 import io.binnacle.backend.raft.peer.replication.WaitingFollowers;
@@ -115,7 +115,7 @@ class LogDirectoryTest {
         .setGroup(RaftGroup.valueOf(GROUP, peers))
         .setStateMachine(
             new RatisStateMachine(
-                LogLimits.DEFAULT, log, FileReports.logOnly(), (why, cause) -> note(why)))
+                LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (why, cause) -> note(why)))
         .setProperties(RatisSettings.of(directory, LogLimits.DEFAULT, false))
         .setParameters(
             RatisTransportType.parameters(
@@ -123,7 +123,7 @@ class LogDirectoryTest {
                 new WaitingFollowers(),
                 new SnapshotTransferState(),
                 log,
-                FileReports.logOnly()))
+                StorageMonitoring.logOnly()))
         .setOption(RaftStorage.StartupOption.FORMAT)
         .build();
   }

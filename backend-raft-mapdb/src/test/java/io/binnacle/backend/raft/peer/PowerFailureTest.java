@@ -8,12 +8,12 @@ import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogRepair;
 import io.binnacle.backend.raft.peer.log.RaftLogVerifier;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
 import io.binnacle.backend.raft.peer.replication.RatisTransportType;
 import io.binnacle.backend.raft.peer.replication.WaitingFollowers;
@@ -170,7 +170,7 @@ class PowerFailureTest {
             .setGroup(RaftGroup.valueOf(GROUP, peers))
             .setStateMachine(
                 new RatisStateMachine(
-                    LogLimits.DEFAULT, log, FileReports.logOnly(), (why, cause) -> {}))
+                    LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (why, cause) -> {}))
             .setProperties(RatisSettings.of(directory.resolve("log"), LogLimits.DEFAULT, false))
             .setParameters(
                 RatisTransportType.parameters(
@@ -178,7 +178,7 @@ class PowerFailureTest {
                     new WaitingFollowers(),
                     new SnapshotTransferState(),
                     log,
-                    FileReports.logOnly()))
+                    StorageMonitoring.logOnly()))
             .setOption(option)
             .build();
     server.start();

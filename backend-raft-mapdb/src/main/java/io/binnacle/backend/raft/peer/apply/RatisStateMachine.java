@@ -4,10 +4,10 @@ import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogValueOffloader;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
 import io.binnacle.backend.raft.snapshot.SnapshotFile;
 import io.binnacle.backend.raft.snapshot.SnapshotStore;
@@ -70,7 +70,7 @@ public final class RatisStateMachine extends BaseStateMachine {
   public RatisStateMachine(
       LogLimits limits,
       LogDirectory logDirectory,
-      FileReports reports,
+      StorageMonitoring reports,
       BiConsumer<String, Throwable> whenFailed) {
     this.limits = limits;
     this.logDirectory = logDirectory;

@@ -1,8 +1,8 @@
 package io.binnacle.backend.raft.peer.apply;
 
 import io.binnacle.backend.raft.machine.StoreStateMachine;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
 import io.binnacle.backend.raft.snapshot.SnapshotContents;
 import io.binnacle.backend.raft.snapshot.SnapshotThrottle;
@@ -42,7 +42,7 @@ final class SnapshotWriter {
   private final LogLimits limits;
   private final SnapshotTransferState transfers;
   private final Runnable whenWritten;
-  private final FileReports reports;
+  private final StorageMonitoring reports;
 
   /// The snapshot that is being written, with its estimated size.
   private record Unfinished(long term, long index, long bytes) {}
@@ -86,7 +86,7 @@ final class SnapshotWriter {
       RatisSnapshotStorage storage,
       LogLimits limits,
       SnapshotTransferState transfers,
-      FileReports reports,
+      StorageMonitoring reports,
       Runnable whenWritten) {
     this.reports = reports;
     this.transfers = transfers;

@@ -50,7 +50,7 @@ public final class FileProblems {
       LOG.atError()
           .addKeyValue("file", file)
           .addKeyValue("problem", description)
-          .log("a file of the store has a problem");
+          .log("a store file is damaged or unwritable; check the disk");
     }
   }
 

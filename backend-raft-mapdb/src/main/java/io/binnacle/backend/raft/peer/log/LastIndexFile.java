@@ -76,7 +76,7 @@ public final class LastIndexFile {
   public synchronized void open() throws IOException {
     close();
     if (!isIntact()) {
-      DamagedPath.replace(path, line()::writeTo);
+      ReplacementFile.replace(path, line()::writeTo);
     }
     file = new RandomAccessFile(path.toFile(), "rw");
   }

@@ -204,7 +204,7 @@ public record LogFile(Path path, long first, Optional<Long> last) {
               .put(HEADER.duplicate())
               .put(bytes)
               .array();
-      DamagedPath.replace(path, out -> out.write(contents));
+      ReplacementFile.replace(path, out -> out.write(contents));
     }
     DurableDirectory.move(path, pathIn(path.resolveSibling(""), tail.first(), last));
   }

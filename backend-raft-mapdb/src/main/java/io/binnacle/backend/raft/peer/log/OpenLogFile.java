@@ -88,7 +88,8 @@ final class OpenLogFile implements Closeable {
   void restore() throws IOException {
     if (contents.isPresent()) {
       contents.get().seek(0);
-      DamagedPath.replace(path(), Channels.newInputStream(contents.get().getChannel())::transferTo);
+      ReplacementFile.replace(
+          path(), Channels.newInputStream(contents.get().getChannel())::transferTo);
     }
   }
 

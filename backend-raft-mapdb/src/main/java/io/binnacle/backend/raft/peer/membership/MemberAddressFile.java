@@ -2,8 +2,8 @@ package io.binnacle.backend.raft.peer.membership;
 
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.RegisteredMember;
-import io.binnacle.backend.raft.peer.log.DamagedPath;
 import io.binnacle.backend.raft.peer.log.FileBuffer;
+import io.binnacle.backend.raft.peer.log.ReplacementFile;
 import io.binnacle.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ public final class MemberAddressFile {
 
   /// Writes those members to the file in a directory.
   public synchronized void writeTo(Path directory) throws IOException {
-    DamagedPath.replace(directory.resolve(FILE), encode(members)::writeTo);
+    ReplacementFile.replace(directory.resolve(FILE), encode(members)::writeTo);
   }
 
   Optional<RegisteredMember> find(String member) {

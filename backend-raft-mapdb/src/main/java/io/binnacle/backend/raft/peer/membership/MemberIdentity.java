@@ -1,7 +1,7 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import io.binnacle.backend.raft.peer.log.DamagedPath;
 import io.binnacle.backend.raft.peer.log.FileBuffer;
+import io.binnacle.backend.raft.peer.log.ReplacementFile;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.PeerNetwork;
 import java.io.IOException;
@@ -124,7 +124,7 @@ public record MemberIdentity(UUID cluster, String member, Origin origin) {
   }
 
   public static MemberIdentity write(Path directory, MemberIdentity identity) throws IOException {
-    DamagedPath.replace(file(directory), identity.encode()::writeTo);
+    ReplacementFile.replace(file(directory), identity.encode()::writeTo);
     return identity;
   }
 }

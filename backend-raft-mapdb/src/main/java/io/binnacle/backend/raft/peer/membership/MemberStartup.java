@@ -29,7 +29,7 @@ public final class MemberStartup {
 
   private final PeerNetwork network;
   private final MemberIdentity identity;
-  private final Optional<Rejoin> rejoin;
+  private final Optional<PendingRejoin> rejoin;
   private final MemberAddressFile addresses;
   private final RaftStatus status;
   private final MembershipClient membership;
@@ -43,7 +43,7 @@ public final class MemberStartup {
   public MemberStartup(
       PeerNetwork network,
       MemberIdentity identity,
-      Optional<Rejoin> rejoin,
+      Optional<PendingRejoin> rejoin,
       MemberAddressFile addresses,
       RaftStatus status,
       MembershipClient membership,
@@ -88,7 +88,11 @@ public final class MemberStartup {
       boolean learner = identity.origin() == MemberIdentity.Origin.LEARNER;
       membership.join(
           new MemberChange.Add(
-              identity.member(), network.name(), address, learner, rejoin.map(Rejoin::formerId)),
+              identity.member(),
+              network.name(),
+              address,
+              learner,
+              rejoin.map(PendingRejoin::formerId)),
           rejoin.get().addresses());
       return true;
     }

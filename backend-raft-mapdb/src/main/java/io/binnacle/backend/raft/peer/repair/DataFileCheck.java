@@ -33,24 +33,24 @@ record DataFileCheck(
   }
 
   private interface Check {
-    List<DamagedData> run() throws IOException, InterruptedException;
+    List<DataFileDamage> run() throws IOException, InterruptedException;
   }
 
   /// Finds missing files, without reading any.
-  List<DamagedData> findMissing() throws IOException, InterruptedException {
+  List<DataFileDamage> findMissing() throws IOException, InterruptedException {
     return confirmed(
         () -> {
-          List<DamagedData> missing = new ArrayList<>(gapsInLog());
+          List<DataFileDamage> missing = new ArrayList<>(gapsInLog());
           for (SnapshotFile file : machine.files().store().expectedFiles()) {
             if (Files.notExists(file.path())) {
-              missing.add(DamagedData.in(file, FileCorruption.MISSING));
+              missing.add(DataFileDamage.in(file, FileCorruption.MISSING));
             }
           }
           return missing;
         });
   }
 
-  private List<DamagedData> gapsInLog() throws IOException {
+  private List<DataFileDamage> gapsInLog() throws IOException {
     // In this order, since Ratis commits an entry after it creates the file, and forgets it before
     // it deletes the file.
     long last = lastCommittedEntry();
@@ -59,8 +59,8 @@ record DataFileCheck(
     return first < 0 ? List.of() : gaps(files, first, last);
   }
 
-  private List<DamagedData> gaps(List<LogFile> files, long first, long last) {
-    List<DamagedData> gaps = new ArrayList<>();
+  private List<DataFileDamage> gaps(List<LogFile> files, long first, long last) {
+    List<DataFileDamage> gaps = new ArrayList<>();
     long next = first;
     for (LogFile file : files) {
       if (file.first() > next && next <= last) {
@@ -74,8 +74,8 @@ record DataFileCheck(
     return gaps;
   }
 
-  private DamagedData gap(long first, long last) {
-    return new DamagedData(
+  private DataFileDamage gap(long first, long last) {
+    return new DataFileDamage(
         FileCorruption.gap(log.path(), first, last, /* fatal= */ false), last, Optional.empty());
   }
 
@@ -93,7 +93,7 @@ record DataFileCheck(
   }
 
   /// Compares every file with its checksums, and reports damage as soon as it is found.
-  void readAll(FileBuffer buffer, Throttle throttle, Consumer<DamagedData> whenFound)
+  void readAll(FileBuffer buffer, Throttle throttle, Consumer<DataFileDamage> whenFound)
       throws IOException, InterruptedException {
     long last = lastCommittedEntry();
     for (LogFile file : LogFile.list(log.path()).reversed()) {
@@ -104,15 +104,16 @@ record DataFileCheck(
     }
   }
 
-  private static List<DamagedData> read(
+  private static List<DataFileDamage> read(
       LogFile file, long last, FileBuffer buffer, Throttle throttle)
       throws IOException, InterruptedException {
     Optional<String> damage = file.findDamage(last, buffer);
     throttle.afterRead(file.path().toFile().length());
-    return damage.map(text -> DamagedData.inLog(file.path(), file.first(), text)).stream().toList();
+    return damage.map(text -> DataFileDamage.inLog(file.path(), file.first(), text)).stream()
+        .toList();
   }
 
-  private static List<DamagedData> read(SnapshotFile file, FileBuffer buffer, Throttle throttle)
+  private static List<DataFileDamage> read(SnapshotFile file, FileBuffer buffer, Throttle throttle)
       throws IOException, InterruptedException {
     long size = Files.size(file.path());
     SnapshotChecksum checksum = new SnapshotChecksum(size);
@@ -125,9 +126,9 @@ record DataFileCheck(
       checksum.verify(file.path());
       return List.of();
     } catch (DamagedSnapshotException e) {
-      return List.of(DamagedData.in(file, e.reason()));
+      return List.of(DataFileDamage.in(file, e.reason()));
     } catch (UnreadableFileException e) {
-      return List.of(DamagedData.in(file, e.reason()));
+      return List.of(DataFileDamage.in(file, e.reason()));
     }
   }
 
@@ -135,10 +136,10 @@ record DataFileCheck(
     return Math.min(status.commitIndex(), status.lastLogIndex());
   }
 
-  private List<DamagedData> confirmed(Check check) throws IOException, InterruptedException {
+  private List<DataFileDamage> confirmed(Check check) throws IOException, InterruptedException {
     StoreStateMachine before = machine.store();
     try {
-      List<DamagedData> found = new ArrayList<>(check.run());
+      List<DataFileDamage> found = new ArrayList<>(check.run());
       if (!found.isEmpty()) {
         found.retainAll(check.run());
       }

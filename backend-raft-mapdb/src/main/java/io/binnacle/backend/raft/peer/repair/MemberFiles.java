@@ -2,8 +2,8 @@ package io.binnacle.backend.raft.peer.repair;
 
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.peer.log.FileProblems;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.transfer.SnapshotMeters;
 import io.binnacle.files.Fsync;
 import io.binnacle.spi.Meters;
@@ -21,8 +21,8 @@ public record MemberFiles(
     Path directory,
     StartupRepair.Result startup,
     LogDirectory log,
-    FileReports reports,
-    DamagedFiles damaged,
+    StorageMonitoring reports,
+    Quarantine damaged,
     ScrubRequests scrubRequests) {
 
   /// @param peers empty for a server without a network
@@ -36,7 +36,7 @@ public record MemberFiles(
       throws IOException, SpiException, InterruptedException {
     ScrubRequests requests = new ScrubRequests();
     FileProblems problems = new FileProblems(meters, requests::request);
-    DamagedFiles damaged = new DamagedFiles(directory, problems, clock);
+    Quarantine damaged = new Quarantine(directory, problems, clock);
     StartupRepair.Result startup = new StartupRepair(directory, damaged, peers).run();
     // The directory is forced before a new term is sent, which is when its copy must be durable
     // too.
@@ -49,7 +49,7 @@ public record MemberFiles(
         directory,
         startup,
         new LogDirectory(disk, whenFailed),
-        new FileReports(problems, new SnapshotMeters(meters)),
+        new StorageMonitoring(problems, new SnapshotMeters(meters)),
         damaged,
         requests);
   }

@@ -3,7 +3,7 @@ package io.binnacle.backend.raft.peer.repair;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
-import io.binnacle.backend.raft.peer.membership.Rejoin;
+import io.binnacle.backend.raft.peer.membership.PendingRejoin;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.spi.PeerNetwork;
@@ -27,7 +27,7 @@ public record MemberReplacement(Path directory) {
     return directory.resolve("replaced");
   }
 
-  void begin(Metadata former) throws IOException {
+  void begin(MemberMetadata former) throws IOException {
     deleteFormerFiles();
     new MemberAddressFile(directory).writeTo(formerDirectory());
     former.write(formerDirectory());
@@ -36,8 +36,8 @@ public record MemberReplacement(Path directory) {
   /// Continues a replacement that has begun, also after a crash.
   ///
   /// @return empty if there is none
-  Optional<Rejoin> resume(PeerNetwork network) throws IOException {
-    Optional<Metadata> former = Metadata.read(formerDirectory());
+  Optional<PendingRejoin> resume(PeerNetwork network) throws IOException {
+    Optional<MemberMetadata> former = MemberMetadata.read(formerDirectory());
     if (former.isEmpty()) {
       return Optional.empty();
     }
@@ -49,18 +49,18 @@ public record MemberReplacement(Path directory) {
           DurableDirectory.move(path, formerDirectory().resolve(path.getFileName()));
         }
       }
-      DurableFile.delete(Metadata.file(directory));
+      DurableFile.delete(MemberMetadata.file(directory));
       MemberIdentity.createJoining(
           directory, identity.cluster(), network.name(), former.get().isLearner());
       MemberIdentity.write(formerDirectory(), identity);
     }
     return Optional.of(
-        Rejoin.of(identity.member(), new MemberAddressFile(formerDirectory()), network));
+        PendingRejoin.of(identity.member(), new MemberAddressFile(formerDirectory()), network));
   }
 
-  /// Ends the replacement, if there is one. [DamagedFiles] still has the damaged files.
+  /// Ends the replacement, if there is one. [Quarantine] still has the damaged files.
   public void deleteFormerFiles() throws IOException {
-    DurableFile.delete(Metadata.file(formerDirectory()));
+    DurableFile.delete(MemberMetadata.file(formerDirectory()));
     DurableDirectory.deleteTree(formerDirectory());
   }
 }

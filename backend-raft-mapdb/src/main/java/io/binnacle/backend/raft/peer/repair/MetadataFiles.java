@@ -19,9 +19,9 @@ public final class MetadataFiles {
   private final LastIndexFile lastIndex;
 
   /// What the file `metadata` contains. Guarded by this.
-  private Metadata saved;
+  private MemberMetadata saved;
 
-  MetadataFiles(Path directory, Metadata metadata) throws IOException {
+  MetadataFiles(Path directory, MemberMetadata metadata) throws IOException {
     this.directory = directory;
     this.identity = metadata.identity();
     this.addresses = new MemberAddressFile(directory);
@@ -51,7 +51,7 @@ public final class MetadataFiles {
     save(saved.withConfiguration(entry));
   }
 
-  private void save(Metadata metadata) throws IOException {
+  private void save(MemberMetadata metadata) throws IOException {
     if (!metadata.equals(saved)) {
       metadata.write(directory);
       saved = metadata;
@@ -63,7 +63,7 @@ public final class MetadataFiles {
     List<Path> damaged = new ArrayList<>();
     saved.damagedOriginals(directory).forEach(original -> damaged.add(original.file()));
     if (!isCopyIntact()) {
-      damaged.add(Metadata.file(directory));
+      damaged.add(MemberMetadata.file(directory));
     }
     if (!addresses.isIntact()) {
       damaged.add(addresses.path());
@@ -71,18 +71,18 @@ public final class MetadataFiles {
     if (!lastIndex.isIntact()) {
       damaged.add(LastIndexFile.path(directory));
     }
-    return damaged.stream().map(Metadata::damageOf).toList();
+    return damaged.stream().map(MemberMetadata::damageOf).toList();
   }
 
   private boolean isCopyIntact() throws IOException {
-    return Metadata.read(directory).equals(Optional.of(saved));
+    return MemberMetadata.read(directory).equals(Optional.of(saved));
   }
 
   /// Writes those files again.
   ///
   /// @param term the member's current term, which must not change meanwhile
   synchronized void repair(long term) throws IOException {
-    for (Metadata.Replacement original : saved.withTerm(term).damagedOriginals(directory)) {
+    for (MemberMetadata.Replacement original : saved.withTerm(term).damagedOriginals(directory)) {
       original.write();
     }
     if (!isCopyIntact()) {

@@ -26,9 +26,9 @@ public final class OnlineRepair {
   private final RatisStateMachine machine;
   private final RaftServer.Division division;
   private final Proposer proposer;
-  private final DamagedFiles damaged;
+  private final Quarantine damaged;
   private final BiConsumer<String, Throwable> whenFailed;
-  private final List<DamagedData> pending = new CopyOnWriteArrayList<>();
+  private final List<DataFileDamage> pending = new CopyOnWriteArrayList<>();
 
   /// The revision below which a value cannot be read; 0 if none is known.
   private long unreadableBelow;
@@ -37,7 +37,7 @@ public final class OnlineRepair {
       RatisStateMachine machine,
       RaftServer.Division division,
       Proposer proposer,
-      DamagedFiles damaged,
+      Quarantine damaged,
       BiConsumer<String, Throwable> whenFailed) {
     this.machine = machine;
     this.division = division;
@@ -51,7 +51,7 @@ public final class OnlineRepair {
     return !pending.isEmpty();
   }
 
-  void begin(DamagedData found) {
+  void begin(DataFileDamage found) {
     if (pending.stream().noneMatch(found::isInSameFile)) {
       pending.add(found);
       damaged.setAside(found.damage(), "replacing it with new snapshots");
@@ -108,7 +108,7 @@ public final class OnlineRepair {
     long logStart = division.getRaftLog().getStartIndex();
     // Ratis gives up a purge at the first missing file.
     files.deleteLogFilesUpTo(logStart - 1);
-    DamagedData first = pending.getFirst();
+    DataFileDamage first = pending.getFirst();
     // A missing file is not on the disk, but Ratis counts on it until it is purged.
     boolean isInLog = logStart >= 0 && logStart <= first.index();
     if (isInLog

@@ -14,7 +14,7 @@ import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.membership.MemberLookup;
-import io.binnacle.backend.raft.peer.membership.Rejoin;
+import io.binnacle.backend.raft.peer.membership.PendingRejoin;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -41,7 +41,7 @@ public record QuorumProbe(
       throws IOException, SpiException, InterruptedException {
     network.setMemberId(identity.member());
     MemberAddressFile known = new MemberAddressFile(directory);
-    List<String> addresses = Rejoin.of(identity.member(), known, network).addresses();
+    List<String> addresses = PendingRejoin.of(identity.member(), known, network).addresses();
     // The length of the log is checked only to keep an outdated copy from voting.
     LocalProcess self =
         new LocalProcess(

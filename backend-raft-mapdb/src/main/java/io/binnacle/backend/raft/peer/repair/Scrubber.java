@@ -189,7 +189,7 @@ public final class Scrubber {
       }
     }
 
-    private void add(DamagedData damaged) {
+    private void add(DataFileDamage damaged) {
       found.add(damaged.damage());
       repair.begin(damaged);
     }

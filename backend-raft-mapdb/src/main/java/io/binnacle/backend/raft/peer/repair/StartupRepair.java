@@ -1,12 +1,12 @@
 package io.binnacle.backend.raft.peer.repair;
 
-import io.binnacle.backend.raft.peer.log.DamagedPath;
 import io.binnacle.backend.raft.peer.log.DiskSpace;
 import io.binnacle.backend.raft.peer.log.FileCorruption;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogRepair;
+import io.binnacle.backend.raft.peer.log.ReplacementFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
-import io.binnacle.backend.raft.peer.membership.Rejoin;
+import io.binnacle.backend.raft.peer.membership.PendingRejoin;
 import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
 import io.binnacle.backend.raft.snapshot.SnapshotFile;
 import io.binnacle.spi.PeerNetwork;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// [replaces the member][MemberReplacement]. If neither is possible, it changes nothing.
 ///
 /// @param peers empty for a server without a network
-public record StartupRepair(Path directory, DamagedFiles damaged, Optional<QuorumProbe> peers) {
+public record StartupRepair(Path directory, Quarantine damaged, Optional<QuorumProbe> peers) {
   private static final Logger LOG = LoggerFactory.getLogger(StartupRepair.class);
 
   /// A directory without damage.
@@ -39,7 +39,7 @@ public record StartupRepair(Path directory, DamagedFiles damaged, Optional<Quoru
   public record Result(
       MetadataFiles metadata,
       Optional<SnapshotFile> checkedSnapshot,
-      Optional<Rejoin> rejoin,
+      Optional<PendingRejoin> rejoin,
       List<FileCorruption> lost) {}
 
   /// @throws StorageException `CORRUPT` naming a file that cannot be repaired, `NO_SPACE` when the
@@ -48,7 +48,7 @@ public record StartupRepair(Path directory, DamagedFiles damaged, Optional<Quoru
     DiskSpace.check(directory);
     MemberReplacement replacement = new MemberReplacement(directory);
     Optional<PeerNetwork> network = peers.map(QuorumProbe::network);
-    Optional<Rejoin> rejoin =
+    Optional<PendingRejoin> rejoin =
         network.isPresent() ? replacement.resume(network.get()) : Optional.empty();
     Optional<MemberIdentity> existing = StoreVerifier.identity(directory);
     MemberIdentity identity =
@@ -101,12 +101,12 @@ public record StartupRepair(Path directory, DamagedFiles damaged, Optional<Quoru
         .findings()
         .forEach(damage -> damaged.setAside(damage, "repairing it from the other files"));
     LogRepair.repair(store.log());
-    Metadata metadata = store.metadata();
+    MemberMetadata metadata = store.metadata();
     RatisMetadataFiles ratis = metadata.ratisFiles(directory);
     // An older configuration is no damage, but the log may lack the entry that would correct it.
     if (metadata.configuration().isPresent()
         && !ratis.readConfiguration().equals(metadata.configuration())) {
-      DamagedPath.replace(ratis.configurationFile(), metadata.configuration().get()::writeTo);
+      ReplacementFile.replace(ratis.configurationFile(), metadata.configuration().get()::writeTo);
     }
     MetadataFiles files = new MetadataFiles(directory, metadata);
     files.repair(metadata.term());

@@ -25,7 +25,7 @@ public final class StoreVerifier {
 
   private final Path directory;
   private final List<FileCorruption> findings = new ArrayList<>();
-  private final Metadata metadata;
+  private final MemberMetadata metadata;
   private final long lastIndex;
   private final RaftLogVerifier log;
   private final boolean isOnlyVoter;
@@ -34,14 +34,14 @@ public final class StoreVerifier {
   public StoreVerifier(Path directory, MemberIdentity identity, boolean decodesSnapshots)
       throws IOException {
     this.directory = directory;
-    Optional<Metadata> copy = Metadata.read(directory);
-    checkOptional(Metadata.file(directory), copy.isPresent());
+    Optional<MemberMetadata> copy = MemberMetadata.read(directory);
+    checkOptional(MemberMetadata.file(directory), copy.isPresent());
     MemberAddressFile addresses = new MemberAddressFile(directory);
     checkOptional(addresses.path(), addresses.isIntact());
 
-    Metadata copied = copy.orElseGet(() -> new Metadata(identity, 0, Optional.empty()));
+    MemberMetadata copied = copy.orElseGet(() -> new MemberMetadata(identity, 0, Optional.empty()));
     RatisMetadataFiles ratis = copied.ratisFiles(directory);
-    Metadata configured =
+    MemberMetadata configured =
         ratis
             .readConfiguration()
             .filter(copied::isPlausible)
@@ -67,7 +67,7 @@ public final class StoreVerifier {
     // An earlier release does not update the copy.
     boolean isTermLost =
         term.isEmpty() && copy.filter(known -> known.term() >= log.lastTerm()).isEmpty();
-    for (Metadata.Replacement original : metadata.damagedOriginals(directory)) {
+    for (MemberMetadata.Replacement original : metadata.damagedOriginals(directory)) {
       findings.add(
           isTermLost && !isOnlyVoter && original.file().equals(ratis.termFile())
               ? FileCorruption.fatal(original.file(), "the member's term and vote are lost")
@@ -109,7 +109,7 @@ public final class StoreVerifier {
     Path file = MemberIdentity.file(directory);
     Optional<MemberIdentity> original = MemberIdentity.read(directory);
     Optional<MemberIdentity> identity =
-        Metadata.read(directory).map(Metadata::identity).or(() -> original);
+        MemberMetadata.read(directory).map(MemberMetadata::identity).or(() -> original);
     List<Path> groups =
         DurableDirectory.list(MemberIdentity.logDirectory(directory)).stream()
             .filter(path -> String.valueOf(path.getFileName()).matches("[0-9a-f-]{36}"))
@@ -131,7 +131,7 @@ public final class StoreVerifier {
                               + found.cluster()
                               + ", but the log is in "
                               + groups))
-              .orElseGet(() -> Metadata.damageOf(file));
+              .orElseGet(() -> MemberMetadata.damageOf(file));
       throw new StorageException(
           StorageException.Code.CORRUPT, damage.message() + "; " + REJOIN_BY_HAND);
     }
@@ -141,11 +141,11 @@ public final class StoreVerifier {
   /// For a file that a start creates if it is missing.
   private void checkOptional(Path file, boolean isIntact) {
     if (!isIntact && Files.exists(file)) {
-      findings.add(Metadata.damageOf(file));
+      findings.add(MemberMetadata.damageOf(file));
     }
   }
 
-  private long readLastIndex(Metadata known) throws IOException {
+  private long readLastIndex(MemberMetadata known) throws IOException {
     LastIndexFile saved = new LastIndexFile(directory);
     checkOptional(LastIndexFile.path(directory), saved.isIntact());
     // A leader sends its configuration with a snapshot, before the log entries that precede it.
@@ -179,7 +179,7 @@ public final class StoreVerifier {
   }
 
   /// Returns what the small files should contain.
-  Metadata metadata() {
+  MemberMetadata metadata() {
     return metadata;
   }
 

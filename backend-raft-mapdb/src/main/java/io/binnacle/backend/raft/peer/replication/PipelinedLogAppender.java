@@ -1,6 +1,6 @@
 package io.binnacle.backend.raft.peer.replication;
 
-import io.binnacle.backend.raft.peer.log.FileReports;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.transfer.SnapshotSender;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
 import io.binnacle.backend.raft.snapshot.DamagedSnapshotException;
@@ -59,7 +59,7 @@ final class PipelinedLogAppender extends LogAppenderBase {
   private final RatisTransport transport;
   private final SnapshotSender snapshots;
   private final SnapshotTransferState transfers;
-  private final FileReports reports;
+  private final StorageMonitoring reports;
   private final WorkSignal signal;
   private final AtomicReference<@Nullable Failure> lastFailure = new AtomicReference<>();
   private final CommitIndexNotifier commitNotifier =
@@ -80,7 +80,7 @@ final class PipelinedLogAppender extends LogAppenderBase {
       FollowerInfo follower,
       RatisTransport transport,
       SnapshotTransferState transfers,
-      FileReports reports) {
+      StorageMonitoring reports) {
     super(server, state, follower);
     this.reports = reports;
     this.transport = transport;

@@ -1,8 +1,8 @@
 package io.binnacle.backend.raft.peer.replication;
 
 import io.binnacle.backend.raft.channel.PeerConnections;
-import io.binnacle.backend.raft.peer.log.FileReports;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
+import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.rpc.RpcFactory;
@@ -29,13 +29,13 @@ public final class RatisTransportType implements RpcType {
       WaitingFollowers waitingFollowers,
       SnapshotTransferState transfers,
       LogDirectory logDirectory,
-      FileReports reports) {
+      StorageMonitoring reports) {
     Parameters parameters = new Parameters();
     parameters.put(WAITING_FOLLOWERS, waitingFollowers, WaitingFollowers.class);
     parameters.put(CONNECTIONS, connections, PeerConnections.class);
     parameters.put(TRANSFERS, transfers, SnapshotTransferState.class);
     parameters.put(LOG_DIRECTORY, logDirectory, LogDirectory.class);
-    parameters.put(REPORTS, reports, FileReports.class);
+    parameters.put(REPORTS, reports, StorageMonitoring.class);
     return parameters;
   }
 
@@ -53,14 +53,14 @@ public final class RatisTransportType implements RpcType {
             parameters.getNonNull(LOG_DIRECTORY, LogDirectory.class)),
         parameters.getNonNull(WAITING_FOLLOWERS, WaitingFollowers.class),
         parameters.getNonNull(TRANSFERS, SnapshotTransferState.class),
-        parameters.getNonNull(REPORTS, FileReports.class));
+        parameters.getNonNull(REPORTS, StorageMonitoring.class));
   }
 
   private record Factory(
       RatisTransport transport,
       WaitingFollowers waitingFollowers,
       SnapshotTransferState transfers,
-      FileReports reports)
+      StorageMonitoring reports)
       implements ServerFactory {
     @Override
     public RpcType getRpcType() {

@@ -1,8 +1,8 @@
 package io.binnacle.backend.raft.peer.repair;
 
 import io.binnacle.backend.raft.peer.log.ChecksummedLine;
-import io.binnacle.backend.raft.peer.log.DamagedPath;
 import io.binnacle.backend.raft.peer.log.FileCorruption;
+import io.binnacle.backend.raft.peer.log.ReplacementFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 ///
 /// @param term the member has sent no message in a later term
 /// @param configuration the newest log entry with a configuration that was applied
-record Metadata(MemberIdentity identity, long term, Optional<LogEntryProto> configuration) {
+record MemberMetadata(MemberIdentity identity, long term, Optional<LogEntryProto> configuration) {
   private static final String VERSION = "1";
   private static final int FIELDS = 6;
 
@@ -34,7 +34,7 @@ record Metadata(MemberIdentity identity, long term, Optional<LogEntryProto> conf
     }
 
     void write() throws IOException {
-      DamagedPath.replace(file, contents::writeTo);
+      ReplacementFile.replace(file, contents::writeTo);
     }
   }
 
@@ -49,7 +49,7 @@ record Metadata(MemberIdentity identity, long term, Optional<LogEntryProto> conf
   }
 
   /// Returns the copy; empty if it is missing or damaged.
-  static Optional<Metadata> read(Path directory) throws IOException {
+  static Optional<MemberMetadata> read(Path directory) throws IOException {
     Optional<String> line = ChecksummedLine.read(file(directory));
     if (line.isEmpty()) {
       return Optional.empty();
@@ -63,7 +63,7 @@ record Metadata(MemberIdentity identity, long term, Optional<LogEntryProto> conf
         RatisMetadataFiles.parseConfiguration(
             ByteString.copyFrom(Base64.getDecoder().decode(fields.get(5))));
     return MemberIdentity.parse(fields.subList(1, 4))
-        .map(identity -> new Metadata(identity, term, configuration));
+        .map(identity -> new MemberMetadata(identity, term, configuration));
   }
 
   void write(Path directory) throws IOException {
@@ -76,22 +76,22 @@ record Metadata(MemberIdentity identity, long term, Optional<LogEntryProto> conf
             configuration
                 .map(entry -> Base64.getEncoder().encodeToString(entry.toByteArray()))
                 .orElse(""));
-    DamagedPath.replace(file(directory), ChecksummedLine.encode(line)::writeTo);
+    ReplacementFile.replace(file(directory), ChecksummedLine.encode(line)::writeTo);
   }
 
-  Metadata withTerm(long later) {
-    return new Metadata(identity, Math.max(term, later), configuration);
+  MemberMetadata withTerm(long later) {
+    return new MemberMetadata(identity, Math.max(term, later), configuration);
   }
 
   /// Ignores an older configuration, which a start applies again while it replays the log. The
   /// current one can come again with a leader's snapshot, and then has no term.
-  Metadata withConfiguration(LogEntryProto entry) {
+  MemberMetadata withConfiguration(LogEntryProto entry) {
     boolean isOlder =
         configuration
             .filter(
                 known -> entry.getIndex() < known.getIndex() && entry.getTerm() <= known.getTerm())
             .isPresent();
-    return isOlder ? this : new Metadata(identity, term, Optional.of(entry));
+    return isOlder ? this : new MemberMetadata(identity, term, Optional.of(entry));
   }
 
   /// Returns whether an entry from `raft-meta.conf` can be a real one. An older one is replayed,

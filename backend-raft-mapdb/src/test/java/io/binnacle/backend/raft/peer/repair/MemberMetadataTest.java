@@ -7,7 +7,7 @@ import io.binnacle.backend.raft.peer.log.ChecksummedLine;
 import io.binnacle.backend.raft.peer.log.FileCorruption;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
-import io.binnacle.backend.raft.peer.membership.Rejoin;
+import io.binnacle.backend.raft.peer.membership.PendingRejoin;
 import io.binnacle.backend.raft.tls.TestNetwork;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.PeerNetwork;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The small files of a stopped member.
-class MetadataTest {
+class MemberMetadataTest {
   /// Format 1. Every later release must read these.
   private static final String METADATA =
       "1 00000000-0000-0001-0000-000000000002 a-01 FOUNDER 7 CAcQrAIiEAoGCgRhLTAxCgYKBGItMDI= 849f8913\n";
@@ -36,14 +36,14 @@ class MetadataTest {
       new MemberIdentity(new UUID(1, 2), "a-01", MemberIdentity.Origin.FOUNDER);
 
   private final Path directory;
-  private final Metadata metadata;
+  private final MemberMetadata metadata;
 
-  MetadataTest(@TempDir Path directory) throws IOException {
+  MemberMetadataTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
-    Files.writeString(Metadata.file(directory), METADATA);
+    Files.writeString(MemberMetadata.file(directory), METADATA);
     Files.writeString(LastIndexFile.path(directory), LAST_INDEX);
-    metadata = Metadata.read(directory).orElseThrow();
-    for (Metadata.Replacement original : metadata.damagedOriginals(directory)) {
+    metadata = MemberMetadata.read(directory).orElseThrow();
+    for (MemberMetadata.Replacement original : metadata.damagedOriginals(directory)) {
       original.write();
     }
   }
@@ -59,12 +59,12 @@ class MetadataTest {
     assertThat(new LastIndexFile(directory).index(8)).isEqualTo(4660);
 
     metadata.write(directory);
-    assertThat(Metadata.file(directory)).content().isEqualTo(METADATA);
+    assertThat(MemberMetadata.file(directory)).content().isEqualTo(METADATA);
   }
 
   @Test
   void aLaterFormatIsNotTakenForDamage() throws IOException {
-    Files.write(Metadata.file(directory), ChecksummedLine.encode("2 more").toByteArray());
+    Files.write(MemberMetadata.file(directory), ChecksummedLine.encode("2 more").toByteArray());
 
     assertThatThrownBy(() -> StoreVerifier.identity(directory))
         .hasMessageContaining("later release");
@@ -80,7 +80,8 @@ class MetadataTest {
                 .equals(metadata));
     assertAlwaysNoticed(
         LastIndexFile.path(directory), () -> !new LastIndexFile(directory).isIntact());
-    assertAlwaysNoticed(Metadata.file(directory), () -> Metadata.read(directory).isEmpty());
+    assertAlwaysNoticed(
+        MemberMetadata.file(directory), () -> MemberMetadata.read(directory).isEmpty());
   }
 
   @ParameterizedTest
@@ -96,7 +97,7 @@ class MetadataTest {
   @Test
   void withoutTheCopyALostVoteIsFatal() throws IOException {
     Path term = Files.writeString(metadata.ratisFiles(directory).termFile(), "");
-    Files.delete(Metadata.file(directory));
+    Files.delete(MemberMetadata.file(directory));
 
     assertThat(
             new StoreVerifier(directory, IDENTITY, /* decodesSnapshots= */ false).fatalFindings())
@@ -113,7 +114,7 @@ class MetadataTest {
     // As after a crash before the last step.
     Files.delete(MemberIdentity.file(replacement.formerDirectory()));
 
-    assertThat(replacement.resume(network)).map(Rejoin::formerId).contains("a-01");
+    assertThat(replacement.resume(network)).map(PendingRejoin::formerId).contains("a-01");
     MemberIdentity identity = StoreVerifier.identity(directory).orElseThrow();
     assertThat(replacement.resume(network)).isPresent();
 

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Writes a file where an unknown accident has destroyed one.
-public final class DamagedPath {
-  private DamagedPath() {}
+public final class ReplacementFile {
+  private ReplacementFile() {}
 
   /// Also creates the missing directories, and replaces what is not a regular file.
   public static void replace(Path file, DurableFile.Contents contents) throws IOException {

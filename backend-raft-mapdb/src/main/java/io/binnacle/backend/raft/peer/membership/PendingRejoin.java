@@ -10,15 +10,16 @@ import java.util.Set;
 ///
 /// @param formerId the member that it was, which the leader removes
 /// @param addresses where members may run
-public record Rejoin(String formerId, List<String> addresses) {
+public record PendingRejoin(String formerId, List<String> addresses) {
   /// @param known the addresses that the former member had stored
-  public static Rejoin of(String formerId, MemberAddressFile known, PeerNetwork network) {
+  public static PendingRejoin of(String formerId, MemberAddressFile known, PeerNetwork network) {
     Set<String> addresses = new LinkedHashSet<>();
     known.members().values().forEach(member -> addresses.add(member.address()));
     addresses.addAll(network.peerAddresses());
     if (network.entrance() instanceof Entrance.Join join) {
       addresses.addAll(join.members().values());
     }
-    return new Rejoin(formerId, MembershipClient.seeds(addresses, network.advertisedAddress()));
+    return new PendingRejoin(
+        formerId, MembershipClient.seeds(addresses, network.advertisedAddress()));
   }
 }

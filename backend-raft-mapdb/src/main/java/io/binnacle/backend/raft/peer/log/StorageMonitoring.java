@@ -4,10 +4,10 @@ import io.binnacle.backend.raft.peer.transfer.SnapshotMeters;
 import io.binnacle.spi.Meters;
 
 /// Where the parts of a member report on the files that they read and write.
-public record FileReports(FileProblems problems, SnapshotMeters snapshots) {
+public record StorageMonitoring(FileProblems problems, SnapshotMeters snapshots) {
   /// Returns reports that only reach the log.
-  public static FileReports logOnly() {
-    return new FileReports(
+  public static StorageMonitoring logOnly() {
+    return new StorageMonitoring(
         new FileProblems(Meters.none(), () -> {}), new SnapshotMeters(Meters.none()));
   }
 }

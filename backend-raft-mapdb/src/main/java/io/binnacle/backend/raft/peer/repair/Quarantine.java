@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps damaged files for the administrator, who deletes them. Each has a directory of its own,
 /// with a note of two lines: its former path, and the damage. Thread-safe.
-public final class DamagedFiles {
-  private static final Logger LOG = LoggerFactory.getLogger(DamagedFiles.class);
+public final class Quarantine {
+  private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final String NOTE = "reason.txt";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -36,7 +36,7 @@ public final class DamagedFiles {
   private volatile List<FileProblem> kept = List.of();
 
   /// @param member the member's directory
-  public DamagedFiles(Path member, FileProblems problems, InstantSource clock) {
+  public Quarantine(Path member, FileProblems problems, InstantSource clock) {
     this.directory = member.resolve("damaged");
     this.problems = problems;
     this.clock = clock;
@@ -67,7 +67,7 @@ public final class DamagedFiles {
       LOG.atWarn()
           .setCause(e)
           .addKeyValue("file", file)
-          .log("cannot keep a copy of a damaged file");
+          .log("cannot keep a copy of a damaged file; repairing it anyway");
     }
   }
 

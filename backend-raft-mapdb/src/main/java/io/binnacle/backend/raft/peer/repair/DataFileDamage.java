@@ -10,19 +10,19 @@ import java.util.Optional;
 /// @param index identifies the file also after it is renamed: the entry with which a log file
 ///   begins, or with which a snapshot or a gap ends
 /// @param snapshot empty for the log
-record DamagedData(FileCorruption damage, long index, Optional<SnapshotFile> snapshot) {
-  static DamagedData inLog(Path file, long index, String damage) {
-    return new DamagedData(FileCorruption.recoverable(file, damage), index, Optional.empty());
+record DataFileDamage(FileCorruption damage, long index, Optional<SnapshotFile> snapshot) {
+  static DataFileDamage inLog(Path file, long index, String damage) {
+    return new DataFileDamage(FileCorruption.recoverable(file, damage), index, Optional.empty());
   }
 
-  static DamagedData in(SnapshotFile snapshot, String damage) {
-    return new DamagedData(
+  static DataFileDamage in(SnapshotFile snapshot, String damage) {
+    return new DataFileDamage(
         FileCorruption.recoverable(snapshot.path(), damage),
         snapshot.index(),
         Optional.of(snapshot));
   }
 
-  boolean isInSameFile(DamagedData other) {
+  boolean isInSameFile(DataFileDamage other) {
     return index == other.index && snapshot.equals(other.snapshot);
   }
 }
