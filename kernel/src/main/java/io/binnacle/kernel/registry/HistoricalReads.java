@@ -1,6 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.cache.ParsedObjectCache;
+import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.kernel.metrics.StorageMetrics;
@@ -48,8 +49,8 @@ final class HistoricalReads {
       ResourceDefinition resource, ResourceCache objects, long revision, Deadline deadline)
       throws StorageException {
     if (revision >= maintenance.compactedRevision()) {
-      ImmutableSortedMap<UnreadableObject> unreadable = objects.unreadable().all();
-      Optional<ImmutableSortedMap<ObjectVersion>> recent = objects.stateAt(revision);
+      PersistentTree<ObjectKey, UnreadableObject> unreadable = objects.unreadable().all();
+      Optional<PersistentTree<ObjectKey, ObjectVersion>> recent = objects.stateAt(revision);
       if (recent.isPresent()) {
         return new ResourceSnapshot(revision, recent.get(), FieldIndex.NONE, unreadable);
       }
@@ -68,7 +69,7 @@ final class HistoricalReads {
     memory.reserve(BYTES_PER_OBJECT * page.entries().size());
     List<ObjectVersion> served = new ArrayList<>(page.entries().size());
     List<ObjectVersion> stored = new ArrayList<>();
-    ImmutableSortedMap<UnreadableObject> unreadable = ImmutableSortedMap.empty();
+    PersistentTree<ObjectKey, UnreadableObject> unreadable = UnreadableObjects.NONE;
     for (Entry entry : page.entries()) {
       ObjectKey key = StorageKeys.parse(entry.key().utf8().substring(prefix.length()));
       // Most objects have not changed since. Each page of a list would load all of them again.
@@ -80,7 +81,7 @@ final class HistoricalReads {
       HistoryReader.reserve(entry, objects.conversion(), memory);
       Optional<String> reason = UnreadableValue.reasonOf(entry.value());
       if (reason.isPresent()) {
-        unreadable = unreadable.with(key, new UnreadableObject(prefix, key, reason.get()));
+        unreadable = unreadable.with(new UnreadableObject(prefix, key, reason.get()));
       } else {
         stored.add(
             ObjectVersion.load(
@@ -94,7 +95,7 @@ final class HistoricalReads {
     RequestTrace.spent(Latency.DECODING, read);
     served.addAll(ObjectVersion.toServed(stored, objects.conversion()));
     return new ResourceSnapshot(
-        revision, ImmutableSortedMap.of(served, ObjectVersion::key), FieldIndex.NONE, unreadable);
+        revision, ResourceSnapshot.NO_OBJECTS.withOnly(served), FieldIndex.NONE, unreadable);
   }
 
   /// Starts a watch whose first event is the first change after a revision.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import java.util.Optional;
@@ -18,7 +19,7 @@ record ObjectChange(
     long revision,
     Optional<ObjectVersion> after,
     Optional<ObjectVersion> before,
-    Optional<ImmutableSortedMap<ObjectVersion>> state,
+    Optional<PersistentTree<ObjectKey, ObjectVersion>> state,
     Optional<WatchEvent> added,
     Optional<WatchEvent> modified,
     Optional<WatchEvent> deleted) {
@@ -31,7 +32,7 @@ record ObjectChange(
       long revision,
       Optional<ObjectVersion> after,
       Optional<ObjectVersion> before,
-      Optional<ImmutableSortedMap<ObjectVersion>> state) {
+      Optional<PersistentTree<ObjectKey, ObjectVersion>> state) {
     return new ObjectChange(
         revision,
         after,
@@ -69,9 +70,9 @@ record ObjectChange(
   }
 
   /// Returns the objects before this change, given those after it.
-  ImmutableSortedMap<ObjectVersion> undoIn(ImmutableSortedMap<ObjectVersion> objects) {
-    ObjectKey key = newestVersion().key();
-    return before.isPresent() ? objects.with(key, before.get()) : objects.without(key);
+  PersistentTree<ObjectKey, ObjectVersion> undoIn(
+      PersistentTree<ObjectKey, ObjectVersion> objects) {
+    return before.isPresent() ? objects.with(before.get()) : objects.without(newestVersion().key());
   }
 
   ObjectVersion newestVersion() {

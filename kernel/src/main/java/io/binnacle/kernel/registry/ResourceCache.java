@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
@@ -65,7 +66,7 @@ final class ResourceCache {
 
   private long changeCount;
   private boolean loaded;
-  private volatile State state = new State(0, ImmutableSortedMap.empty(), FieldIndex.NONE);
+  private volatile State state = new State(0, ResourceSnapshot.NO_OBJECTS, FieldIndex.NONE);
 
   /// The cache gets no changes after this revision.
   private volatile long lastRevision = Long.MAX_VALUE;
@@ -75,7 +76,7 @@ final class ResourceCache {
   /// All objects after the newest change, and its revision. Both are in one reference, so that no
   /// reader gets objects that are newer than the revision.
   private record State(
-      long revision, ImmutableSortedMap<ObjectVersion> objects, FieldIndex index) {}
+      long revision, PersistentTree<ObjectKey, ObjectVersion> objects, FieldIndex index) {}
 
   private record EarlyCommit(long revision, List<Update> updates) {}
 
@@ -198,14 +199,14 @@ final class ResourceCache {
   /// @param applied a revision up to which the changes of all resources have been applied
   ResourceSnapshot snapshot(long applied) {
     // Read first: an object stops being unreadable only after `state` has its new version.
-    ImmutableSortedMap<UnreadableObject> failed = unreadable.all();
+    PersistentTree<ObjectKey, UnreadableObject> failed = unreadable.all();
     State current = state;
     return new ResourceSnapshot(
         Math.max(applied, current.revision()), current.objects(), current.index(), failed);
   }
 
   /// Returns the objects at a revision, if the recent changes reach back so far.
-  Optional<ImmutableSortedMap<ObjectVersion>> stateAt(long revision) {
+  Optional<PersistentTree<ObjectKey, ObjectVersion>> stateAt(long revision) {
     lock.lock();
     try {
       if (revision < forgottenRevision) {
@@ -213,7 +214,7 @@ final class ResourceCache {
       }
       // The changes to undo in the earliest known state that is not before the revision.
       List<ObjectChange> later = new ArrayList<>();
-      ImmutableSortedMap<ObjectVersion> objects = state.objects();
+      PersistentTree<ObjectKey, ObjectVersion> objects = state.objects();
       for (ObjectChange change : recent.reversed()) {
         if (change.state().isPresent()) {
           objects = change.state().get();
@@ -264,7 +265,7 @@ final class ResourceCache {
   }
 
   private void replace(long revision, List<ObjectVersion> objects) {
-    ImmutableSortedMap<ObjectVersion> byKey = ImmutableSortedMap.of(objects, ObjectVersion::key);
+    PersistentTree<ObjectKey, ObjectVersion> byKey = ResourceSnapshot.NO_OBJECTS.withOnly(objects);
     FieldIndex index = emptyIndex.rebuiltFor(objects);
     List<Watcher> ended;
     List<EarlyCommit> missed;
@@ -363,17 +364,14 @@ final class ResourceCache {
         // The objects were loaded with this change.
         return;
       }
-      ImmutableSortedMap<ObjectVersion> objects = state.objects();
+      PersistentTree<ObjectKey, ObjectVersion> objects = state.objects();
       FieldIndex index = state.index();
       List<ObjectChange> changes = new ArrayList<>(updates.size());
       for (Update update : updates) {
         Optional<ObjectVersion> before = objects.get(update.key());
         Optional<ObjectVersion> after = update.after();
         if (after.isPresent() || before.isPresent()) {
-          objects =
-              after.isPresent()
-                  ? objects.with(after.get().key(), after.get())
-                  : objects.without(update.key());
+          objects = after.isPresent() ? objects.with(after.get()) : objects.without(update.key());
           index = index.changed(after.map(ObjectVersion::key).orElse(update.key()), before, after);
           boolean keepsState = ++changeCount % CHANGES_PER_STATE == 0;
           changes.add(

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,19 +9,22 @@ import java.util.stream.StreamSupport;
 /// All objects of a resource at one revision. Only reads that include an object that cannot be
 /// decrypted fail. Immutable.
 public final class ResourceSnapshot {
+  static final PersistentTree<ObjectKey, ObjectVersion> NO_OBJECTS =
+      StorageKeys.emptyTree(ObjectVersion::key);
+
   private final long revision;
 
   /// May have the last readable version of an object that is unreadable now.
-  private final ImmutableSortedMap<ObjectVersion> objects;
+  private final PersistentTree<ObjectKey, ObjectVersion> objects;
 
   private final FieldIndex index;
-  private final ImmutableSortedMap<UnreadableObject> unreadable;
+  private final PersistentTree<ObjectKey, UnreadableObject> unreadable;
 
   ResourceSnapshot(
       long revision,
-      ImmutableSortedMap<ObjectVersion> objects,
+      PersistentTree<ObjectKey, ObjectVersion> objects,
       FieldIndex index,
-      ImmutableSortedMap<UnreadableObject> unreadable) {
+      PersistentTree<ObjectKey, UnreadableObject> unreadable) {
     this.revision = revision;
     this.unreadable = unreadable;
     this.objects = objects;
@@ -56,7 +60,7 @@ public final class ResourceSnapshot {
   /// The objects of a namespace that can be decrypted and whose keys come after `key` (in the form
   /// of [ObjectKey#toString]).
   public Iterable<ObjectVersion> readableAfter(String namespace, String key) {
-    Iterable<ObjectVersion> all = objects.range(namespace, firstAfter(key));
+    Iterable<ObjectVersion> all = StorageKeys.range(objects, namespace, firstAfter(key));
     return unreadable.size() == 0
         ? all
         : () ->
@@ -68,11 +72,11 @@ public final class ResourceSnapshot {
   /// As [#readableAfter], but may leave out objects that the filter does not select.
   public Iterable<ObjectVersion> candidatesAfter(
       String namespace, String key, ObjectFilter filter) {
-    Optional<ImmutableSortedMap<ObjectKey>> indexed = index.candidates(filter);
+    Optional<PersistentTree<ObjectKey, ObjectKey>> indexed = index.candidates(filter);
     if (indexed.isEmpty()) {
       return readableAfter(namespace, key);
     }
-    Iterable<ObjectKey> keys = indexed.get().range(namespace, firstAfter(key));
+    Iterable<ObjectKey> keys = StorageKeys.range(indexed.get(), namespace, firstAfter(key));
     return () ->
         StreamSupport.stream(keys.spliterator(), /* parallel= */ false)
             .filter(candidate -> unreadable.get(candidate).isEmpty())
@@ -84,7 +88,8 @@ public final class ResourceSnapshot {
   public Stream<UnreadableObject> unreadableAfter(
       String namespace, String key, ObjectFilter filter) {
     return StreamSupport.stream(
-            unreadable.range(namespace, firstAfter(key)).spliterator(), /* parallel= */ false)
+            StorageKeys.range(unreadable, namespace, firstAfter(key)).spliterator(),
+            /* parallel= */ false)
         .filter(object -> filter.maySelect(object.key()));
   }
 

@@ -1,9 +1,11 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.codec.JsonNameCache;
+import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
+import java.util.function.Function;
 
 /// The keys of objects in the store: kube-apiserver's layout, so that a copy of its data can be
 /// read.
@@ -52,6 +54,20 @@ public final class StorageKeys {
       return namespace.compareTo(otherNamespace);
     }
     return relative(one).compareTo(relative(other));
+  }
+
+  /// Returns an empty tree in the order of the store.
+  static <V> PersistentTree<ObjectKey, V> emptyTree(Function<V, ObjectKey> keyOf) {
+    return PersistentTree.empty(keyOf, StorageKeys::compare);
+  }
+
+  /// Returns the values of a namespace, or of all if it is empty, whose keys are not before `from`.
+  static <V> Iterable<V> range(
+      PersistentTree<ObjectKey, V> tree, String namespace, ObjectKey from) {
+    ObjectKey first = new ObjectKey(namespace, "");
+    return tree.range(
+        compare(from, first) > 0 ? from : first,
+        key -> namespace.isEmpty() || key.namespace().equals(namespace));
   }
 
   static Bytes key(ResourceDefinition resource, ObjectKey key) {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.model.ObjectKey;
@@ -11,10 +12,13 @@ import java.util.concurrent.TimeUnit;
 /// The objects of one resource that are encrypted with a key that this server does not have.
 /// Thread-safe.
 final class UnreadableObjects {
+  static final PersistentTree<ObjectKey, UnreadableObject> NONE =
+      StorageKeys.emptyTree(UnreadableObject::key);
+
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final String prefix;
-  private volatile ImmutableSortedMap<UnreadableObject> objects = ImmutableSortedMap.empty();
+  private volatile PersistentTree<ObjectKey, UnreadableObject> objects = NONE;
   private long retryAt;
 
   /// The object that was tried last.
@@ -26,17 +30,15 @@ final class UnreadableObjects {
   }
 
   synchronized void replace(Map<ObjectKey, String> reasons) {
-    ImmutableSortedMap<UnreadableObject> all = ImmutableSortedMap.empty();
+    PersistentTree<ObjectKey, UnreadableObject> all = NONE;
     for (Map.Entry<ObjectKey, String> reason : reasons.entrySet()) {
-      all =
-          all.with(
-              reason.getKey(), new UnreadableObject(prefix, reason.getKey(), reason.getValue()));
+      all = all.with(new UnreadableObject(prefix, reason.getKey(), reason.getValue()));
     }
     objects = all;
   }
 
   synchronized void add(ObjectKey key, String reason) {
-    objects = objects.with(key, new UnreadableObject(prefix, key, reason));
+    objects = objects.with(new UnreadableObject(prefix, key, reason));
   }
 
   /// Forgets an object that has been replaced or deleted.
@@ -48,7 +50,7 @@ final class UnreadableObjects {
     return objects.size() == 0;
   }
 
-  ImmutableSortedMap<UnreadableObject> all() {
+  PersistentTree<ObjectKey, UnreadableObject> all() {
     return objects;
   }
 
@@ -82,7 +84,7 @@ final class UnreadableObjects {
   }
 
   private Optional<ObjectKey> firstFrom(ObjectKey key) {
-    Iterator<UnreadableObject> rest = objects.range(ObjectStore.ALL_NAMESPACES, key).iterator();
+    Iterator<UnreadableObject> rest = objects.range(key, _ -> true).iterator();
     return rest.hasNext() ? Optional.of(rest.next().key()) : Optional.empty();
   }
 }

@@ -40,6 +40,9 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   private final GroupVersionResource resource;
   private final Runnable awaitListeners;
+
+  /// Not a snapshot of the watch cache, which keeps none for each change: a trigger must see the
+  /// objects as they are directly after its change, and the indexes must agree with them.
   private final ConcurrentNavigableMap<ObjectKey, ObjectHandle> objects =
       new ConcurrentSkipListMap<>();
 

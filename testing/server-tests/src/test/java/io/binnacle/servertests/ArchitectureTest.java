@@ -165,7 +165,12 @@ class ArchitectureTest {
           .resideInAPackage("io.binnacle.mvcc..")
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage("java..", "org.jspecify..", "io.binnacle.spi..", "io.binnacle.mvcc..")
+          .resideInAnyPackage(
+              "java..",
+              "org.jspecify..",
+              "io.binnacle.spi..",
+              "io.binnacle.apimachinery.collection..",
+              "io.binnacle.mvcc..")
           .because("every store may build on it, whatever its log and its files are");
 
   @ArchTest

@@ -1,11 +1,10 @@
 package io.binnacle.kernel.registry;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,25 +12,30 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class ImmutableSortedMapTest {
+/// A [PersistentTree] in the order of the store.
+class ObjectTreeTest {
+  private static final PersistentTree<ObjectKey, Item> EMPTY =
+      StorageKeys.emptyTree(item -> StorageKeys.parse(item.key()));
   private static final int STEPS = 4_000;
   private static final int KEYS = 300;
 
-  private record Kept(ImmutableSortedMap<Integer> map, TreeMap<String, Integer> model) {}
+  private record Item(String key, int version) {}
+
+  private record Kept(PersistentTree<ObjectKey, Item> map, TreeMap<String, Item> model) {}
 
   @Test
   void behavesAsATreeMapAndOldVersionsStayAsTheyWere() {
     long seed = System.nanoTime();
-    System.out.println("PersistentMapTest seed " + seed);
+    System.out.println("ObjectTreeTest seed " + seed);
     Random random = new Random(seed);
-    ImmutableSortedMap<Integer> map = ImmutableSortedMap.empty();
-    TreeMap<String, Integer> model = new TreeMap<>();
+    PersistentTree<ObjectKey, Item> map = EMPTY;
+    TreeMap<String, Item> model = new TreeMap<>();
     List<Kept> kept = new ArrayList<>();
     for (int step = 0; step < STEPS; step++) {
       String key = key(random);
       if (random.nextInt(5) < 3) {
-        map = map.with(StorageKeys.parse(key), step);
-        model.put(key, step);
+        map = map.with(new Item(key, step));
+        model.put(key, new Item(key, step));
       } else {
         map = map.without(StorageKeys.parse(key));
         model.remove(key);
@@ -42,13 +46,7 @@ class ImmutableSortedMapTest {
       }
     }
     kept.add(new Kept(map, model));
-    Map<Integer, ObjectKey> keys = new HashMap<>();
-    model.forEach((key, value) -> keys.put(value, StorageKeys.parse(key)));
-    kept.add(
-        new Kept(
-            ImmutableSortedMap.of(
-                List.copyOf(keys.keySet()), value -> requireNonNull(keys.get(value))),
-            model));
+    kept.add(new Kept(EMPTY.withOnly(model.reversed().values()), model));
     for (Kept one : kept) {
       same(one, random, seed);
     }
@@ -64,7 +62,7 @@ class ImmutableSortedMapTest {
   }
 
   private static void same(Kept kept, Random random, long seed) {
-    assertThat(kept.map().range("", StorageKeys.parse("")))
+    assertThat(StorageKeys.range(kept.map(), "", StorageKeys.parse("")))
         .as("seed %d", seed)
         .containsExactlyElementsOf(kept.model().values());
     for (int i = 0; i < 20; i++) {
@@ -77,12 +75,12 @@ class ImmutableSortedMapTest {
           .isEqualTo(kept.model().headMap(key).size());
       String namespace = namespace(random);
       String prefix = namespace + "/";
-      List<Integer> expected =
+      List<Item> expected =
           kept.model().tailMap(key, true).entrySet().stream()
               .filter(entry -> entry.getKey().startsWith(prefix))
               .map(Map.Entry::getValue)
               .toList();
-      assertThat(kept.map().range(namespace, StorageKeys.parse(key)))
+      assertThat(StorageKeys.range(kept.map(), namespace, StorageKeys.parse(key)))
           .as("range of %s from %s, seed %d", prefix, key, seed)
           .containsExactlyElementsOf(
               prefix.compareTo(key) > 0 && !key.startsWith(prefix)
@@ -96,17 +94,16 @@ class ImmutableSortedMapTest {
 
   @Test
   void withoutAnAbsentKeyIsTheSameMap() {
-    ImmutableSortedMap<Integer> map =
-        ImmutableSortedMap.<Integer>empty().with(StorageKeys.parse("a"), 1);
+    PersistentTree<ObjectKey, Item> map = EMPTY.with(new Item("a", 1));
     assertThat(map.without(StorageKeys.parse("b"))).isSameAs(map);
   }
 
   /// A tree that is not balanced would be as deep as it has keys.
   @Test
   void keysInOrderDoNotMakeItDeep() {
-    ImmutableSortedMap<Integer> map = ImmutableSortedMap.empty();
+    PersistentTree<ObjectKey, Item> map = EMPTY;
     for (int i = 0; i < 60_000; i++) {
-      map = map.with(StorageKeys.parse("%08d".formatted(i)), i);
+      map = map.with(new Item("%08d".formatted(i), i));
     }
     for (int i = 0; i < 60_000; i += 2) {
       map = map.without(StorageKeys.parse("%08d".formatted(i)));

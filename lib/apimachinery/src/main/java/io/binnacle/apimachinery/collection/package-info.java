@@ -1,0 +1,5 @@
+/// Collections that the JDK lacks.
+@NullMarked
+package io.binnacle.apimachinery.collection;
+
+import org.jspecify.annotations.NullMarked;
