@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.MemberSettings;
@@ -38,9 +39,6 @@ import org.slf4j.LoggerFactory;
 /// The storage backend of one member of a Raft group. Thread-safe.
 final class RaftBackend implements StorageBackend {
   private static final Logger LOG = LoggerFactory.getLogger(RaftBackend.class);
-
-  /// History may take this part of the heap, which has only its keys and shortest values.
-  private static final int HISTORY_PART_OF_HEAP = 16;
 
   /// Each snapshot contains the history, so it is limited to this size, unless the store is large.
   private static final long HISTORY_BYTES = 256 << 20;
@@ -219,7 +217,7 @@ final class RaftBackend implements StorageBackend {
 
   private static long oldestRevisionThatFits(StoreStateMachine machine) {
     long limit = Math.max(HISTORY_BYTES, machine.storageQuota().used() / HISTORY_PART_OF_DATA);
-    long heapLimit = Math.min(limit, Runtime.getRuntime().maxMemory() / HISTORY_PART_OF_HEAP);
+    long heapLimit = Math.min(limit, HeapPlan.RAFT_HISTORY.bytes());
     return machine.timeline().oldestWithin(heapLimit, limit);
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.ReentrantLock;
@@ -8,11 +9,6 @@ import java.util.concurrent.locks.ReentrantLock;
 /// that all of them take together. Watches that start at an older revision read the store's
 /// history. Thread-safe.
 public final class RecentChanges {
-  /// The part of the heap that the changes may keep from being freed.
-  private static final int PART_OF_HEAP = 128;
-
-  private static final long MIN_LIMIT = 4L << 20;
-  private static final long MAX_LIMIT = 16L << 20;
 
   private final long limit;
   private final ReentrantLock lock = new ReentrantLock();
@@ -22,7 +18,7 @@ public final class RecentChanges {
   private record CachedChange(ResourceCache cache, ObjectChange change) {}
 
   public RecentChanges() {
-    this(Math.clamp(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MIN_LIMIT, MAX_LIMIT));
+    this(HeapPlan.RECENT_CHANGES.bytes());
   }
 
   RecentChanges(long limit) {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayDeque;
@@ -13,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// was not used for some seconds or when all together take too much memory. Thread-safe.
 final class RepresentationCache {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-  /// The part of the heap that all cached values and encodings may take together.
-  private static final int PART_OF_HEAP = 16;
 
   /// How much more memory an ordinary value takes than its JSON.
   private static final int VALUE_FACTOR = 3;
@@ -34,7 +32,7 @@ final class RepresentationCache {
   private boolean scheduled;
 
   RepresentationCache(WatchTimer timer) {
-    this(timer, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+    this(timer, HeapPlan.DERIVED_FORMS.bytes());
   }
 
   RepresentationCache(WatchTimer timer, long limit) {

@@ -1,5 +1,6 @@
 package io.binnacle.audit;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ final class BufferedBackend implements AuditBackend {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(6);
 
   /// The most bytes of events in memory, those that are being written included.
-  private static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
+  private static final long MAX_BYTES = HeapPlan.AUDIT_BUFFER.bytes();
 
   private final AuditBackend next;
   private final BatchOptions options;

@@ -21,6 +21,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.thread.ContextValue;
 import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.spi.SpiException;
@@ -184,6 +185,30 @@ final class CodingRules {
           .should()
           .accessTargetWhere(startsThreads())
           .because("a thread needs an owner that ends it");
+
+  @ArchTest
+  static final ArchRule sharesOfTheHeapAreInTheHeapPlan =
+      noClasses()
+          .that()
+          .resideInAPackage("io.binnacle..")
+          .and()
+          .doNotBelongToAnyOf(HeapPlan.class)
+          // These size or watch the whole process.
+          .and()
+          .resideOutsideOfPackages(
+              "io.binnacle.launcher..",
+              "io.binnacle.cli..",
+              "io.binnacle.process..",
+              "io.binnacle.doctor..",
+              "io.binnacle.embeddedserver..")
+          .and()
+          .doNotHaveSimpleName("ServerResources")
+          // It limits one response.
+          .and()
+          .doNotHaveSimpleName("RecordedBodies")
+          .should()
+          .callMethod(Runtime.class, "maxMemory")
+          .because("one file must show what all limits add up to");
 
   @ArchTest
   static final ArchRule requestStateIsInTheRequestContext =

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.value;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.spi.value.Bytes;
 import java.io.File;
 import java.io.IOException;
@@ -29,11 +30,6 @@ public final class OpenValueFiles {
   /// A shorter value stays in the heap, since one in a file needs about 100 bytes there too.
   private static final int MIN_LENGTH = 256;
 
-  /// The cache takes this part of the heap, and so do the values of closed files.
-  private static final int PART_OF_HEAP = 32;
-
-  private static final long MAX_HEAP_BYTES = 256 << 20;
-
   /// A deleted file stays open while more than this part of it is in use.
   private static final int PART_IN_USE = 8;
 
@@ -56,7 +52,7 @@ public final class OpenValueFiles {
 
   /// @param whenUnreadable called when a value cannot be read, by the thread that needs it
   public OpenValueFiles(BiConsumer<Path, IOException> whenUnreadable) {
-    this(Math.min(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MAX_HEAP_BYTES), whenUnreadable);
+    this(HeapPlan.RAFT_VALUES.bytes() / 2, whenUnreadable);
   }
 
   OpenValueFiles(long heapBytes, BiConsumer<Path, IOException> whenUnreadable) {

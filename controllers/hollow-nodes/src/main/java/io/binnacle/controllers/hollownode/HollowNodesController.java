@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.ReconcileLimiter;
 import io.binnacle.controllers.common.node.Nodes;
@@ -48,9 +49,6 @@ import java.util.stream.Stream;
 final class HollowNodesController
     implements TypedController, BootstrapObjects, KubeletHost, Lifecycle {
 
-  /// The ConfigMaps and Secrets that containers started with may take a sixteenth of the heap.
-  private static final int HEAP_PER_REMEMBERED_BYTE = 16;
-
   /// The key for finding the nodes that must be created at startup. No node can have this name.
   private static final ObjectKey MISSING_NODES = new ObjectKey("", "(missing nodes)");
 
@@ -91,7 +89,7 @@ final class HollowNodesController
     ReferencedObjects objects =
         new ReferencedObjects(
             each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()),
-            Runtime.getRuntime().maxMemory() / HEAP_PER_REMEMBERED_BYTE);
+            HeapPlan.CONTAINER_INPUTS.bytes());
     Processes processes =
         new Processes(
             settings.runCommands(), objects, pod -> queue.ifPresent(keys -> keys.add(pod)));

@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -51,13 +52,8 @@ final class SchedulerController implements TypedController, Lifecycle {
   /// The key for changes after which waiting pods may be schedulable.
   private static final ObjectKey CHANGES = new ObjectKey("", "changes");
 
-  /// Large waiting pods may take an eighth of the heap.
-  private static final int HEAP_PER_WAITING_BYTE = 8;
-
   private final LargePods largePods =
-      new LargePods(
-          new MemoryBudget(
-              Runtime.getRuntime().maxMemory() / HEAP_PER_WAITING_BYTE, Duration.ZERO));
+      new LargePods(new MemoryBudget(HeapPlan.WAITING_PODS.bytes(), Duration.ZERO));
   private final TypedInformer<Pod> pods;
   private final Map<String, Profile> profiles;
   private final List<SchedulingPlugin> plugins;

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.cache;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.spi.value.Bytes;
 import java.lang.ref.SoftReference;
@@ -19,7 +20,7 @@ public final class ParsedObjectCache {
   public static final ParsedObjectCache NONE = new ParsedObjectCache(0);
 
   /// The limit for the estimated size of all shared objects when they are parsed.
-  static final long MAX_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256 << 20);
+  static final long MAX_BYTES = HeapPlan.FORKED_OBJECTS.bytes();
 
   /// Guarded by itself.
   private static final Map<byte[], ParsedObjectCache> BY_ARRAY = new WeakHashMap<>();

@@ -21,20 +21,12 @@ import org.jspecify.annotations.Nullable;
 /// The budget never rejects a connection, or those that fill it could keep out all others. It makes
 /// room by closing the connection that has held the most for the longest time. Thread-safe.
 public final class ConnectionBudget {
-  /// Enough for one request with the largest headers.
-  private static final long MIN_CAPACITY = 16 << 20;
-
-  /// Also limits the open files of unauthenticated clients, and the search for one to close.
-  private static final long MAX_CAPACITY = 512 << 20;
 
   /// client-go gives up a handshake after this time.
   private static final Duration OVERDUE = Duration.ofSeconds(10);
 
   private static final ConnectionBudget OF_PROCESS =
-      new ConnectionBudget(
-          Math.clamp(Runtime.getRuntime().maxMemory() / 8, MIN_CAPACITY, MAX_CAPACITY),
-          System::nanoTime,
-          closingThread());
+      new ConnectionBudget(HeapPlan.CONNECTIONS.bytes(), System::nanoTime, closingThread());
 
   private final long capacity;
   private final LongSupplier nanoTime;

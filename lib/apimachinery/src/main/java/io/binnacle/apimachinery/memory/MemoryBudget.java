@@ -18,8 +18,7 @@ public final class MemoryBudget {
   private static final Duration WAIT = Duration.ofSeconds(1);
 
   /// One client gets a quarter of the heap.
-  private static final MemoryBudget OF_PROCESS =
-      new MemoryBudget(Runtime.getRuntime().maxMemory() / 8 * 3, WAIT);
+  private static final MemoryBudget OF_PROCESS = new MemoryBudget(HeapPlan.REQUESTS.bytes(), WAIT);
 
   private final long capacity;
   private final Duration wait;
