@@ -28,7 +28,12 @@ final class CachedResources {
   private final Map<String, List<ResourceCache>> byPrefix = new HashMap<>();
 
   /// What a storage key stands for: an object, and the caches that hold it.
-  record CachedKey(List<ResourceCache> caches, ObjectKey objectKey) {}
+  record CachedKey(List<ResourceCache> caches, ObjectKey objectKey) {
+    /// The caches of a resource's versions share the stored objects, and index the same fields.
+    VersionContext context() {
+      return caches.getFirst().versionContext();
+    }
+  }
 
   private CachedResources(Collection<StoredResource> fixed) {
     this.fixed = fixed;

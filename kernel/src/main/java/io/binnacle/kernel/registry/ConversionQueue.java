@@ -48,6 +48,23 @@ final class ConversionQueue {
     void reload();
   }
 
+  /// The cache is behind, because some of its objects cannot be converted.
+  static final class Failure extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final ApiException error;
+
+    private Failure(ApiException error) {
+      super(error);
+      this.error = error;
+    }
+
+    /// Returns the response for a read that needs all objects.
+    ApiException error() {
+      return error;
+    }
+  }
+
   private sealed interface Change {
     long revision();
 
@@ -89,6 +106,8 @@ final class ConversionQueue {
   private final LongSupplier reportedRevision;
   private final Target target;
   private final ReentrantLock lock = new ReentrantLock();
+
+  /// Not a `Watermark`: readers also wait for the next failure, and wake the retry.
   private final Condition changed = lock.newCondition();
 
   /// The changes that are still to be converted, by revision. Only the first may be a [Load].
@@ -200,16 +219,15 @@ final class ConversionQueue {
   ///
   /// @param revision a revision up to which the store has reported all changes; 0 to wait only
   ///   until all objects are loaded
-  /// @throws ApiException if the conversion fails
   /// @throws StorageException `TIMEOUT` when the conversions take longer than the deadline allows
-  void await(long revision, Deadline deadline) throws StorageException {
+  void await(long revision, Deadline deadline) throws StorageException, Failure {
     lock.lock();
     try {
       long before = failures;
       while (isBehind(revision)) {
         ApiException why = failure;
         if (why != null && failures != before) {
-          throw why;
+          throw new Failure(why);
         }
         if (why != null && !retryRequested) {
           // The cause of the failure may be gone: do not wait for the end of the pause.

@@ -27,8 +27,6 @@ public final class ObjectStore implements AutoCloseable {
   /// The namespace for a watch of all namespaces, or of a cluster-scoped resource.
   public static final String ALL_NAMESPACES = "";
 
-  private static final int INTERNAL_ERROR = 500;
-
   private final HistoricalReads history;
   private final ObjectStoreWriter writer;
   private final WatchCache cache;
@@ -115,7 +113,8 @@ public final class ObjectStore implements AutoCloseable {
   }
 
   /// Sets whether the objects that are loaded from now on are parsed only once for all servers of
-  /// the process that load them from copies of one store.
+  /// the process that load them from copies of one store. Only what is loaded at startup is worth
+  /// that memory, and the loads of custom resources, which others start, are part of it.
   public void shareLoadedObjects(boolean shares) {
     cache.shareLoadedObjects(shares);
   }
@@ -217,7 +216,8 @@ public final class ObjectStore implements AutoCloseable {
 
   /// Returns the cache of a resource, once it is as new as the version requires.
   private ResourceCache upToDateCache(
-      ResourceDefinition resource, ListVersion version, Deadline deadline) throws StorageException {
+      ResourceDefinition resource, ListVersion version, Deadline deadline)
+      throws StorageException, ConversionQueue.Failure {
     while (true) {
       ResourceCache objects = cache.cacheOf(resource);
       cache.retryUnreadable(resource, objects);
@@ -304,13 +304,14 @@ public final class ObjectStore implements AutoCloseable {
           default -> new ListVersion.NotOlderThan(ResourceVersions.parse(resourceVersion));
         };
     try {
-      return upToDateCache(resource, version, deadline).get(key);
+      ResourceCache objects = upToDateCache(resource, version, deadline);
+      // The key of an unreadable object may be back before the cache tries it again.
+      return objects.unreadable().all().get(key).isPresent()
+          ? writer.readNewest(resource, key, deadline)
+          : objects.getReadable(key);
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
-    } catch (ApiException notConverted) {
-      if (notConverted.status().code() != INTERNAL_ERROR) {
-        throw notConverted;
-      }
+    } catch (ConversionQueue.Failure notConverted) {
       // Perhaps the webhook fails for another object only: read this one from the store.
       return writer.readNewest(resource, key, deadline);
     }
@@ -388,6 +389,8 @@ public final class ObjectStore implements AutoCloseable {
       return version instanceof ListVersion.Exact(long revision)
           ? history.snapshotAt(resource, objects, revision, deadline)
           : objects.snapshot(objects.appliedRevision());
+    } catch (ConversionQueue.Failure notConverted) {
+      throw notConverted.error();
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
@@ -396,7 +399,7 @@ public final class ObjectStore implements AutoCloseable {
   /// Waits until the cache has reached a revision, which another server may have returned. Does not
   /// ask the store, so that it works without a quorum.
   private void awaitRevision(ResourceCache objects, long revision, Deadline deadline)
-      throws StorageException {
+      throws StorageException, ConversionQueue.Failure {
     try {
       Deadline earlier = StoreTimeouts.forVersion(deadline);
       cache.await(revision, earlier);
@@ -464,6 +467,8 @@ public final class ObjectStore implements AutoCloseable {
         }
         watcher.close();
       }
+    } catch (ConversionQueue.Failure notConverted) {
+      throw notConverted.error();
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }

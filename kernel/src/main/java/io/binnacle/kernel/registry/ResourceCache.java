@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
 
 /// Caches the objects of one resource with its recent changes, and passes changes on to watchers.
 ///
+/// Objects are converted to the served version at one of three times. A conversion that may fail or
+/// be slow, as a webhook's, runs in a [ConversionQueue], so that it delays no other resource.
+/// Short-lived objects are converted when they are read. All others are converted as they arrive.
+///
 /// One thread applies the changes; any thread may call the other methods. Reads take no lock.
 final class ResourceCache {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceCache.class);
@@ -37,7 +41,10 @@ final class ResourceCache {
 
   static final int MIN_PARALLEL_ITEMS = 10_000;
 
+  /// Guards the watchers, the recent changes, the fields that are not volatile, and writes of
+  /// `state`. [WatchCache] has the lock order.
   private final ReentrantLock lock = new ReentrantLock();
+
   private final StorageConversion conversion;
   private final UnaryOperator<ObjectVersion> converter;
   private final LongSupplier reportedRevision;
@@ -236,14 +243,14 @@ final class ResourceCache {
 
   /// Waits until the changes up to a revision, which the store has reported, are in the cache. Only
   /// conversions take time.
-  void await(long revision, Deadline deadline) throws StorageException {
+  void await(long revision, Deadline deadline) throws StorageException, ConversionQueue.Failure {
     if (conversions.isPresent()) {
       conversions.get().await(revision, deadline);
     }
   }
 
   /// Waits until the objects are loaded, at whatever revision.
-  void awaitLoaded(Deadline deadline) throws StorageException {
+  void awaitLoaded(Deadline deadline) throws StorageException, ConversionQueue.Failure {
     await(0, deadline);
   }
 
@@ -342,7 +349,7 @@ final class ResourceCache {
     try {
       return Optional.of(new Update(update.key(), update.after().map(converter)));
     } catch (UncheckedIOException fileFailed) {
-      // See WatchCache: the change is applied again.
+      // See EntryDecoder: the change is applied again.
       throw fileFailed;
     } catch (RuntimeException unreadable) {
       LOG.atError()

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.collection.PersistentTree;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import java.util.function.Function;
 
@@ -11,6 +12,7 @@ import java.util.function.Function;
 /// read.
 public final class StorageKeys {
   public static final String ROOT = "/registry/";
+  static final KeyRange ALL_OBJECTS = KeyRange.prefix(Bytes.utf8(ROOT));
 
   private StorageKeys() {}
 
