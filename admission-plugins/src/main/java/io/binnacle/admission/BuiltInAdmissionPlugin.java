@@ -46,6 +46,7 @@ import io.binnacle.admission.webhook.MutatingAdmissionWebhook;
 import io.binnacle.admission.webhook.ValidatingAdmissionWebhook;
 import io.binnacle.admission.webhook.WebhookSettings;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.admission.AdmissionFactory;
@@ -147,7 +148,7 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             NodeDeclaredFeatureValidator::new),
         inactive("job-validation", 2_500),
         readingIf(
-            features -> features.version().isAtLeast(1, 36),
+            VersionChange.POD_RESIZE_ADMISSION::isIn,
             "pod-resize-validator",
             2_600,
             PodResizeValidator::new),

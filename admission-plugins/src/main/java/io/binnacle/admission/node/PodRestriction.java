@@ -4,6 +4,7 @@ import static io.binnacle.admission.AdmissionRequests.object;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.AdmissionRequests;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -138,7 +139,7 @@ record PodRestriction(TypedReader objects, KubernetesFeatures features) {
       throw Refusal.of(
           request, "node \"" + node + "\" cannot update extended resource claim status");
     }
-    if (features.version().isAtLeast(1, 37)
+    if (VersionChange.NODE_ALLOCATABLE_CLAIMS_RESTRICTED.isIn(features)
         && !old.status()
             .nodeAllocatableResourceClaimStatuses()
             .equals(pod.status().nodeAllocatableResourceClaimStatuses())) {

@@ -3,6 +3,7 @@ package io.binnacle.admission.node;
 import static io.binnacle.admission.AdmissionRequests.object;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -94,7 +95,7 @@ final class TokenRestriction {
       String denial = request.user().name() + " is not authorized to request tokens for ";
       throw Refusal.of(
           request,
-          features.version().isAtLeast(1, 37)
+          VersionChange.AUDIENCE_DENIAL_MESSAGE.isIn(features)
               ? denial + "audience " + FieldError.quote(audience)
               : "audience \""
                   + audience

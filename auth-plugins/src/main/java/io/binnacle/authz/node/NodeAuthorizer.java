@@ -1,6 +1,7 @@
 package io.binnacle.authz.node;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.authz.cache.AuthorizerWatches;
 import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.Lifecycle;
@@ -195,7 +196,7 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
   }
 
   private Decision csiNode(String node, ResourceAccess access) {
-    if (features.version().isAtLeast(1, 37) && !access.subresource().isEmpty()) {
+    if (VersionChange.CSI_NODE_STATUS.isIn(features) && !access.subresource().isEmpty()) {
       // Binnacle cannot enable the gate CSIVolumeHealth.
       return noOpinion(
           access.subresource().equals("status")

@@ -1,5 +1,6 @@
 package io.binnacle.authz.node;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Map;
@@ -31,7 +32,8 @@ final class NodeRules {
   private NodeRules() {}
 
   static boolean allows(ResourceAccess access, KubernetesVersion version) {
-    if (access.group().equals("events.k8s.io") && !version.isAtLeast(1, 35)) {
+    if (access.group().equals("events.k8s.io")
+        && !VersionChange.NODES_USE_EVENTS_API.isIn(version)) {
       return false;
     }
     return access.subresource().isEmpty()

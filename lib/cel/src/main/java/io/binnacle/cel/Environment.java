@@ -25,6 +25,7 @@ import dev.cel.parser.CelMacro;
 import dev.cel.parser.CelParser;
 import dev.cel.parser.CelParserFactory;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
@@ -55,7 +56,8 @@ public final class Environment {
 
   private Environment(KubernetesVersion version, Map<String, DeclaredType> variables, Extra extra) {
     this.version = version;
-    this.syntax = new Syntax(version.isAtLeast(1, 37), extra == Extra.BIND_MACRO);
+    this.syntax =
+        new Syntax(VersionChange.CEL_QUOTED_FIELDS.isIn(version), extra == Extra.BIND_MACRO);
     this.variables = variables;
     this.extra = extra;
     TYPES.forEach(

@@ -5,6 +5,7 @@ import static io.binnacle.cel.ExpressionCostEstimator.total;
 
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +125,7 @@ record EstimatedCall(
       case "lowerAscii", "upperAscii", "substring", "trim", "url", "jsonpatch.escapeKey" -> "copy";
       case "cidr", "isCIDR", "isIP", "quantity", "isQuantity", "semver", "isSemver" -> "parse";
       case "ip" -> overload.equals("cidr_ip") ? overload : "parse";
-      case "matches" -> version.isAtLeast(1, 37) ? "matches_string" : overload;
+      case "matches" -> VersionChange.CEL_REVISED_COSTS.isIn(version) ? "matches_string" : overload;
       case "find", "findAll" -> "find";
       case "sort", "@sortByAssociatedKeys" -> "sort";
       case "dyn",

@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.cel.value.ValueSchema;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -70,10 +71,10 @@ public final class SchemaTypes {
     return of(schema, schema.flag("x-kubernetes-embedded-resource"));
   }
 
-  /// Since 1.37, names have their real limits, unless the schema declares all of the metadata.
+  /// Gives names their real limits, unless the schema declares all of the metadata.
   private ObjectValue withMetadata(ObjectValue schema) {
     ObjectValue full = ValueSchema.withMetadata(schema);
-    if (!version.isAtLeast(1, 37) || full.equals(schema)) {
+    if (!VersionChange.CEL_NAME_LENGTHS.isIn(version) || full.equals(schema)) {
       return full;
     }
     for (String name : List.of("name", "generateName")) {

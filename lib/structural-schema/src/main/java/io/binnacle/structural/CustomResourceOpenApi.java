@@ -1,5 +1,6 @@
 package io.binnacle.structural;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -219,7 +220,7 @@ public final class CustomResourceOpenApi {
   /// Converts a schema, and those within it, to the form that OpenAPI publishes.
   private ObjectValue publishedSchema(ObjectValue given, Format format) {
     ObjectValue schema = format == Format.V2 ? reduceToV2(given) : unfoldIntOrString(given);
-    if (!kubernetes.isAtLeast(1, 36)) {
+    if (!VersionChange.PUBLISHED_SCHEMA_EXAMPLES.isIn(kubernetes)) {
       schema = schema.without("example").without("externalDocs");
     }
     ObjectValue.Builder result = ObjectValue.builder(schema.size());

@@ -1,6 +1,7 @@
 package io.binnacle.structural;
 
 import io.binnacle.apimachinery.schema.StringFormats;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.NullValue;
@@ -110,7 +111,7 @@ final class SchemaCompiler {
             schema.flag("x-kubernetes-embedded-resource"),
             SchemaNode.EMBEDDED_RESOURCE | SchemaNode.HAS_EMBEDDED_RESOURCES)
         | bit(intOrString, SchemaNode.INT_OR_STRING)
-        | bit(intOrString || !version.isAtLeast(1, 36), SchemaNode.UNSIZED_NUMBERS)
+        | bit(intOrString || !VersionChange.SIZED_NUMBERS.isIn(version), SchemaNode.UNSIZED_NUMBERS)
         | bit(
             schema.text("x-kubernetes-map-type").filter("atomic"::equals).isPresent(),
             SchemaNode.ATOMIC_MAP)

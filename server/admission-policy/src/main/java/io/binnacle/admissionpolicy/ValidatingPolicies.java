@@ -5,6 +5,7 @@ import io.binnacle.admissionpolicy.SelectedPolicy.Misconfigured;
 import io.binnacle.admissionpolicy.ValidatingResult.AuditAnnotation;
 import io.binnacle.admissionpolicy.ValidatingResult.Denial;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -47,7 +48,8 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
             "validatingadmissionpolicies",
             "validatingadmissionpolicybindings",
             spec -> ValidatingExpressions.of(context.kubernetesFeatures().version(), spec)));
-    this.maxAudited = context.kubernetesFeatures().version().isAtLeast(1, 37) ? 50 : 1;
+    this.maxAudited =
+        VersionChange.MANY_AUDITED_VALIDATIONS.isIn(context.kubernetesFeatures()) ? 50 : 1;
   }
 
   @Override

@@ -3,12 +3,16 @@ package io.binnacle.apis;
 import static io.binnacle.apimachinery.features.FeatureGate.ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION;
 
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.EnumSet;
 import java.util.Set;
 
 /// Configures the kernel's generic operations for a Kubernetes version and its feature gates.
+///
+/// The options are not constants of [VersionChange], because half of them depend on a gate too.
+/// Combining both here keeps versions and gates out of the operations.
 public final class EngineOptions {
   private EngineOptions() {}
 
@@ -18,11 +22,16 @@ public final class EngineOptions {
     if (allowsUnsafeDeletion) {
       options.add(EngineOption.LISTS_UNREADABLE_OBJECTS);
     }
-    // Before 1.37, Binnacle allows unsafe deletions regardless of the gate.
-    if (features.version().isAtLeast(1, 37)) {
+    if (VersionChange.PATCH_SYNTAX_CHECKED_FIRST.isIn(features)) {
       options.add(EngineOption.CHECKS_PATCH_SYNTAX_FIRST);
+    }
+    if (VersionChange.CREATE_ON_UPDATE_DROPS_DELETION.isIn(features)) {
       options.add(EngineOption.CREATES_WITHOUT_DELETION);
+    }
+    if (VersionChange.MANAGERS_KEPT_AFTER_FAILURE.isIn(features)) {
       options.add(EngineOption.KEEPS_MANAGERS_AFTER_FAILURE);
+    }
+    if (VersionChange.UNSAFE_DELETION_FOLLOWS_GATE.isIn(features)) {
       options.add(
           allowsUnsafeDeletion
               ? EngineOption.DRY_RUNS_UNSAFE_DELETION

@@ -12,6 +12,7 @@ import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.value.Subtrees;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kernel.catalog.FieldManagers;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ScaleConversion;
@@ -128,10 +129,10 @@ final class CustomResource implements ServedResource {
       case "" -> hasStatus ? ResetFields.only("status").inOwnVersion() : ResetFields.NONE;
       case "status" -> {
         ResetFields fields =
-            version.isAtLeast(1, 36)
+            VersionChange.CUSTOM_STATUS_RESETS_METADATA.isIn(version)
                 ? ResetFields.only("metadata", "spec")
                 : ResetFields.only("spec");
-        yield version.isAtLeast(1, 35)
+        yield VersionChange.STATUS_RESET_ACROSS_VERSIONS.isIn(version)
             ? fields.inOwnVersionAnd(versions::hasStatusSubresource)
             : fields.inOwnVersion();
       }

@@ -10,6 +10,7 @@ import io.binnacle.apimachinery.schema.ScalarType;
 import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -255,7 +256,7 @@ final class OpenApiSchemas {
 
   private ObjectValue element(Schema schema, String field) {
     ObjectValue.Builder element = ObjectValue.builder();
-    if (isOpenApi3 && !catalog.features().version().isAtLeast(1, 37)) {
+    if (isOpenApi3 && !VersionChange.NO_OPENAPI_ITEM_DEFAULTS.isIn(catalog.features())) {
       zero(schema).ifPresent(value -> element.put("default", value));
     }
     addType(element, schema, field);

@@ -24,7 +24,9 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.thread.ContextValue;
 import io.binnacle.apimachinery.thread.RequestContext;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -308,7 +310,36 @@ final class CodingRules {
           .accessTargetWhere(copiesIntoAProbingTable())
           .because("keys with similar hash codes take quadratic time there; use HashTables");
 
+  @ArchTest
+  static final ArchRule versionDifferencesHaveNames =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(VersionChange.class, KubernetesVersion.class)
+          // These print versions, count the steps between them, or compare them with data.
+          .and()
+          .haveNameNotMatching(
+              ".*[.](BetaVersion|FunctionTable|KubeletSkew|KubernetesRelease|PodSecurityMetrics"
+                  + "|PodSecurityStandards|ServerVersion|VersionRange)")
+          .should()
+          .accessTargetWhere(comparesVersions())
+          .because("FeatureGate and VersionChange list what differs between Kubernetes versions");
+
   private CodingRules() {}
+
+  @ArchTest
+  static void everyVersionChangeIsUsed(JavaClasses classes) {
+    JavaClass changes = classes.get(VersionChange.class);
+    List<String> used =
+        changes.getFieldAccessesToSelf().stream()
+            .filter(access -> !access.getOriginOwner().equals(changes))
+            .map(JavaAccess::getName)
+            .toList();
+
+    assertThat(VersionChange.values())
+        .filteredOn(change -> !used.contains(change.name()))
+        .as("changes that no code depends on")
+        .isEmpty();
+  }
 
   @ArchTest
   static void everyPackageIsNullMarked(JavaClasses classes) {
@@ -364,6 +395,14 @@ final class CodingRules {
               case "toUnmodifiableMap", "toUnmodifiableSet" -> true;
               default -> false;
             });
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> comparesVersions() {
+    return describe(
+        "compare Kubernetes versions",
+        access ->
+            access.getTargetOwner().isEquivalentTo(KubernetesVersion.class)
+                && Set.of("isAtLeast", "minor").contains(access.getName()));
   }
 
   private static DescribedPredicate<JavaAccess<?>> startsThreads() {

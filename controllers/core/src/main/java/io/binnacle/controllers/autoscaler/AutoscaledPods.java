@@ -4,6 +4,7 @@ import static io.binnacle.kinds.meta.Conditions.FALSE;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.pod.PodsByLabel;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
@@ -76,7 +77,7 @@ final class AutoscaledPods {
             .toList();
     if (autoscalers.size() > 1) {
       String message =
-          version.isAtLeast(1, 37)
+          VersionChange.HPA_AMBIGUITY_MESSAGE.isIn(version)
               ? "pods by selector %s are controlled by more than one HPA (e.g. %s)"
                   .formatted(selector, goList(autoscalers.subList(0, 2)))
               : "pods by selector %s are controlled by multiple HPAs: %s"

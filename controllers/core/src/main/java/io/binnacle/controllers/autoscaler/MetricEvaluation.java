@@ -1,6 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.apimachinery.selector.GoLabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.autoscaler.ReplicaCalculation.Proposal;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Selectors;
@@ -199,13 +200,12 @@ record MetricEvaluation(
       GroupVersionResource resource = ScaleTarget.resourceOf(described, served, apis.client());
       return apis.objectMetric(source.metric().name(), resource, name, query);
     } catch (SpiException e) {
-      if (version.isAtLeast(1, 37)) {
+      if (VersionChange.HPA_OBJECT_METRIC_MESSAGE.isIn(version)) {
         throw MetricFailure.of(
             "unable to get metric %s on %s %s/%s"
                 .formatted(source.metric().name(), described.kind(), apis.namespace(), name),
             e);
       }
-      // Earlier versions have the parts of this message in the wrong order.
       throw MetricFailure.of(
           "unable to get metric %s: %s on %s %s/%s"
               .formatted(

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.views.certificates.v1.CertificateSigningRequestCondition;
@@ -44,7 +45,7 @@ final class Retention {
                   update.map(time -> time.plus(AFTER_DECISION)).stream(),
                   certificateEnd(csr).stream())
               : update
-                  .filter(_ -> version.isAtLeast(1, 35))
+                  .filter(_ -> VersionChange.UNSIGNED_CSRS_EXPIRE.isIn(version))
                   .map(time -> time.plus(WHILE_PENDING))
                   .stream();
       default -> Stream.empty();

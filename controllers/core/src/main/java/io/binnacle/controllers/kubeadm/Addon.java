@@ -3,6 +3,7 @@ package io.binnacle.controllers.kubeadm;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.patch.MergePatch;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -60,8 +61,7 @@ enum Addon {
                 cluster.dnsAddress().isIpv4() ? "0.0.0.0" : "::",
                 "podSubnet",
                 cluster.podSubnet()));
-    if (version.isAtLeast(1, 37)) {
-      // This kube-proxy warns without a mode, since its default is going to change.
+    if (VersionChange.KUBE_PROXY_NEEDS_MODE.isIn(version)) {
       defaults = defaults.with("mode", Value.of("iptables"));
     }
     ObjectValue configuration =

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.resourceclaim;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.ObjectMeta;
@@ -28,7 +29,7 @@ final class GeneratedClaim {
       Pod pod, String entry, ResourceClaimTemplate template, KubernetesVersion version) {
     ObjectMeta given = template.spec().metadata();
     OwnerReference owner =
-        version.isAtLeast(1, 35)
+        VersionChange.DRA_NONBLOCKING_OWNER.isIn(version)
             ? pod.asControllerRef().withBlockOwnerDeletion(Optional.empty())
             : pod.asControllerRef();
     return new ResourceClaim()

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.resourceclaim;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.claim.ResourceClaims;
 import io.binnacle.spi.SpiException;
@@ -81,7 +82,9 @@ final class ResourceClaimCreation {
   private void applyStatuses(Pod pod, List<PodResourceClaimStatus> created, TypedClient client)
       throws SpiException {
     Map<String, PodResourceClaimStatus> byName =
-        version.isAtLeast(1, 37) ? new TreeMap<>() : new LinkedHashMap<>();
+        VersionChange.DRA_SORTED_CLAIM_STATUSES.isIn(version)
+            ? new TreeMap<>()
+            : new LinkedHashMap<>();
     Stream.concat(pod.status().resourceClaimStatuses().stream(), created.stream())
         .forEach(status -> byName.put(status.name(), status));
     Pod change =

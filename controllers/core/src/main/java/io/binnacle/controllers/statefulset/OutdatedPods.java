@@ -1,6 +1,7 @@
 package io.binnacle.controllers.statefulset;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
@@ -29,7 +30,7 @@ record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revis
             .filter(this::needsReplacement)
             .toList();
     long budget = Math.max(0, rules.maxUnavailable() - unavailableCount());
-    if (!features.version().isAtLeast(1, 37)) {
+    if (!VersionChange.UNAVAILABLE_PODS_REPLACED.isIn(features)) {
       return outdated.stream().limit(budget).toList();
     }
     // Replacing a pod that is unavailable anyway costs nothing, and may repair it.

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
@@ -27,7 +28,7 @@ record PodCounts(
     int ready = count(PodCounts::isReady);
     int updated = countOf(newest);
     boolean isComplete =
-        (rules.isRollingUpdate() || version.isAtLeast(1, 37))
+        (rules.isRollingUpdate() || VersionChange.ON_DELETE_UPDATE_COMPLETES.isIn(version))
             && updated == rules.replicas()
             && ready == rules.replicas()
             && pods.size() == rules.replicas();
@@ -46,9 +47,10 @@ record PodCounts(
     if (status.equals(set.status().withConditions(List.of()))) {
       return set;
     }
-    // Earlier versions drop the conditions that other clients have set.
     return set.withStatus(
-        version.isAtLeast(1, 37) ? status.withConditions(set.status().conditions()) : status);
+        VersionChange.STATEFUL_SET_CONDITIONS_KEPT.isIn(version)
+            ? status.withConditions(set.status().conditions())
+            : status);
   }
 
   /// Returns a StatefulSet whose status no longer counts some pods of the current revision.

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.storagemigration;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
@@ -20,7 +21,7 @@ record MigratedCrd(ObjectKey key, TypedClient client, Clock clock, KubernetesVer
   private static final String MIGRATING = "StorageMigrating";
 
   private Optional<CustomResourceDefinition> fetch() throws ApiFailure {
-    return version.isAtLeast(1, 36)
+    return VersionChange.MIGRATION_UPDATES_CRD.isIn(version)
         ? client.fetch(CustomResourceDefinition.TYPE, key)
         : Optional.empty();
   }

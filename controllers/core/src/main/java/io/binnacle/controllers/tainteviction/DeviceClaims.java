@@ -1,5 +1,6 @@
 package io.binnacle.controllers.tainteviction;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.claim.ResourceClaims;
@@ -30,7 +31,7 @@ final class DeviceClaims {
   DeviceClaims(TypedInformer<ResourceClaim> claims, KubernetesVersion version) {
     this.claims = claims;
     this.byPool = claims.index(POOLS);
-    this.includesExtendedResources = version.isAtLeast(1, 37);
+    this.includesExtendedResources = VersionChange.DRA_EXTENDED_RESOURCE_EVICTION.isIn(version);
   }
 
   private static List<String> poolsOf(ResourceClaim claim) {

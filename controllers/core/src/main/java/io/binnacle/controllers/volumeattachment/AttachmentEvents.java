@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumeattachment;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -53,7 +54,10 @@ final class AttachmentEvents {
   ///
   /// @param users the pods that use the volume there
   void blocked(Wanted wanted, List<Pod> users, TypedClient client) {
-    String what = version.isAtLeast(1, 37) ? "Waiting for detach" : "Multi-Attach error";
+    String what =
+        VersionChange.WAITING_FOR_DETACH_EVENT.isIn(version)
+            ? "Waiting for detach"
+            : "Multi-Attach error";
     reportProblem(wanted, what, namespace -> describe(users, namespace), client);
   }
 
@@ -61,7 +65,7 @@ final class AttachmentEvents {
   String describe(List<Pod> users, String namespace) {
     if (users.isEmpty()) {
       return "Volume is already exclusively attached to one node"
-          + (version.isAtLeast(1, 37)
+          + (VersionChange.WAITING_FOR_DETACH_EVENT.isIn(version)
               ? ", waiting on detach before it can be attached to another node"
               : " and can't be attached to another");
     }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumeprotection;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.PluginContext;
@@ -36,7 +37,7 @@ final class UnusedCondition {
   UnusedCondition(PluginContext context) {
     claims = TypedInformer.of(context, PersistentVolumeClaim.TYPE);
     podsByClaim = PodClaims.index(TypedInformer.of(context, Pod.TYPE));
-    onlyOfBoundClaims = context.kubernetesFeatures().version().isAtLeast(1, 37);
+    onlyOfBoundClaims = VersionChange.ONLY_BOUND_PVCS_UNUSED.isIn(context.kubernetesFeatures());
     clock = context.clock();
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.metadata;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -44,7 +45,7 @@ final class ManagedFieldsRules {
 
   private static FieldError operationError(
       KubernetesVersion version, String path, String operation) {
-    if (!version.isAtLeast(1, 37)) {
+    if (!VersionChange.MANAGER_OPERATION_ENUM.isIn(version)) {
       return FieldError.invalid(path, FieldError.quote(operation), "must be `Apply` or `Update`");
     }
     return operation.isEmpty()

@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.metadata;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
@@ -22,10 +23,10 @@ final class OwnerReferenceRules {
       if (!(references.get(i) instanceof ObjectValue reference)) {
         continue;
       }
-      if (version.isAtLeast(1, 37)) {
+      if (VersionChange.OWNER_REFERENCE_INDEXES.isIn(version)) {
         checkReference(errors, path + "[" + i + "]", reference);
       } else {
-        checkReferenceBefore137(errors, path, reference);
+        checkReferenceWithoutIndex(errors, path, reference);
       }
       if (reference.flag("controller")) {
         String current = text(reference, "kind") + "/" + text(reference, "name");
@@ -64,7 +65,7 @@ final class OwnerReferenceRules {
     checkKind(errors, path, reference);
   }
 
-  private static void checkReferenceBefore137(
+  private static void checkReferenceWithoutIndex(
       FieldErrorList errors, String path, ObjectValue reference) {
     String apiVersion = text(reference, "apiVersion");
     if (!hasVersion(apiVersion)) {

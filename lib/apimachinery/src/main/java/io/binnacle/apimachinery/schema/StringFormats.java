@@ -3,6 +3,7 @@ package io.binnacle.apimachinery.schema;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -76,21 +77,20 @@ public final class StringFormats {
           Map.entry("k8sshortname", pattern("(?=.{1,63}$)" + LABEL)),
           Map.entry("k8slongname", pattern("(?=.{1,253}$)" + LABEL + "(\\." + LABEL + ")*")));
 
-  /// Kubernetes 1.34 has these formats, but ignores them so that a cluster can be rolled back.
-  private static final Set<String> SINCE_135 = Set.of("k8sshortname", "k8slongname");
+  private static final Set<String> NAME_FORMATS = Set.of("k8sshortname", "k8slongname");
 
   private StringFormats() {}
 
-  /// Returns whether the values of a custom resource are checked against a format. Since 1.36, the
-  /// format must belong to their type.
+  /// Returns whether the values of a custom resource are checked against a format.
   ///
   /// @param type the JSON type; empty for any
   public static boolean isRecognized(KubernetesVersion version, String type, String format) {
-    if (version.isAtLeast(1, 36)) {
+    if (VersionChange.FORMATS_BY_TYPE.isIn(version)) {
       return belongsTo(type, format);
     }
     return isKnown(format)
-        && (version.isAtLeast(1, 35) || !SINCE_135.contains(format.replace("-", "")));
+        && (VersionChange.NAME_FORMATS.isIn(version)
+            || !NAME_FORMATS.contains(format.replace("-", "")));
   }
 
   /// Returns whether a type has a format. Numbers have formats for their size, such as `int32`.

@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.value.Subtrees;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -180,6 +181,10 @@ public final class ValidatedField {
 
   public boolean isEnabled(FeatureGate gate) {
     return gate.isEnabledIn(features());
+  }
+
+  public boolean has(VersionChange change) {
+    return change.isIn(features());
   }
 
   /// The field at a path of names.

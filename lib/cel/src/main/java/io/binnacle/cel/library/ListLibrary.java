@@ -1,5 +1,6 @@
 package io.binnacle.cel.library;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.library.Implementation.Binary;
 import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.library.Implementation.Variadic;
@@ -69,7 +70,10 @@ final class ListLibrary {
         new Binary((list, keys) -> sort(list, keys, "@sortByAssociatedKeys")));
     functions.put(
         "lists_range",
-        new Unary(version.isAtLeast(1, 37) ? ListLibrary::limitedRange : ListLibrary::range));
+        new Unary(
+            VersionChange.CEL_RANGE_LIMIT.isIn(version)
+                ? ListLibrary::limitedRange
+                : ListLibrary::range));
     functions.put("list_includes_dyn_dyn", new Binary(ListLibrary::includes));
     functions.put(
         "list_reverse", new Unary(list -> CelList.of(elements((CelList) list).reversed())));

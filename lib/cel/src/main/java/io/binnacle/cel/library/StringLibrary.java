@@ -2,6 +2,7 @@ package io.binnacle.cel.library;
 
 import io.binnacle.apimachinery.codec.GoStrings;
 import io.binnacle.apimachinery.value.TextSearch;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.library.Implementation.Binary;
 import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.library.Implementation.Variadic;
@@ -146,7 +147,7 @@ final class StringLibrary {
   }
 
   private static CelValue positionOfEmptyText(KubernetesVersion version, String text, long from) {
-    if (!version.isAtLeast(1, 37)) {
+    if (!VersionChange.CEL_EMPTY_SEARCH_OFFSET.isIn(version)) {
       return new CelInt(from);
     }
     return from < 0 ? outOfRange(from) : new CelInt(Math.min(from, length(text)));

@@ -1,5 +1,6 @@
 package io.binnacle.cel.step;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.library.NamedFormatLibrary.NamedFormatValue;
 import io.binnacle.cel.value.CelBytes;
 import io.binnacle.cel.value.CelDouble;
@@ -46,18 +47,18 @@ public final class ActualCallCosts {
   /// The costs in cel-go itself, for functions without a cost in the maps above.
   private static final Map<String, ActualCallCost> BY_OVERLOAD_IN_CEL_GO = new HashMap<>();
 
-  /// The costs by overload that changed in Kubernetes 1.37.
-  private static final Map<String, ActualCallCost> SINCE_137 = new HashMap<>();
+  /// The costs by overload with [VersionChange#CEL_REVISED_COSTS].
+  private static final Map<String, ActualCallCost> REVISED = new HashMap<>();
 
   static {
     put(
-        SINCE_137,
+        REVISED,
         (_, part, _) -> traversalCost(part.length()),
         "starts_with_string",
         "ends_with_string");
-    put(SINCE_137, (text, pattern, _) -> matchCost(text.length(), pattern.length()), "matches");
+    put(REVISED, (text, pattern, _) -> matchCost(text.length(), pattern.length()), "matches");
     put(
-        SINCE_137,
+        REVISED,
         (list, depth, _) ->
             flattenCost(
                 list, depth instanceof CelInt(long levels) && levels < 0 ? new CelInt(1) : depth),
@@ -205,7 +206,8 @@ public final class ActualCallCosts {
   /// @param overload the id of the overload; empty if the types of the arguments are known only at
   ///   run time
   public static ActualCallCost of(KubernetesVersion version, String function, String overload) {
-    ActualCallCost changed = version.isAtLeast(1, 37) ? SINCE_137.get(overload) : null;
+    ActualCallCost changed =
+        VersionChange.CEL_REVISED_COSTS.isIn(version) ? REVISED.get(overload) : null;
     if (changed != null) {
       return changed;
     }

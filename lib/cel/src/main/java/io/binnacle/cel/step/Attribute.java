@@ -1,5 +1,6 @@
 package io.binnacle.cel.step;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelOptional;
@@ -74,7 +75,7 @@ public sealed interface Attribute extends Step {
           return optional;
         }
         value =
-            frame.version().isAtLeast(1, 37)
+            VersionChange.CEL_OPTIONAL_KEEPS_SCHEMA.isIn(frame.version())
                 ? optional.value()
                 : JsonValues.withoutSchema(optional.value());
         isOptional = true;

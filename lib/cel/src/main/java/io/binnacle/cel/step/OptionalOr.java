@@ -1,5 +1,6 @@
 package io.binnacle.cel.step;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelOptional;
 import io.binnacle.cel.value.CelValue;
@@ -13,7 +14,7 @@ public record OptionalOr(Step optional, Step alternative, boolean unwraps) imple
   public CelValue evaluate(Frame frame) {
     CelValue value = optional.evaluate(frame);
     if (!(value instanceof CelOptional present)) {
-      return value instanceof CelError || !frame.version().isAtLeast(1, 37)
+      return value instanceof CelError || !VersionChange.CEL_OR_NEEDS_OPTIONAL.isIn(frame.version())
           ? value
           : CelError.NO_OVERLOAD;
     }

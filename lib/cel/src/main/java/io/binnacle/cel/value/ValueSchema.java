@@ -2,6 +2,7 @@ package io.binnacle.cel.value;
 
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -33,7 +34,7 @@ public final class ValueSchema {
   private final Optional<ValueSchema> elements;
   private final List<String> keys;
 
-  /// Whether the operators of a list work on CEL values, as since 1.37, and not on JSON.
+  /// Whether the operators of a list work on CEL values and not on JSON.
   private final boolean hasCelElements;
 
   enum Kind {
@@ -124,7 +125,7 @@ public final class ValueSchema {
             fullSchema.items("x-kubernetes-list-map-keys").stream()
                 .map(key -> key instanceof TextValue(String text) ? text : "")
                 .toList(),
-            version.isAtLeast(1, 37));
+            VersionChange.CEL_TYPED_LIST_OPERATORS.isIn(version));
       }
       default -> Objects.requireNonNull((nullable ? SIMPLE_OR_NULL : SIMPLE).get(kind));
     };

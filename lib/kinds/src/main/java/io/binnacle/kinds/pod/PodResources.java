@@ -2,6 +2,7 @@ package io.binnacle.kinds.pod;
 
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ListValue;
@@ -81,10 +82,12 @@ public final class PodResources {
   }
 
   /// Returns these resources as a version of Kubernetes counts them, which matters only for a pod
-  /// whose status has resources. Since 1.37, moving an amount between containers needs nothing
-  /// more.
+  /// whose status has resources.
   public PodResources in(KubernetesVersion version) {
-    return new PodResources(pod, purpose, purpose != Purpose.SPEC && version.isAtLeast(1, 37));
+    return new PodResources(
+        pod,
+        purpose,
+        purpose != Purpose.SPEC && VersionChange.RESIZE_COUNTS_POD_TOTALS.isIn(version));
   }
 
   /// Returns a pod with only the fields on which its requests and limits depend. The pods of a

@@ -1,5 +1,6 @@
 package io.binnacle.kinds.quota;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -82,7 +83,7 @@ final class PodEvaluator implements Evaluator {
   }
 
   private boolean isDeviceClass(String resource) {
-    return resource.startsWith(DEVICE_CLASS) && version.isAtLeast(1, 35);
+    return resource.startsWith(DEVICE_CLASS) && VersionChange.DRA_DEVICE_CLASS_QUOTA.isIn(version);
   }
 
   private static boolean isExtendedResource(String name) {

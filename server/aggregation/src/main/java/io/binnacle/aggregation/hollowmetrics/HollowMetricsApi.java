@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -55,7 +56,7 @@ public final class HollowMetricsApi implements ApiServer {
   public static List<HollowMetricsApi> of(
       ResourceCatalog catalog, ObjectReader objects, Clock clock) {
     List<String> versions =
-        catalog.features().version().isAtLeast(1, 37)
+        VersionChange.METRICS_API_V1.isIn(catalog.features())
             ? List.of("v1", "v1beta1")
             : List.of("v1beta1");
     return versions.stream()

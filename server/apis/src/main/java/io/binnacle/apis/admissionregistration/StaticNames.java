@@ -5,6 +5,7 @@ import static io.binnacle.apimachinery.features.FeatureGate.MANIFEST_BASED_ADMIS
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.value.ObjectValue;
@@ -66,7 +67,7 @@ public final class StaticNames {
   }
 
   static void warn(ValidatedField object, WarningList warnings) {
-    if (name(object).endsWith(SUFFIX) && object.features().version().isAtLeast(1, 36)) {
+    if (name(object).endsWith(SUFFIX) && object.has(VersionChange.STATIC_NAME_WARNING)) {
       warnings.add("metadata.name: " + RESERVED);
     }
   }

@@ -1,6 +1,7 @@
 package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.DeletionPreconditions;
 import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.DeletionPlan;
@@ -59,7 +60,7 @@ record CustomResourceDefinitionDeletion(KubernetesVersion version) implements De
   }
 
   private String word(String message) {
-    return version.isAtLeast(1, 37)
+    return VersionChange.CRD_PRECONDITION_LOWERCASE.isIn(version)
         ? message.replaceFirst("^Precondition", "precondition")
         : message;
   }

@@ -6,6 +6,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -51,15 +52,16 @@ public final class CustomResourceDefinitionKind {
         .warnings(new SchemaFormatWarnings())
         .resetFields(
             "status",
-            features.version().isAtLeast(1, 36)
+            VersionChange.CRD_STATUS_OWNS_METADATA.isIn(features)
                 ? ResetFields.only("spec")
                 : ResetFields.only("spec", "metadata"))
         .when(
-            features.version().isAtLeast(1, 37),
+            VersionChange.CRD_SET_ITEM_WARNINGS.isIn(features),
+            crd -> crd.warnings(new SetItemWarnings(new SchemaFormatWarnings())))
+        .when(
+            VersionChange.CRD_COLUMNS.isIn(features),
             crd ->
-                crd.warnings(new SetItemWarnings(new SchemaFormatWarnings()))
-                    .table(
-                        CustomResourceDefinitionKind.class, CustomResourceDefinitionKind::cells));
+                crd.table(CustomResourceDefinitionKind.class, CustomResourceDefinitionKind::cells));
   }
 
   private static List<Value> cells(PrintedObject o) {

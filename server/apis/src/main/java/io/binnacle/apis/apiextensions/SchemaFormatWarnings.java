@@ -3,6 +3,7 @@ package io.binnacle.apis.apiextensions;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.schema.StringFormats;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
@@ -61,7 +62,7 @@ final class SchemaFormatWarnings implements KindWarnings {
     String format = schema.text("format").orElse("");
     String type = schema.text("type").orElse("");
     if (!format.isEmpty()
-        && (version.isAtLeast(1, 36) || type.equals("string"))
+        && (VersionChange.FORMATS_BY_TYPE.isIn(version) || type.equals("string"))
         && !StringFormats.isRecognized(version, type, format)) {
       formats.add(format);
     }

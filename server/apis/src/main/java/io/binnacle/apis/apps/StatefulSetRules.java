@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
@@ -49,7 +50,7 @@ final class StatefulSetRules implements KindRules {
         /* validateTemplate= */ true);
     checkSpec(object.field("spec"), Optional.of(old), storedErrors.isEmpty());
     ValidatedField oldSpec = object.other(old).field("spec");
-    if (object.features().version().isAtLeast(1, 37)) {
+    if (object.has(VersionChange.STATEFUL_SET_ERRORS_BY_FIELD)) {
       checkImmutableFields(object.field("spec"), oldSpec);
     } else {
       checkOnlyMutableFieldsChange(object.field("spec"), oldSpec.object());

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
@@ -69,8 +70,7 @@ public final class HpaRules implements KindRules {
 
   @Override
   public void validateStatusUpdate(ValidatedField object, ObjectValue old) {
-    // Before 1.37, the field can come only from an annotation of `v1`, and is not stored.
-    if (object.features().version().isAtLeast(1, 37)) {
+    if (object.has(VersionChange.HPA_CONDITION_GENERATION)) {
       for (ValidatedField condition : object.field("status", "conditions").items()) {
         condition.field("observedGeneration").requireNotNegative();
       }
@@ -111,7 +111,7 @@ public final class HpaRules implements KindRules {
     if (minimum.integer().orElse(1) < lowestMinReplicas) {
       minimum.reportInvalid("must be greater than or equal to " + lowestMinReplicas);
     }
-    if (maxReplicas < 1 && !spec.features().version().isAtLeast(1, 36)) {
+    if (maxReplicas < 1 && !spec.has(VersionChange.MAX_REPLICAS_REQUIRED)) {
       maximum.reportInvalid("must be greater than 0", Long.toString(maxReplicas));
     } else if (maxReplicas == 0) {
       maximum.reportRequired("must be set and greater than 0");

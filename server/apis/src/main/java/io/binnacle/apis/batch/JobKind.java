@@ -8,6 +8,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
 import io.binnacle.apis.kind.FieldLabels;
@@ -47,7 +48,8 @@ public final class JobKind {
         .gatedFields(GatedPodFields.at("spec.template.spec"))
         .gatedFields(GatedFields.of("WorkloadWithJob", "spec.scheduling"))
         .when(
-            !features.version().isAtLeast(1, 37), job -> job.metadataChecks("", AS_NEW, AS_CHANGED))
+            !VersionChange.SINGLE_JOB_VALIDATION.isIn(features),
+            job -> job.metadataChecks("", AS_NEW, AS_CHANGED))
         .rules(new JobRules())
         .warnings(
             new WorkloadWarnings(

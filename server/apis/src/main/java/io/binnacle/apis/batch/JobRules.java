@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.GoPodStructs;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -98,7 +99,7 @@ final class JobRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField job, ObjectValue old) {
     ValidatedField oldJob = job.other(old);
-    if (job.features().version().isAtLeast(1, 37)) {
+    if (job.has(VersionChange.SINGLE_JOB_VALIDATION)) {
       checkChange(job, oldJob);
       checkHostnames(job);
       return;

@@ -1,6 +1,7 @@
 package io.binnacle.apis.batch;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -269,7 +270,7 @@ final class JobStatusRules {
         && hasChanged("startTime")
         && !isResuming()
         && !spec.field("suspend").isTrue()) {
-      if (start.features().version().isAtLeast(1, 36)) {
+      if (start.has(VersionChange.JOB_START_TIME_IMMUTABLE)) {
         start.reportInvalid("field is immutable for unsuspended job once set", time(start));
       } else {
         start.reportRequired("startTime cannot be removed for unsuspended job");

@@ -2,6 +2,7 @@ package io.binnacle.apis.certificates;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.certificates.CertificateSigningRequestStatusRules.Subresource;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SignerNameRules;
@@ -107,8 +108,7 @@ final class CertificateSigningRequestRules implements KindRules {
       signer.reportInvalid("the legacy signerName is not allowed via this API version");
       return;
     }
-    // Earlier releases accepted names of any length, and 1.36 keeps their responses.
-    if (signer.features().version().isAtLeast(1, 37)) {
+    if (signer.has(VersionChange.SIGNER_NAME_LENGTH)) {
       SignerNameRules.check(signer);
     } else {
       SignerNameRules.checkSyntax(signer);

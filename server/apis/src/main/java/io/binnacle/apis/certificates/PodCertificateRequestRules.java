@@ -1,15 +1,16 @@
 package io.binnacle.apis.certificates;
 
-import io.binnacle.spi.model.KubernetesFeatures;
-import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.PodCertificateRules;
 import io.binnacle.apis.validation.SignerNameRules;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.x509.Csr;
 import io.binnacle.x509.ProofOfPossession;
@@ -55,8 +56,7 @@ final class PodCertificateRequestRules implements KindRules {
     if (!csr.isEmpty() && key.isEmpty() && proof.isEmpty()) {
       checkCsr(csr);
     } else if ((csr.isEmpty() && !key.isEmpty() && !proof.isEmpty())
-        // 1.35 has no CSR.
-        || !object.features().version().isAtLeast(1, 36)) {
+        || !object.has(VersionChange.POD_CERTIFICATE_CSR)) {
       checkBareKey(key, proof, spec.field("podUID").text());
     } else {
       reportWithoutValue(
@@ -79,7 +79,7 @@ final class PodCertificateRequestRules implements KindRules {
 
   /// Whether this is how `v1` shows a request with a bare key. Storing it would remove the key.
   static boolean hidesKey(ObjectValue request, KubernetesFeatures features) {
-    return features.version().isAtLeast(1, 37)
+    return VersionChange.POD_CERTIFICATE_V1.isIn(features)
         && request.text("spec", "stubPKCS10Request").orElse("").isEmpty()
         && request.text("spec", "pkixPublicKey").orElse("").isEmpty();
   }

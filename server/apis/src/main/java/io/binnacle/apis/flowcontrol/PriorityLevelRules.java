@@ -1,6 +1,7 @@
 package io.binnacle.apis.flowcontrol;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -73,7 +74,7 @@ final class PriorityLevelRules implements KindRules {
   }
 
   private static void checkType(ValidatedField type, List<String> supported) {
-    if (type.features().version().isAtLeast(1, 36)) {
+    if (type.has(VersionChange.PRIORITY_LEVEL_TYPE_REQUIRED)) {
       type.checkRequiredEnum(supported);
     } else {
       type.requireOneOf(supported);

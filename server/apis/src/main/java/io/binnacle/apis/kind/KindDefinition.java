@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.conversion.FieldMapping;
 import io.binnacle.apis.defaults.TypeDefault;
@@ -138,7 +139,7 @@ public record KindDefinition(
       List<FieldError> errors, ObjectValue object, Optional<ObjectValue> old) {
     // Most declared rules only repeat other rules, so they accept what those accept.
     if ((errors.isEmpty() && !rules.hasStricterDeclaredRules())
-        || !features.version().isAtLeast(1, 37)) {
+        || !VersionChange.DECLARED_ERRORS.isIn(features)) {
       return errors;
     }
     List<FieldError> declared = new ArrayList<>();

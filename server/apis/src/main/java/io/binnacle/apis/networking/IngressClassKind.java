@@ -7,6 +7,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -44,7 +45,10 @@ public final class IngressClassKind {
               + o.text("spec", "parameters", "name");
     }
     return row(
-        o.name() + (isDefault && version.isAtLeast(1, 36) ? " (default)" : ""),
+        o.name()
+            + (isDefault && VersionChange.DEFAULT_INGRESS_CLASS_MARK.isIn(version)
+                ? " (default)"
+                : ""),
         o.text("spec", "controller"),
         parameters,
         o.age());

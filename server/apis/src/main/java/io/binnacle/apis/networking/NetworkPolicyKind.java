@@ -7,6 +7,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.kind.MetadataRules.Check;
@@ -30,7 +31,7 @@ public final class NetworkPolicyKind {
             constant("networking.v1.NetworkPolicyPort", "protocol", "TCP"),
             computed("networking.v1.NetworkPolicySpec", NetworkPolicyKind::withPolicyTypes))
         .when(
-            !features.version().isAtLeast(1, 36),
+            !VersionChange.SINGLE_NETWORK_POLICY_VALIDATION.isIn(features),
             policy -> policy.metadataChecks("", Check.AS_NEW, Check.AS_CHANGED))
         .rules(new NetworkPolicyRules())
         .warnings(KindWarnings.onCreateAndUpdate(NetworkPolicyKind::checkNetworkPolicy))

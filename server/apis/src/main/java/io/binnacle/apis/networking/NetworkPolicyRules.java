@@ -3,6 +3,7 @@ package io.binnacle.apis.networking;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.PortRules;
@@ -27,8 +28,7 @@ final class NetworkPolicyRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField before = object.other(old).field("spec");
     boolean allowAnyLabelValue = !SelectorRules.isValid(before.field("podSelector"));
-    if (!object.features().version().isAtLeast(1, 36)) {
-      // These versions first validate the policy as a new one, which repeats errors.
+    if (!object.has(VersionChange.SINGLE_NETWORK_POLICY_VALIDATION)) {
       checkSpec(object.field("spec"), cidrs(before), allowAnyLabelValue);
     }
     checkSpec(object.field("spec"), cidrs(before), allowAnyLabelValue);
@@ -94,7 +94,7 @@ final class NetworkPolicyRules implements KindRules {
       PortRules.checkNumber(port);
       if (end.isPresent()) {
         if (end.integer().orElse(0) < port.integer().orElse(0)) {
-          ValidatedField shown = end.features().version().isAtLeast(1, 37) ? end : port;
+          ValidatedField shown = end.has(VersionChange.END_PORT_IN_ERROR) ? end : port;
           end.reportInvalid("must be greater than or equal to `port`", shown.goText());
         }
         PortRules.checkNumber(end);

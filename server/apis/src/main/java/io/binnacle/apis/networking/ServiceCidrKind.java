@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -25,7 +26,7 @@ public final class ServiceCidrKind {
         .traits(KindTraits.plain().withStatus(status, StatusMetadata.VERSION_ONLY))
         .resetFields(
             "status",
-            features.version().isAtLeast(1, 36)
+            VersionChange.SERVICE_CIDR_RESET_FIELDS.isIn(features)
                 ? ResetFields.only("spec", "metadata")
                 : ResetFields.NONE)
         .rules(IpAddressAndServiceCidrRules.serviceCidrRules())

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.TolerationRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
@@ -21,7 +22,7 @@ public final class RuntimeClassRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     KubernetesVersion version = object.features().version();
     ValidatedField handler = object.field("handler");
-    if (version.isAtLeast(1, 36)) {
+    if (VersionChange.RUNTIME_HANDLER_REQUIRED.isIn(version)) {
       handler.checkRequired(NameRules::dnsLabel);
     } else {
       NameRules.dnsLabel(handler.text()).forEach(handler::reportInvalidString);
@@ -31,7 +32,7 @@ public final class RuntimeClassRules implements KindRules {
     ValidatedField tolerations = object.field("scheduling", "tolerations");
     boolean allowLtAndGt = false;
     TolerationRules.check(
-        version.isAtLeast(1, 35)
+        VersionChange.RUNTIME_TOLERATIONS_PATH.isIn(version)
             ? tolerations
             : tolerations.withPath(tolerations.path() + ".tolerations"),
         allowLtAndGt);

@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -22,7 +23,7 @@ public final class PodDisruptionBudgetKind {
         .traits(
             KindTraits.plain().withStatus().withGeneration("spec").withResourceVersionRequired())
         .when(
-            features.version().isAtLeast(1, 37),
+            VersionChange.PDB_RESERVED_LABEL_DROPPED.isIn(features),
             budget -> budget.strategy(DisruptionBudgetStrategy::new))
         .nameRule(ObjectNameRule.CHECKED_LAST)
         .allowUnqualifiedFinalizers()

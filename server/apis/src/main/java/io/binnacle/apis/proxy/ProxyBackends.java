@@ -3,6 +3,7 @@ package io.binnacle.apis.proxy;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.clients.http.Destination;
 import io.binnacle.kernel.exchange.Header;
@@ -129,7 +130,7 @@ public record ProxyBackends(
         backend.port().matches("[+-]?\\d{1,18}")
             ? portName(steps.readObject(target, target.definition().address(), key), backend)
             : backend.port();
-    if (steps.catalog().get().features().version().isAtLeast(1, 37)) {
+    if (VersionChange.PROXY_USES_ENDPOINT_SLICES.isIn(steps.catalog().get().features())) {
       return fromSlices(target, backend, portName);
     }
     List<ObjectValue> subsets = steps.readObject(target, ENDPOINTS, key).objects("subsets");

@@ -3,6 +3,7 @@ package io.binnacle.apis.rbac;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -29,13 +30,13 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
-    if (RbacUpdateValidation.areValidatedTwice(object.features())) {
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
       validateCreate(object);
     }
     ValidatedField role = object.field("roleRef");
     if (!role.object().equals(object.other(old).field("roleRef").object())) {
       role.reportInvalid(
-          role.features().version().isAtLeast(1, 37)
+          role.has(VersionChange.ROLE_REF_IMMUTABLE_MESSAGE)
               ? "field is immutable"
               : "cannot change roleRef",
           JsonWriter.text(GoStruct.of(role.object(), "apiGroup=APIGroup,kind,name")));

@@ -1,6 +1,7 @@
 package io.binnacle.apis.rbac;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,7 +22,7 @@ record RoleRules(boolean namespaced) implements KindRules {
         object.other(old).field("aggregationRule", "clusterRoleSelectors").items().stream()
             .anyMatch(selector -> !SelectorRules.isValid(selector));
     check(object, allowAnyLabelValue);
-    if (RbacUpdateValidation.areValidatedTwice(object.features())) {
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
       check(object, allowAnyLabelValue);
     }
   }

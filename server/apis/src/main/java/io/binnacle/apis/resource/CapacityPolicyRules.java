@@ -4,6 +4,7 @@ import static io.binnacle.apis.resource.DeviceRules.quantity;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.Value;
 import java.math.BigDecimal;
@@ -82,10 +83,10 @@ final class CapacityPolicyRules {
       return;
     }
     checkAtMost(minField, min.get(), capacity, "min is larger than capacity value: ");
-    boolean since137 = range.features().version().isAtLeast(1, 37);
+    boolean reportsOnDefault = range.has(VersionChange.DRA_DEFAULT_ERROR_PATH);
     ValidatedField defaultField = range.field("default");
     if (defaultValue.compareTo(min.get()) < 0) {
-      (since137 ? defaultField : minField)
+      (reportsOnDefault ? defaultField : minField)
           .reportInvalid(
               "default is less than min: " + min.get(), FieldError.quote(defaultValue.toString()));
     }
@@ -95,7 +96,7 @@ final class CapacityPolicyRules {
       checkAtMost(maxField, min.get(), max.get(), "min is larger than max: ");
       checkAtMost(maxField, max.get(), capacity, "max is larger than capacity value: ");
       checkAtMost(
-          since137 ? defaultField : maxField,
+          reportsOnDefault ? defaultField : maxField,
           defaultValue,
           max.get(),
           "default is more than max: ");
@@ -107,10 +108,10 @@ final class CapacityPolicyRules {
 
   private static void checkStep(
       ValidatedField range, Quantity defaultValue, Quantity min, Quantity capacity) {
-    boolean since137 = range.features().version().isAtLeast(1, 37);
+    boolean checksRange = range.has(VersionChange.DRA_STEP_RANGE_CHECKED);
     ValidatedField step = range.field("step");
     Quantity size = quantityOrZero(step);
-    if (since137 && size.compareTo(Quantity.ZERO) <= 0) {
+    if (checksRange && size.compareTo(Quantity.ZERO) <= 0) {
       step.reportInvalid("must be greater than zero", FieldError.quote(size.toString()));
       return;
     }
@@ -118,7 +119,7 @@ final class CapacityPolicyRules {
     if (next.compareTo(capacity) > 0) {
       step.reportInvalid("one step " + next + " is larger than capacity value: " + capacity);
     }
-    if (since137
+    if (checksRange
         && !requireIntegerRange(range.withField("default", Value.of(defaultValue.toString())))) {
       return;
     }

@@ -6,6 +6,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -20,7 +21,7 @@ public final class DeviceClassKind {
     return KindDefinition.clusterScoped("resource.k8s.io/v1", "DeviceClass", "deviceclasses")
         .traits(KindTraits.plain().withGeneration("spec").withDeletedObjectReturned())
         .when(
-            features.version().isAtLeast(1, 35),
+            VersionChange.DECLARED_NAME_RULES.isIn(features),
             kind -> kind.nameRule(ObjectNameRule.DECLARED_SUBDOMAIN))
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .gatedFields(GatedFields.of(FeatureGate.DRA_EXTENDED_RESOURCE, "spec.extendedResourceName"))

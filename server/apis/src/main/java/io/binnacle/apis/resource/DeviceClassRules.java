@@ -2,6 +2,7 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -18,7 +19,7 @@ final class DeviceClassRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     // A stored selector can use a feature that has been disabled since.
-    if ((object.features().version().isAtLeast(1, 37)
+    if ((object.has(VersionChange.DRA_STORED_SELECTORS_ALLOWED)
             || !object.isEnabled(FeatureGate.DRA_CONSUMABLE_CAPACITY))
         && object.field("spec", "selectors").value().equals(old.at("spec", "selectors"))) {
       checkAllButSelectors(object.field("spec"));

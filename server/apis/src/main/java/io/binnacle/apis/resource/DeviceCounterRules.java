@@ -3,6 +3,7 @@ package io.binnacle.apis.resource;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -64,7 +65,7 @@ final class DeviceCounterRules {
   }
 
   private static boolean hasTotalLimits(ValidatedField field) {
-    return !field.features().version().isAtLeast(1, 35);
+    return !field.has(VersionChange.DRA_SEPARATE_COUNTER_SLICES);
   }
 
   private static int limit(ValidatedField field, int maxItems) {

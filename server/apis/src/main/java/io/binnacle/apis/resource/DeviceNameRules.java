@@ -3,6 +3,7 @@ package io.binnacle.apis.resource;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -73,7 +74,7 @@ final class DeviceNameRules {
       String second,
       Consumer<String> checkDomain) {
     String[] parts = name.split("/", -1);
-    if (name.isEmpty() && !reported.features().version().isAtLeast(1, 35)) {
+    if (name.isEmpty() && !reported.has(VersionChange.DRA_EMPTY_VALUES_INVALID)) {
       reported.reportRequired("name required");
     } else if (parts.length == 1) {
       checkIdentifier(name, reported);
@@ -92,7 +93,7 @@ final class DeviceNameRules {
   }
 
   private static void reportEmpty(String part, ValidatedField reported) {
-    if (reported.features().version().isAtLeast(1, 35)) {
+    if (reported.has(VersionChange.DRA_EMPTY_VALUES_INVALID)) {
       reported.reportInvalid(part + " must not be empty", ValidatedField.NO_VALUE);
     } else {
       reported.reportRequired(part + " must not be empty");
@@ -103,7 +104,7 @@ final class DeviceNameRules {
   ///
   /// @param maxKeyLength see [#entry]
   static ValidatedField keyOf(ValidatedField map, String key, int maxKeyLength) {
-    return map.features().version().isAtLeast(1, 36) ? map : entry(map, key, maxKeyLength);
+    return map.has(VersionChange.DRA_KEY_ERRORS_ON_MAPS) ? map : entry(map, key, maxKeyLength);
   }
 
   /// Returns an entry of a map. In its path, which error messages print, dots replace the middle of
@@ -126,7 +127,7 @@ final class DeviceNameRules {
   static void checkFullyQualified(ValidatedField name) {
     checkQualified(name.text(), name);
     if (!name.text().contains("/")
-        && (!name.isEmpty() || name.features().version().isAtLeast(1, 35))) {
+        && (!name.isEmpty() || name.has(VersionChange.DRA_EMPTY_VALUES_INVALID))) {
       name.reportInvalid(NOT_FULLY_QUALIFIED, name.jsonText());
     }
   }

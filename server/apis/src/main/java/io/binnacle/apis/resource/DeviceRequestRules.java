@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.cel.Compilation;
@@ -62,7 +63,7 @@ final class DeviceRequestRules {
     ValidatedField first = request.field("firstAvailable");
     boolean hasAlternatives = first.size() > 0;
     boolean hasBoth = hasAlternatives && exactly.isPresent();
-    if (!hasBoth || !request.features().version().isAtLeast(1, 35)) {
+    if (!hasBoth || !request.has(VersionChange.DRA_REQUEST_UNION)) {
       LimitedListRules.checkUniqueItems(
           first,
           MAX_ALTERNATIVES,

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -23,7 +24,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
   private static final int MAX_ATTRIBUTES = 32;
   private static final int MAX_VALUES = 48;
   private static final int MAX_TAINTS = 16;
-  private static final int MAX_TAINTS_IN_1_34 = 4;
+  private static final int EARLIER_MAX_TAINTS = 4;
   private static final int MAX_SHOWN_KEY_LENGTH = 96;
   private static final int MAX_VALUE_BYTES = 64;
   private static final String ONE_NODE_SELECTION =
@@ -63,7 +64,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
     }
     int values =
         attributes.keys().stream().mapToInt(name -> valueCount(attributes.entry(name))).sum();
-    if (values > MAX_VALUES && version.isAtLeast(1, 36)) {
+    if (values > MAX_VALUES && VersionChange.DRA_ATTRIBUTE_VALUE_LIMIT.isIn(version)) {
       device.reportInvalid(
           "the total number of attribute values must not exceed " + MAX_VALUES,
           Integer.toString(values));
@@ -73,7 +74,8 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
           name, DeviceNameRules.keyOf(attributes, name, MAX_SHOWN_KEY_LENGTH));
       checkAttribute(DeviceNameRules.entry(attributes, name, MAX_SHOWN_KEY_LENGTH));
     }
-    if (!version.isAtLeast(1, 37) || !isUnchanged(device, "capacity")) {
+    if (!VersionChange.DRA_STORED_CAPACITY_ALLOWED.isIn(version)
+        || !isUnchanged(device, "capacity")) {
       boolean shared = device.field("allowMultipleAllocations").isTrue();
       for (String name : new TreeSet<>(capacity.keys())) {
         DeviceNameRules.checkQualified(
@@ -84,7 +86,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
     if (!isUnchanged(device, "taints")) {
       LimitedListRules.checkItems(
           device.field("taints"),
-          version.isAtLeast(1, 35) ? MAX_TAINTS : MAX_TAINTS_IN_1_34,
+          VersionChange.DRA_MORE_TAINTS.isIn(version) ? MAX_TAINTS : EARLIER_MAX_TAINTS,
           DeviceRules::checkTaint);
     }
     DeviceCounterRules.checkConsumption(device, slice);
@@ -116,7 +118,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
         list.items().forEach(item -> checkValue(item, type));
       }
     }
-    if (specified.isEmpty() && !attribute.features().version().isAtLeast(1, 35)) {
+    if (specified.isEmpty() && !attribute.has(VersionChange.DRA_EMPTY_VALUES_INVALID)) {
       attribute.reportRequired("exactly one value must be specified");
     } else if (specified.size() != 1) {
       attribute.reportInvalid(

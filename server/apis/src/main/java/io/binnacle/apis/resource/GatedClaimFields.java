@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.features.FeatureGate.DRA_CONSUMABLE_CAPAC
 import static io.binnacle.apimachinery.features.FeatureGate.DRA_DEVICE_BINDING_CONDITIONS;
 import static io.binnacle.apimachinery.features.FeatureGate.DRA_DEVICE_TAINTS;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
@@ -35,8 +36,7 @@ final class GatedClaimFields {
         new ArrayList<>(
             List.of(RESULTS + "bindingConditions", RESULTS + "bindingFailureConditions"));
     List<String> taints = new ArrayList<>();
-    // Each version keeps some fields although their features are disabled.
-    if (version.isAtLeast(1, 35)) {
+    if (VersionChange.DRA_REVISED_GATED_FIELDS.isIn(version)) {
       capacity.add(spec + ".devices.constraints.*.distinctAttribute");
       taints.addAll(inRequests(spec, "tolerations"));
     } else {

@@ -1,6 +1,7 @@
 package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoNodeSelector;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.spi.value.ObjectValue;
@@ -19,7 +20,7 @@ final class GoResourceClaim {
   /// Converts the specification of a claim.
   static ObjectValue claimSpec(ValidatedField field) {
     ObjectValue spec = field.shownObject();
-    String newFields = field.features().version().isAtLeast(1, 37) ? ",derivedAttributes?" : "";
+    String newFields = field.has(VersionChange.DRA_DERIVED_ATTRIBUTES) ? ",derivedAttributes?" : "";
     ObjectValue devices =
         GoStruct.of(
             spec.object("devices").orElse(ObjectValue.empty()), "requests?,constraints?,config?");

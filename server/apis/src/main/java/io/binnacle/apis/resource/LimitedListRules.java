@@ -2,6 +2,7 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -21,7 +22,7 @@ final class LimitedListRules {
   }
 
   private static boolean skipsItems(ValidatedField list, int maxItems) {
-    return list.size() > maxItems && list.features().version().isAtLeast(1, 35);
+    return list.size() > maxItems && list.has(VersionChange.DRA_LONG_LISTS_SKIPPED);
   }
 
   /// Validates scalars, and reports duplicates.
@@ -66,7 +67,7 @@ final class LimitedListRules {
       String shown = key.apply(item);
       if (!seen.add(shown)) {
         ValidatedField reported =
-            list.features().version().isAtLeast(1, 35) ? item : keyField.apply(item);
+            list.has(VersionChange.DRA_DUPLICATES_ON_ITEMS) ? item : keyField.apply(item);
         item.report(FieldError.duplicate(reported.path(), shown));
       }
     }

@@ -9,6 +9,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -44,7 +45,7 @@ public final class ResourceClaimKind {
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .gatedFields(GatedClaimFields.ofClaim(features.version()))
         .when(
-            !features.version().isAtLeast(1, 35),
+            !VersionChange.DRA_STATUS_RESETS_METADATA.isIn(features),
             kind -> kind.resetFields("status", ResetFields.only("spec")))
         .rules(new ResourceClaimRules())
         .table(ResourceClaimKind.class, ResourceClaimKind::cells);

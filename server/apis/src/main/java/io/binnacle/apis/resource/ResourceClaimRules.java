@@ -1,6 +1,7 @@
 package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class ResourceClaimRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
     if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
-      if (!object.features().version().isAtLeast(1, 35)) {
+      if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
         validateCreate(object);
       }
       spec.withValue(GoResourceClaim.claimSpec(spec)).reportInvalid("field is immutable");

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apis.validation.NodeSelectorRules;
@@ -163,7 +164,7 @@ final class ResourceClaimStatusRules {
     DeviceNameRules.checkPool(result.field("pool"));
     DeviceNameRules.checkLabel(result.field("device"));
     checkBindingConditions(result);
-    if (result.features().version().isAtLeast(1, 37)) {
+    if (result.has(VersionChange.DRA_RESULT_TOLERATIONS_CHECKED)) {
       result.field("tolerations").items().forEach(DeviceRequestRules::checkToleration);
     }
     DeviceNameRules.checkShareId(result.field("shareID"));

@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
@@ -84,7 +85,7 @@ public final class ResourceSliceKind {
 
   private static FieldLabels fieldLabels(KubernetesFeatures features, String apiVersion) {
     FieldLabels labels =
-        features.version().isAtLeast(1, 37)
+        VersionChange.DRA_POOL_FIELD_SELECTOR.isIn(features)
             ? FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver", "spec.pool.name")
             : FieldLabels.of("metadata.name", "spec.nodeName", "spec.driver");
     return labels.withError(
@@ -102,7 +103,7 @@ public final class ResourceSliceKind {
 
   private static void checkResourceSlice(ValidatedField slice, WarningList warnings) {
     ValidatedField driver = slice.field("spec", "driver");
-    if (slice.features().version().isAtLeast(1, 35)
+    if (slice.has(VersionChange.DRA_DRIVER_CASE_WARNING)
         && !driver.text().equals(driver.text().toLowerCase(Locale.ROOT))) {
       warnings.add(
           driver.path()

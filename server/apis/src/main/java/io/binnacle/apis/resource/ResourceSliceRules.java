@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.GoNodeSelector;
 import io.binnacle.apis.validation.KindRules;
@@ -51,14 +52,15 @@ final class ResourceSliceRules implements KindRules {
       spec.field("nodeName").requireUnchanged(before.field("nodeName"));
     }
     checkNodeSelection(spec);
-    boolean isSince135 = spec.features().version().isAtLeast(1, 35);
+    boolean hasCounterSlices = spec.has(VersionChange.DRA_SEPARATE_COUNTER_SLICES);
     ValidatedField devices = spec.field("devices");
-    if (isSince135 && spec.field("sharedCounters").isPresent() && devices.isPresent()) {
+    if (hasCounterSlices && spec.field("sharedCounters").isPresent() && devices.isPresent()) {
       spec.reportInvalid(
           "only one of `sharedCounters` or `devices` is allowed", ValidatedField.NO_VALUE);
     }
     boolean advanced =
-        isSince135 && devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures);
+        hasCounterSlices
+            && devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures);
     LimitedListRules.checkUniqueItems(
         devices,
         advanced ? MAX_DEVICES_WITH_ADVANCED_FEATURES : MAX_DEVICES,
@@ -69,7 +71,9 @@ final class ResourceSliceRules implements KindRules {
 
   /// Returns the effects of taints and tolerations.
   static List<String> effects(KubernetesVersion version) {
-    return version.isAtLeast(1, 35) ? EFFECTS : List.of("NoExecute", "NoSchedule");
+    return VersionChange.DRA_TAINT_EFFECT_NONE.isIn(version)
+        ? EFFECTS
+        : List.of("NoExecute", "NoSchedule");
   }
 
   private static void checkAtLeast(ValidatedField number, long least, String error) {

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -107,7 +108,7 @@ public final class AccessReviewValidation {
     }
     String exactlyOne =
         "exactly one of nonResourceAttributes or resourceAttributes must be specified";
-    if (version.isAtLeast(1, 37)) {
+    if (VersionChange.ACCESS_REVIEW_UNION.isIn(version)) {
       addInvalid("spec", path.isPresent() ? pathInGoSyntax() : "null", exactlyOne);
     } else if (path.isPresent()) {
       addInvalid(

@@ -10,6 +10,7 @@ import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.printing.TablePrinters;
 import io.binnacle.kernel.catalog.ScaleConversion;
 import io.binnacle.kernel.operation.Metadata;
@@ -82,7 +83,7 @@ public record WorkloadScale(KubernetesVersion version, GroupVersionResource reso
   }
 
   private List<FieldError> metadataErrors(ObjectValue shown, ObjectValue stored) {
-    if (version.isAtLeast(1, 37)) {
+    if (VersionChange.SCALE_METADATA_IGNORED.isIn(version)) {
       // No other metadata of a Scale is stored.
       return new ArrayList<>(ObjectMetaRules.CommonErrors.of(version, shown).managedFields());
     }

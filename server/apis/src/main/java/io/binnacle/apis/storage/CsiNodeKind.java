@@ -3,6 +3,7 @@ package io.binnacle.apis.storage;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -21,7 +22,7 @@ public final class CsiNodeKind {
     return KindDefinition.clusterScoped("storage.k8s.io/v1", "CSINode", "csinodes")
         .traits(traits)
         .when(
-            features.version().isAtLeast(1, 37),
+            VersionChange.CSI_NODE_STATUS.isIn(features),
             kind ->
                 kind.statusSubresource()
                     .traits(traits.withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)))

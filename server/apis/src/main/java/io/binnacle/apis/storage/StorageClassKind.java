@@ -6,6 +6,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.KindWarnings;
@@ -27,7 +28,9 @@ public final class StorageClassKind {
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .rules(new StorageClassRules())
         .warnings(KindWarnings.onCreateAndUpdate(StorageClassKind::checkStorageClass))
-        .table(StorageClassKind.class, new StorageClassCells(features.version().isAtLeast(1, 37)));
+        .table(
+            StorageClassKind.class,
+            new StorageClassCells(VersionChange.EFFECTIVE_DEFAULT_CLASS_MARK.isIn(features)));
   }
 
   private static void checkStorageClass(ValidatedField object, WarningList warnings) {

@@ -3,6 +3,7 @@ package io.binnacle.apis.storage;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -45,7 +46,7 @@ final class StorageClassRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
     ValidatedField before = object.other(old);
-    if (object.features().version().isAtLeast(1, 36)) {
+    if (object.has(VersionChange.STORAGE_CLASS_IMMUTABLE_MESSAGES)) {
       object.field("parameters").requireUnchanged(before.field("parameters"));
       object.field("provisioner").requireUnchanged(before.field("provisioner"));
       object.field("reclaimPolicy").requireUnchangedEnum(before.field("reclaimPolicy"));

@@ -3,6 +3,7 @@ package io.binnacle.apis.storage;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.core.volume.GoPersistentVolumeSpec;
 import io.binnacle.apis.core.volume.PersistentVolumeRules;
@@ -39,7 +40,7 @@ final class VolumeAttachmentRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
-    if (object.features().version().isAtLeast(1, 36)) {
+    if (object.has(VersionChange.ATTACHMENT_NAMES_RECHECKED)) {
       validateCreate(object);
     } else {
       spec.field("attacher").requireNonEmpty();
@@ -100,9 +101,10 @@ final class VolumeAttachmentRules implements KindRules {
   private static void checkError(ValidatedField error) {
     ValidatedField message = error.field("message");
     if (message.text().length() > MAX_MESSAGE_LENGTH) {
-      // Until 1.36, upstream's message names the limit for metadata here.
       message.reportTooLong(
-          error.features().version().isAtLeast(1, 37) ? MAX_MESSAGE_LENGTH : MAX_METADATA_BYTES);
+          error.has(VersionChange.ATTACHMENT_ERROR_LIMIT)
+              ? MAX_MESSAGE_LENGTH
+              : MAX_METADATA_BYTES);
     }
     if (error.field("errorCode").integer().orElse(0) < 0) {
       error.field("errorCode").reportInvalid("must be between 0 and 2147483647, inclusive");

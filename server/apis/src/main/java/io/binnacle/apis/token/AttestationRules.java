@@ -2,6 +2,7 @@ package io.binnacle.apis.token;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
@@ -16,7 +17,7 @@ final class AttestationRules {
   /// Returns whether a request binds its token to a webhook configuration.
   static boolean isForWebhook(ValidatedField spec) {
     ValidatedField reference = spec.field("boundObjectRef");
-    return spec.features().version().isAtLeast(1, 37)
+    return spec.has(VersionChange.WEBHOOK_BOUND_TOKENS)
         && reference.field("apiVersion").is("admissionregistration.k8s.io/v1")
         && reference
             .field("kind")

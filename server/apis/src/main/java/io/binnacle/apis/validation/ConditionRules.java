@@ -2,6 +2,7 @@ package io.binnacle.apis.validation;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,9 +21,9 @@ public final class ConditionRules {
     Set<String> types = new HashSet<>();
     for (ValidatedField condition : conditions.items()) {
       ValidatedField type = condition.field("type");
-      boolean isAtLeast137 = condition.features().version().isAtLeast(1, 37);
-      (isAtLeast137 ? type.withPath(condition.path()) : type).requireUnique(types);
-      checkCondition(condition, isAtLeast137);
+      boolean hasDeclaredRules = condition.has(VersionChange.DECLARED_CONDITION_RULES);
+      (hasDeclaredRules ? type.withPath(condition.path()) : type).requireUnique(types);
+      checkCondition(condition, hasDeclaredRules);
     }
   }
 

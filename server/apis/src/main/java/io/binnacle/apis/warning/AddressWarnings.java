@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.Optional;
 
 /// Warns of IP addresses and CIDRs in notations that some programs parse differently. Pure.
@@ -72,7 +73,7 @@ public final class AddressWarnings {
 
   private static String nonStandard(ValidatedField field, String what, String canonical) {
     String verdict =
-        field.features().version().isAtLeast(1, 36)
+        field.has(VersionChange.NONSTANDARD_ADDRESS_INVALID)
             ? "is invalid"
             : "will be considered invalid in a future Kubernetes release";
     return "%s: non-standard %s \"%s\" %s: use \"%s\""

@@ -1,5 +1,6 @@
 package io.binnacle.server.authorization;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
@@ -11,9 +12,10 @@ import io.binnacle.spi.model.UserInfo;
 /// An authorizer that puts its name before its reasons for having no opinion, since a denial can
 /// list the reasons of several authorizers. Thread-safe.
 record NamedAuthorizer(String name, Authorizer authorizer) implements Authorizer {
-  /// Returns the authorizer itself before Kubernetes 1.37, whose reasons have no names.
   static Authorizer of(String name, Authorizer authorizer, KubernetesFeatures features) {
-    return features.version().isAtLeast(1, 37) ? new NamedAuthorizer(name, authorizer) : authorizer;
+    return VersionChange.AUTHORIZER_NAMES_IN_REASONS.isIn(features)
+        ? new NamedAuthorizer(name, authorizer)
+        : authorizer;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.apimachinery.storage.WrappedBackend;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
@@ -117,7 +118,7 @@ public final class StoreMaintenance {
   /// Returns the objects that a write without changes encrypts again, as storage version migrations
   /// need after a key rotation.
   StaleStoredValues outdatedValues(KubernetesVersion version) {
-    return version.isAtLeast(1, 37)
+    return VersionChange.UNCHANGED_UPDATE_REENCRYPTS.isIn(version)
         ? new Reencryption(storage.store(), encryption)::isOutdated
         : StaleStoredValues.NONE;
   }

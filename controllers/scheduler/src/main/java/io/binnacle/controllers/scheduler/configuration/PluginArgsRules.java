@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -94,7 +95,7 @@ record PluginArgsRules(IgnoredFields ignored) {
     ValidatedField ratio = strategy.field("requestedToCapacityRatio");
     if (type.text().equals(BY_SHAPE)) {
       checkShape(ratio.field("shape"));
-    } else if (ratio.isPresent() && args.features().version().isAtLeast(1, 36)) {
+    } else if (ratio.isPresent() && args.has(VersionChange.UNUSED_RATIO_FORBIDDEN)) {
       ratio.reportForbidden("must not be set when type is not " + BY_SHAPE);
     }
   }

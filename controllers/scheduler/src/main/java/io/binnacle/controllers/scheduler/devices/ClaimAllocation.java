@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.NodeSelectorRequirement;
@@ -55,7 +56,7 @@ record ClaimAllocation(ResourceClaim claim, List<ChosenDevice> choices) {
 
   private List<DeviceAllocationConfiguration> configurations(
       Function<DeviceRequest, DeviceClassSpec> classSpecs, KubernetesVersion version) {
-    boolean isCompact = version.isAtLeast(1, 37);
+    boolean isCompact = VersionChange.DRA_COMPACT_CONFIGURATIONS.isIn(version);
     List<DeviceRequest> requests = requests();
     Map<String, List<DeviceRequest>> byClass =
         requests.stream()

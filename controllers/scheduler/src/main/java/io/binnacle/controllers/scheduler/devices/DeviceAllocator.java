@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.kinds.pod.ResourceList;
@@ -63,7 +64,7 @@ final class DeviceAllocator {
   private static boolean isUsable(ResourcePool pool, KubernetesVersion version) {
     return switch (pool.state()) {
       case USABLE -> true;
-      case INCOMPLETE -> !version.isAtLeast(1, 35);
+      case INCOMPLETE -> !VersionChange.DRA_COMPLETE_POOLS_ONLY.isIn(version);
       case INVALID -> false;
     };
   }
@@ -90,7 +91,8 @@ final class DeviceAllocator {
       List<Demand> alternatives = requests.stream().map(this::demandOf).toList();
       demands.add(alternatives);
       long more = alternatives.stream().mapToLong(Demand::count).min().orElse(0);
-      if (version.isAtLeast(1, 37) && more > MAX_DEVICES_PER_CLAIM - least) {
+      if (VersionChange.DRA_DEVICE_LIMIT_BY_REQUEST.isIn(version)
+          && more > MAX_DEVICES_PER_CLAIM - least) {
         throw new SchedulingException(
             "claim %s, request %s: adding %d devices exceeds the claim limit of %d, with %d already accounted for"
                 .formatted(
@@ -130,10 +132,9 @@ final class DeviceAllocator {
     return new Demand(request, all.size(), all);
   }
 
-  /// Whether a request for all devices must get a device that it selects. Since 1.37, that includes
-  /// a shared device whose capacity other claims have used up.
+  /// Whether a request for all devices must get a device that it selects.
   private boolean isAmongAll(DeviceRequest request, Device device) {
-    return version.isAtLeast(1, 37)
+    return VersionChange.DRA_ALL_INCLUDES_EXHAUSTED.isIn(version)
         ? DeviceCapacity.consume(device, request.capacity(), ResourceList.none(), version)
             .isPresent()
         : chosen.withCapacity(request, device).isPresent();

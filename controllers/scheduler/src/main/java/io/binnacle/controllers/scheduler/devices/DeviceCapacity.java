@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
@@ -74,6 +75,8 @@ final class DeviceCapacity {
     BigDecimal steps = requested.amount().subtract(min).divide(size, 0, RoundingMode.CEILING);
     return new Quantity(
         min.add(size.multiply(steps)),
-        version.isAtLeast(1, 37) ? step.format() : Quantity.Format.BINARY_SI);
+        VersionChange.DRA_STEP_FORMAT_KEPT.isIn(version)
+            ? step.format()
+            : Quantity.Format.BINARY_SI);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.DeviceSelector;
@@ -62,7 +63,7 @@ final class DeviceSelectorEvaluator {
   }
 
   private String runtimeError(String name, Device device, String cause) {
-    return version.isAtLeast(1, 37)
+    return VersionChange.DRA_DEVICE_IN_CEL_ERRORS.isIn(version)
         ? "%s on device %s: CEL runtime error: %s%s"
             .formatted(
                 name, device.id(), cause, cause.contains("no such key:") ? MISSING_KEY_HINT : "")

@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.time.GoDuration;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.claim.ResourceClaims;
@@ -209,7 +210,10 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   @Override
   public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     return needs(pod, cluster)
-        .filter(needs -> needs.hasAlternatives() && shared.version().isAtLeast(1, 35))
+        .filter(
+            needs ->
+                needs.hasAlternatives()
+                    && VersionChange.DRA_ALTERNATIVES_SCORED.isIn(shared.version()))
         .map(needs -> new FirstAvailableScorer(filter(needs)));
   }
 
@@ -300,7 +304,8 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   /// @param message what kube-scheduler reports until 1.36
   private Result nothingToFree(String message) {
     return new Result.Fails(
-        shared.version().isAtLeast(1, 37) ? "" : message, /* endsNomination= */ false);
+        VersionChange.DRA_SILENT_POST_FILTER.isIn(shared.version()) ? "" : message,
+        /* endsNomination= */ false);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.kinds.pod.ResourceList;
@@ -85,8 +86,9 @@ record ResourcePool(
             && devices.stream().map(Device::name).distinct().count() == devices.size()
             && devices.stream().allMatch(device -> hasCountersOf(device, counterSets));
     State ifComplete = isValid ? State.USABLE : State.INVALID;
-    // Only 1.34 allocates from an incomplete pool, so there it must be valid too.
-    boolean isJudged = isComplete || (!isValid && !features.version().isAtLeast(1, 35));
+    // Where an incomplete pool is used, it must be valid too.
+    boolean isJudged =
+        isComplete || (!isValid && !VersionChange.DRA_COMPLETE_POOLS_ONLY.isIn(features));
     return new ResourcePool(
         id,
         isJudged ? ifComplete : State.INCOMPLETE,

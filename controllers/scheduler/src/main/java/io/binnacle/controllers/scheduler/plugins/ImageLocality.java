@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.NodeSample;
@@ -36,11 +37,12 @@ public record ImageLocality(KubernetesVersion version) implements SchedulingPlug
     spec.containers().forEach(container -> images.add(withTag(container.image())));
     int containers = images.size();
     for (Volume volume : spec.volumes()) {
-      if (version.isAtLeast(1, 36) && !volume.image().reference().isEmpty()) {
+      if (VersionChange.IMAGE_VOLUMES_SCORED.isIn(version)
+          && !volume.image().reference().isEmpty()) {
         images.add(withTag(volume.image().reference()));
       }
     }
-    int counted = version.isAtLeast(1, 37) ? images.size() : containers;
+    int counted = VersionChange.IMAGE_VOLUMES_COUNTED.isIn(version) ? images.size() : containers;
     List<Image> present = new ArrayList<>();
     for (String image : images) {
       int nodesWithImage = cluster.nodesWithImage(image);

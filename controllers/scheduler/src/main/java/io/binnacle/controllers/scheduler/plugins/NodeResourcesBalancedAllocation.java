@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -48,7 +49,8 @@ public record NodeResourcesBalancedAllocation(List<String> resources, Kubernetes
       }
     }
     return requestsAny
-        ? Optional.of(new Balance(counted, requests, version.isAtLeast(1, 36)))
+        ? Optional.of(
+            new Balance(counted, requests, VersionChange.BALANCE_CHANGE_SCORED.isIn(version)))
         : Optional.empty();
   }
 

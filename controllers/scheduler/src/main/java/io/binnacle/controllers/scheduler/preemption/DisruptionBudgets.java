@@ -1,6 +1,7 @@
 package io.binnacle.controllers.scheduler.preemption;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -26,7 +27,7 @@ final class DisruptionBudgets {
   }
 
   DisruptionBudgets(List<PodDisruptionBudget> budgets, KubernetesVersion version) {
-    this.stopsAtViolation = version.isAtLeast(1, 37);
+    this.stopsAtViolation = VersionChange.FIRST_PDB_VIOLATION_ONLY.isIn(version);
     this.budgets =
         budgets.stream()
             .map(

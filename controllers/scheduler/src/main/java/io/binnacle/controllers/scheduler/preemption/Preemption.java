@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.preemption;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -76,7 +77,7 @@ public record Preemption(
   }
 
   private String describe(Victims victims) {
-    return version.isAtLeast(1, 37)
+    return VersionChange.PREEMPTION_PLACEMENT_MESSAGE.isIn(version)
         ? PREFIX
             + "found a potential placement for pod on node %s, preempting %d victims"
                 .formatted(victims.node(), victims.pods().size())

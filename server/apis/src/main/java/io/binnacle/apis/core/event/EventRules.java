@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -140,7 +141,7 @@ record EventRules(boolean eventsGroup) implements KindRules {
         : !involvedNamespace.is(namespace)) {
       reportNamespaceMismatch(involvedNamespace);
     }
-    if (!object.features().version().isAtLeast(1, 37)) {
+    if (!object.has(VersionChange.EVENT_NAMESPACE_UNCHECKED)) {
       object.field("metadata", "namespace").withPath("namespace").check(NameRules::dnsSubdomain);
     }
   }

@@ -17,6 +17,7 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
@@ -94,7 +95,7 @@ public final class NodeKind {
         address(o, "InternalIP"),
         address(o, "ExternalIP"),
         o.textOr(HumanDuration.UNKNOWN, "status", "nodeInfo", "osImage"),
-        architecture.isEmpty() || !version.isAtLeast(1, 36)
+        architecture.isEmpty() || !VersionChange.NODE_ARCHITECTURE_CELL.isIn(version)
             ? kernel
             : kernel + " (" + architecture + ")",
         o.textOr(HumanDuration.UNKNOWN, "status", "nodeInfo", "containerRuntimeVersion"));

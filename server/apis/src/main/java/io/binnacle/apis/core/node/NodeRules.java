@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
@@ -207,7 +208,7 @@ final class NodeRules implements KindRules {
     if (old.isEmpty() || provider.is(old.text())) {
       return;
     }
-    if (provider.features().version().isAtLeast(1, 37)) {
+    if (provider.has(VersionChange.PROVIDER_ID_SET_ONCE)) {
       String change = provider.isEmpty() ? "cleared" : "modified";
       provider.reportInvalid("field cannot be " + change + " once set", "null");
     } else {

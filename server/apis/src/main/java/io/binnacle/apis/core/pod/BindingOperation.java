@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -114,7 +115,8 @@ final class BindingOperation implements Operation {
     String node = binding.text("target", "name").orElse("");
     if (node.isEmpty()) {
       errors.add(FieldError.required("target.name", ""));
-    } else if (errors.isEmpty() && catalog.get().features().version().isAtLeast(1, 37)) {
+    } else if (errors.isEmpty()
+        && VersionChange.BINDING_TARGET_CHECKED.isIn(catalog.get().features())) {
       for (String problem : NameRules.dnsSubdomain(node)) {
         errors.add(FieldError.invalid("target.name", FieldError.quote(node), problem));
       }

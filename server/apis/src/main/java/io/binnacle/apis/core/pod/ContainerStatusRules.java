@@ -3,6 +3,7 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.pod.ResourceList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +21,7 @@ final class ContainerStatusRules {
   private static final String NO_CLAIM =
       "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when"
           + " container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty";
-  private static final String NO_CLAIM_UNTIL_1_36 =
+  private static final String EARLIER_NO_CLAIM =
       "must match one of the container's resource claims in a format"
           + " 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty";
   private static final long LARGEST_UID = 0xFFFF_FFFFL;
@@ -56,7 +57,7 @@ final class ContainerStatusRules {
       user.reportForbidden("cannot be set for a windows pod");
       return;
     }
-    if (user.features().version().isAtLeast(1, 37)) {
+    if (user.has(VersionChange.LARGE_STATUS_UIDS)) {
       user.field("uid").requireBetween(0, LARGEST_UID);
     } else {
       checkId(user.field("uid"));
@@ -75,7 +76,7 @@ final class ContainerStatusRules {
       return;
     }
     String noClaim =
-        statuses.features().version().isAtLeast(1, 37) ? NO_CLAIM : NO_CLAIM_UNTIL_1_36;
+        statuses.has(VersionChange.EXTENDED_RESOURCE_HEALTH) ? NO_CLAIM : EARLIER_NO_CLAIM;
     Map<String, List<ValidatedField>> mappings =
         extendedClaim.field("requestMappings").items().stream()
             .collect(Collectors.groupingBy(mapping -> mapping.field("containerName").text()));
@@ -106,7 +107,7 @@ final class ContainerStatusRules {
     ValidatedField requirements = container.field("resources");
     Set<String> names = new HashSet<>(requirements.field("requests").object().names());
     requirements.field("claims").items().forEach(claim -> names.add(nameOf(claim)));
-    if (container.features().version().isAtLeast(1, 37)) {
+    if (container.has(VersionChange.EXTENDED_RESOURCE_HEALTH)) {
       names.addAll(extendedRequests(container, extendedClaim, mappings));
     }
     return names::contains;

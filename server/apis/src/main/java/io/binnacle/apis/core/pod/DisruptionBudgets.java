@@ -3,6 +3,7 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -232,7 +233,7 @@ final class DisruptionBudgets {
   /// @param cause the reason in the details, which the error has since 1.37
   private ApiException forbidden(String budget, String why, String cause) {
     ApiException error = ApiErrors.forbidden(BUDGET_IN_ERRORS, budget, why);
-    if (!catalog.get().features().version().isAtLeast(1, 37)) {
+    if (!VersionChange.EVICTION_DENIAL_CAUSE.isIn(catalog.get().features())) {
       return error;
     }
     String explanation =

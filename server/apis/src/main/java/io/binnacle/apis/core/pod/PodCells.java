@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.NONE;
 
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -144,7 +145,7 @@ final class PodCells {
     if (reason.equals("Completed")) {
       if (running && pod.condition("Ready").filter("True"::equals).isPresent()) {
         reason = "Running";
-      } else if (!error.isEmpty() && version.isAtLeast(1, 35)) {
+      } else if (!error.isEmpty() && VersionChange.POD_COLUMN_SHOWS_ERROR.isIn(version)) {
         reason = error;
       } else if (running) {
         reason = "NotReady";

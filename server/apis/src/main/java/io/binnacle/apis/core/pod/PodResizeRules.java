@@ -3,6 +3,7 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.DeferredErrors;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
@@ -17,7 +18,7 @@ final class PodResizeRules {
   private PodResizeRules() {}
 
   static void check(ValidatedField pod, ValidatedField old, PodValidationOptions options) {
-    if (!pod.features().version().isAtLeast(1, 35) && hasFixedPodLevelResources(pod, old)) {
+    if (!pod.has(VersionChange.POD_LEVEL_RESIZE) && hasFixedPodLevelResources(pod, old)) {
       pod.reportForbidden("pods with pod-level resources cannot be resized");
       return;
     }
@@ -176,7 +177,7 @@ final class PodResizeRules {
       return;
     }
     if (!equalExceptCpuAndMemory(now, old)) {
-      ValidatedField reported = spec.features().version().isAtLeast(1, 36) ? now : spec;
+      ValidatedField reported = spec.has(VersionChange.INIT_RESIZE_ERROR_PATH) ? now : spec;
       reported.reportForbidden(
           "only cpu and memory resources for init or sidecar containers are mutable");
     }
@@ -191,12 +192,11 @@ final class PodResizeRules {
     }
   }
 
-  /// Returns whether two containers differ only in their CPU and memory. Before 1.37, upstream
-  /// ignores `claims` only in the new container, so a container that has claims cannot be resized.
+  /// Returns whether two containers differ only in their CPU and memory.
   private static boolean equalExceptCpuAndMemory(ValidatedField now, ValidatedField old) {
     ObjectValue resources = now.field("resources").object();
     return withoutCpuAndMemory(
-                now.features().version().isAtLeast(1, 37) ? resources : resources.without("claims"))
+                now.has(VersionChange.RESIZE_WITH_CLAIMS) ? resources : resources.without("claims"))
             .equals(withoutCpuAndMemory(old.field("resources").object()))
         && now.object().without("resources").equals(old.object().without("resources"));
   }

@@ -3,6 +3,7 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -40,8 +41,7 @@ final class PodResourceClaimStatusRules {
         name.reportDuplicate();
       }
       ValidatedField claim = status.field("resourceClaimName");
-      // Before 1.36, upstream reports these errors on `name`.
-      (claim.features().version().isAtLeast(1, 36) ? claim : claim.withPath(name.path()))
+      (claim.has(VersionChange.CLAIM_NAME_ERROR_PATH) ? claim : claim.withPath(name.path()))
           .checkIfPresent(NameRules::dnsSubdomain);
     }
   }

@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.Containers;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.spi.value.ListValue;
@@ -68,7 +69,7 @@ final class PodStatusRules {
   /// Defaults keep `podIP` equal to the first of `podIPs`, so it is missing only if that is empty.
   private static void checkPodIpIsSet(ValidatedField status) {
     ValidatedField addresses = status.field("podIPs");
-    if (status.features().version().isAtLeast(1, 37)
+    if (status.has(VersionChange.POD_IP_REQUIRED)
         && addresses.size() > 0
         && status.field("podIP").isEmpty()) {
       List<Value> structs =

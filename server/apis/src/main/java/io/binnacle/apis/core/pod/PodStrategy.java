@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.value.ObjectValues.copyMember;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.PodLevelResources;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
@@ -49,12 +50,12 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
         withCompleteResources(
             AppArmorAnnotations.copyToFields(
                 PodMatchLabelKeys.mergeIntoSelectors(object), context.warnings()));
-    // Before 1.37, upstream keeps a QoS class that the client sent.
     status.put(
         "qosClass",
         object
             .text("status", "qosClass")
-            .filter(qos -> !qos.isEmpty() && !features.version().isAtLeast(1, 37))
+            .filter(
+                qos -> !qos.isEmpty() && !VersionChange.QOS_CLASS_ALWAYS_COMPUTED.isIn(features))
             .orElseGet(() -> QualityOfService.of(pod, features)));
     return traits.beginGeneration(pod).with("status", status.build());
   }
@@ -88,7 +89,7 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
   @Override
   public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
     ObjectValue changed = traits.keepAllButStatus(object, old);
-    if (features.version().isAtLeast(1, 37)) {
+    if (VersionChange.OMITTED_CLAIM_STATUSES_KEPT.isIn(features)) {
       for (String field : CLAIM_STATUSES) {
         // An empty list clears the field, but normalization has removed it from the object.
         boolean isCleared =

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.KubernetesFeatures;
@@ -31,7 +32,7 @@ public final class QualityOfService {
                 .flatMap(field -> pod.objects("spec", field).stream())
                 .toList();
     // This differs from comparing totals only for invalid amounts, in the errors of a resize.
-    if (features.version().isAtLeast(1, 37)
+    if (VersionChange.QOS_CLASS_BY_CONTAINER.isIn(features)
         && consumers.stream().anyMatch(QualityOfService::hasUnequalAmounts)) {
       return "Burstable";
     }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -62,7 +63,7 @@ public final class ContainerRules {
           container.field(field).forbidIfPresent(ONLY_FOR_SIDECARS);
         }
         if (!pod.options().allowRestartOnResize()
-            && container.features().version().isAtLeast(1, 36)) {
+            && container.has(VersionChange.INIT_RESIZE_POLICY_CHECKED)) {
           forbidRestartOnResize(container);
         }
       }

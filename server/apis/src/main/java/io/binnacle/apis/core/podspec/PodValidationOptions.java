@@ -2,6 +2,7 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
 import java.util.List;
@@ -131,7 +132,7 @@ public record PodValidationOptions(
         spec.field("volumes").items().stream()
             .map(volume -> volume.field("image"))
             .anyMatch(image -> image.isPresent() && image.field("reference").isEmpty()),
-        old.features().version().isAtLeast(1, 37)
+        old.has(VersionChange.STORED_SYS_ADMIN_ALLOWED)
             && Containers.all(spec).stream()
                 .anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation),
         RestartPolicyRules.needsRestartAllGate(spec));

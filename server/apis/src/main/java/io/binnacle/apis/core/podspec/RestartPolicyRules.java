@@ -3,6 +3,7 @@ package io.binnacle.apis.core.podspec;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +43,7 @@ final class RestartPolicyRules {
   }
 
   private static void requireMaxSize(ValidatedField list, int most) {
-    if (list.features().version().isAtLeast(1, 36)) {
+    if (list.has(VersionChange.TOO_MANY_RESTART_RULES)) {
       list.requireMaxSize(most);
     } else if (list.size() > most) {
       list.reportTooLong(most);

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.PathRules;
 import java.util.List;
 
@@ -58,9 +59,8 @@ final class SecurityContextRules {
     checkUserId(context.field("runAsUser"));
     checkUserId(context.field("runAsGroup"));
     context.field("supplementalGroups").items().forEach(SecurityContextRules::checkUserId);
-    // Before 1.37, the internal type has `shareProcessNamespace` in the security context.
     ValidatedField sharing = spec.field("shareProcessNamespace");
-    boolean isSharingInSpec = spec.features().version().isAtLeast(1, 37);
+    boolean isSharingInSpec = spec.has(VersionChange.HOST_FIELDS_IN_POD_SPEC);
     if (!isSharingInSpec) {
       checkProcessSharing(sharing.withPath(context.path() + ".shareProcessNamespace"), spec);
     }

@@ -3,6 +3,7 @@ package io.binnacle.apis.core.podspec;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.core.volume.InTreeVolumeRules;
 import io.binnacle.apis.validation.PathRules;
@@ -152,7 +153,7 @@ final class VolumeRules {
       }
       case "image" -> {
         boolean needsReference =
-            source.features().version().isAtLeast(1, 37)
+            source.has(VersionChange.TEMPLATE_IMAGE_REQUIRED)
                 ? !options.allowEmptyImageReference()
                 : options.isPod();
         if (needsReference) {

@@ -3,6 +3,7 @@ package io.binnacle.apis.core.podspec;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -146,8 +147,7 @@ final class WindowsRules {
   private static void checkWindows(ValidatedField spec) {
     ValidatedField context = spec.field("securityContext");
     forbid(context, NOT_ON_WINDOWS, "appArmorProfile", "seLinuxOptions");
-    // Before 1.37, the internal type has the namespace fields among those of the security context.
-    boolean areNamespacesLast = spec.features().version().isAtLeast(1, 37);
+    boolean areNamespacesLast = spec.has(VersionChange.HOST_FIELDS_IN_POD_SPEC);
     if (!areNamespacesLast) {
       forbidHostNamespaces(spec);
     }

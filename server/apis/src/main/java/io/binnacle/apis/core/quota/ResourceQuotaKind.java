@@ -5,6 +5,7 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -26,7 +27,7 @@ public final class ResourceQuotaKind {
         .traits(KindTraits.plain().withStatus().withDeletedObjectReturned())
         .rules(new ResourceQuotaRules())
         .when(
-            features.version().isAtLeast(1, 35),
+            VersionChange.QUOTA_WARNINGS.isIn(features),
             kind -> kind.warnings(ResourceQuotaKind::checkQuota))
         .table(ResourceQuotaKind.class, ResourceQuotaKind::cells);
   }

@@ -4,6 +4,7 @@ import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
 import io.binnacle.apis.kind.FieldLabels;
@@ -39,10 +40,10 @@ public final class ReplicationControllerKind {
                 "core.v1.ReplicationController", ReplicationControllerKind::withTemplateLabels))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
         .when(
-            features.version().isAtLeast(1, 35),
+            VersionChange.DECLARED_NAME_RULES.isIn(features),
             kind -> kind.nameRule(ObjectNameRule.DECLARED_SUBDOMAIN))
         .when(
-            !features.version().isAtLeast(1, 35),
+            !VersionChange.SINGLE_UPDATE_VALIDATION.isIn(features),
             kind -> kind.metadataChecks("", Check.AS_NEW, Check.AS_CHANGED))
         .rules(new ReplicationControllerRules())
         .warnings(

@@ -3,6 +3,7 @@ package io.binnacle.apis.core.replication;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
@@ -25,8 +26,8 @@ final class ReplicationControllerRules implements KindRules {
     PodValidationOptions options =
         PodValidationOptions.forTemplateUpdate(object.other(old).field("spec", "template"));
     checkSpec(object.field("spec"), template, options);
-    if (!object.features().version().isAtLeast(1, 35)) {
-      checkSpec(object.field("spec"), template, options); // Upstream reports each error twice.
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
+      checkSpec(object.field("spec"), template, options);
     }
   }
 

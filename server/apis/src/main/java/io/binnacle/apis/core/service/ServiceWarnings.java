@@ -2,6 +2,7 @@ package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -42,7 +43,10 @@ final class ServiceWarnings implements KindWarnings {
       checkHeadless(spec, warnings);
     }
     externalIps.items().forEach(ip -> AddressWarnings.checkAddress(ip, warnings));
-    if (!externalIps.isEmpty() && !headless && !external && version.isAtLeast(1, 36)) {
+    if (!externalIps.isEmpty()
+        && !headless
+        && !external
+        && VersionChange.EXTERNAL_IPS_DEPRECATED.isIn(version)) {
       warnings.add(
           "spec.externalIPs is deprecated and may no longer be implemented in some clusters");
     }
@@ -58,7 +62,8 @@ final class ServiceWarnings implements KindWarnings {
     if (!external && !spec.field("externalName").isEmpty()) {
       warnings.add("spec.externalName is ignored when spec.type is not \"ExternalName\"");
     }
-    if (spec.field("trafficDistribution").is("PreferClose") && version.isAtLeast(1, 35)) {
+    if (spec.field("trafficDistribution").is("PreferClose")
+        && VersionChange.PREFER_CLOSE_DEPRECATED.isIn(version)) {
       warnings.add(
           "spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"");
     }

@@ -8,6 +8,7 @@ import static io.binnacle.kernel.operation.Verb.CREATE;
 
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.token.TokenRequests;
@@ -49,7 +50,7 @@ public final class ServiceAccountKind {
         .table(
             ServiceAccountKind.class,
             o ->
-                features.version().isAtLeast(1, 35)
+                VersionChange.NO_SECRETS_COLUMN.isIn(features)
                     ? row(o.name(), o.age())
                     : row(o.name(), o.count("secrets"), o.age()));
   }

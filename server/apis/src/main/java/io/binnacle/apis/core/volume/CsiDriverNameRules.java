@@ -2,6 +2,7 @@ package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.util.Locale;
 
 /// Validates the names of CSI drivers: `ValidateCSIDriverName` of Kubernetes.
@@ -11,7 +12,7 @@ public final class CsiDriverNameRules {
   private CsiDriverNameRules() {}
 
   public static void check(ValidatedField name) {
-    if (!name.requireNonEmpty() && name.features().version().isAtLeast(1, 35)) {
+    if (!name.requireNonEmpty() && name.has(VersionChange.EMPTY_DRIVER_ONLY_REQUIRED)) {
       return;
     }
     if (name.text().length() > LONGEST) {

@@ -9,6 +9,7 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -36,7 +37,7 @@ public final class PersistentVolumeClaimKind {
         .gatedFields(GatedFields.of("CSIVolumeHealth", "status.healthStatus"))
         .metadataChecks("", AS_CHANGED, AS_NEW)
         .when(
-            !features.version().isAtLeast(1, 35),
+            !VersionChange.SINGLE_UPDATE_VALIDATION.isIn(features),
             kind -> kind.metadataChecks("", AS_NEW, AS_CHANGED, AS_NEW))
         .rules(new PersistentVolumeClaimRules())
         .warnings(KindWarnings.onCreateAndUpdate(PersistentVolumeClaimKind::checkClaim))

@@ -3,6 +3,7 @@ package io.binnacle.apis.core.volume;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -30,8 +31,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
     boolean allowAnyLabelValue =
         before.field("selector").isPresent() && !SelectorRules.isValid(before.field("selector"));
     checkSpec(object.field("spec"), allowAnyApiGroup, allowAnyLabelValue);
-    if (!object.features().version().isAtLeast(1, 35)) {
-      // Upstream reports each error twice.
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
       checkSpec(object.field("spec"), allowAnyApiGroup, allowAnyLabelValue);
     }
     PersistentVolumeClaimUpdateRules.check(object, old);

@@ -1,0 +1,469 @@
+package io.binnacle.apimachinery.version;
+
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.KubernetesVersion;
+
+/// The changes in behavior that no feature gate governs, each with the first Kubernetes version
+/// that has it. A comment describes the behavior from that version on.
+public enum VersionChange {
+  // All resources
+
+  /// The syntax of a patch is checked before the object is read.
+  PATCH_SYNTAX_CHECKED_FIRST(1, 37),
+
+  /// An update that creates an object drops the client's deletion metadata, as a POST does.
+  CREATE_ON_UPDATE_DROPS_DELETION(1, 37),
+
+  /// An update whose field managers cannot be computed keeps the stored ones.
+  MANAGERS_KEPT_AFTER_FAILURE(1, 37),
+
+  /// An unsafe deletion needs its gate, and can be a dry run. Before, Binnacle always allows it.
+  UNSAFE_DELETION_FOLLOWS_GATE(1, 37),
+
+  /// A write without changes encrypts an object again if its key is outdated.
+  UNCHANGED_UPDATE_REENCRYPTS(1, 37),
+
+  /// Updates of RBAC objects, PVCs, ReplicationControllers and ResourceClaims are validated once.
+  /// Before, they are first validated as new objects, and clients see most errors twice. The rules
+  /// then run twice here too: which errors repeat, and in which order, differs by kind.
+  SINGLE_UPDATE_VALIDATION(1, 35),
+
+  /// The names of ReplicationControllers and DeviceClasses have declarative validation's errors.
+  DECLARED_NAME_RULES(1, 35),
+
+  /// The errors of declarative validation are reported too, and repeated errors only once.
+  DECLARED_ERRORS(1, 37),
+
+  /// The `operation` in `managedFields` is validated as a required enum.
+  MANAGER_OPERATION_ENUM(1, 37),
+
+  /// The errors of an owner reference have its index in their path.
+  OWNER_REFERENCE_INDEXES(1, 37),
+
+  /// A condition's empty type or status is required, and a duplicate is reported on the item.
+  DECLARED_CONDITION_RULES(1, 37),
+
+  /// Of a Scale's metadata, only `managedFields` is validated.
+  SCALE_METADATA_IGNORED(1, 37),
+
+  /// OpenAPI v3 omits the zero value as the default of list items and map values.
+  NO_OPENAPI_ITEM_DEFAULTS(1, 37),
+
+  // Custom resources
+
+  /// `k8s-short-name` and `k8s-long-name` are checked. Before, they are ignored for rollbacks.
+  NAME_FORMATS(1, 35),
+
+  /// The fields that a status write resets apply to all versions with that subresource.
+  STATUS_RESET_ACROSS_VERSIONS(1, 35),
+
+  /// A format is recognized only on its own type, and unknown ones cause warnings on all types.
+  FORMATS_BY_TYPE(1, 36),
+
+  /// A number must fit its format, such as `int32`.
+  SIZED_NUMBERS(1, 36),
+
+  /// OpenAPI publishes a schema's `example` and `externalDocs`.
+  PUBLISHED_SCHEMA_EXAMPLES(1, 36),
+
+  /// The manager of a custom resource's status owns no metadata.
+  CUSTOM_STATUS_RESETS_METADATA(1, 36),
+
+  /// The manager of a CRD's status can own metadata.
+  CRD_STATUS_OWNS_METADATA(1, 36),
+
+  /// A set of lists or objects in a schema causes a warning.
+  CRD_SET_ITEM_WARNINGS(1, 37),
+
+  /// CRDs have their own table columns.
+  CRD_COLUMNS(1, 37),
+
+  /// The error for a failed precondition of a CRD's deletion starts in lowercase.
+  CRD_PRECONDITION_LOWERCASE(1, 37),
+
+  // CEL
+
+  /// The name of a field can be in backticks.
+  CEL_QUOTED_FIELDS(1, 37),
+
+  /// Several functions have new costs, such as the global form of `matches`.
+  CEL_REVISED_COSTS(1, 37),
+
+  /// `.n` is the expression's variable, even where a comprehension declares `n`.
+  CEL_LEADING_DOT(1, 37),
+
+  /// Cost estimates use the real limits of `metadata.name` and `generateName`.
+  CEL_NAME_LENGTHS(1, 37),
+
+  /// `lists.range` limits the size of its result.
+  CEL_RANGE_LIMIT(1, 37),
+
+  /// A search for the empty string checks its offset.
+  CEL_EMPTY_SEARCH_OFFSET(1, 37),
+
+  /// A selection from an optional value uses the value's schema.
+  CEL_OPTIONAL_KEEPS_SCHEMA(1, 37),
+
+  /// `or` and `orValue` fail on a value that is not optional.
+  CEL_OR_NEEDS_OPTIONAL(1, 37),
+
+  /// The operators of a list work on CEL values instead of JSON.
+  CEL_TYPED_LIST_OPERATORS(1, 37),
+
+  // Authentication, authorization and admission
+
+  /// Nodes may write the Events of `events.k8s.io`.
+  NODES_USE_EVENTS_API(1, 35),
+
+  /// The name suffix `.static.k8s.io` causes a warning.
+  STATIC_NAME_WARNING(1, 36),
+
+  /// The admission plugin PodResizeValidator exists.
+  POD_RESIZE_ADMISSION(1, 36),
+
+  /// A PodCertificateRequest can have a CSR instead of a bare key.
+  POD_CERTIFICATE_CSR(1, 36),
+
+  /// PodCertificateRequests have `v1`, which lacks the fields of a bare key.
+  POD_CERTIFICATE_V1(1, 37),
+
+  /// A CSR's signer name has a maximum length. Before, Binnacle accepts any, as its releases did.
+  SIGNER_NAME_LENGTH(1, 37),
+
+  /// A node may not change a pod's `nodeAllocatableResourceClaimStatuses`.
+  NODE_ALLOCATABLE_CLAIMS_RESTRICTED(1, 37),
+
+  /// The denial of a node's token audience does not mention the pod's volumes.
+  AUDIENCE_DENIAL_MESSAGE(1, 37),
+
+  /// Validation recognizes a token request that is bound to a webhook configuration.
+  WEBHOOK_BOUND_TOKENS(1, 37),
+
+  /// An authorizer's reason for having no opinion starts with its name.
+  AUTHORIZER_NAMES_IN_REASONS(1, 37),
+
+  /// An access review with both or neither of its attributes has one error on `spec`.
+  ACCESS_REVIEW_UNION(1, 37),
+
+  /// A changed `roleRef` has the standard error of an immutable field.
+  ROLE_REF_IMMUTABLE_MESSAGE(1, 37),
+
+  /// The audit annotation of admission policies lists more than the first failed validation.
+  MANY_AUDITED_VALIDATIONS(1, 37),
+
+  // Pods
+
+  /// A resize of a pod with pod-level resources is not rejected before all other checks.
+  POD_LEVEL_RESIZE(1, 35),
+
+  /// The status column prefers a failed container's reason to `Completed`.
+  POD_COLUMN_SHOWS_ERROR(1, 35),
+
+  /// A forbidden resize of an init container is reported on the container instead of `spec`.
+  INIT_RESIZE_ERROR_PATH(1, 36),
+
+  /// Among init containers, only sidecars can have the resize policy `RestartContainer`.
+  INIT_RESIZE_POLICY_CHECKED(1, 36),
+
+  /// An invalid `resourceClaimName` in a status is reported on that field instead of `name`.
+  CLAIM_NAME_ERROR_PATH(1, 36),
+
+  /// The limits of restart rules are reported as "Too many" instead of "Too long".
+  TOO_MANY_RESTART_RULES(1, 36),
+
+  /// A container with `claims` can be resized. Before, only the new container's are ignored.
+  RESIZE_WITH_CLAIMS(1, 37),
+
+  /// Moving an amount between containers needs no more resources during a resize.
+  RESIZE_COUNTS_POD_TOTALS(1, 37),
+
+  /// A binding's target must be a valid node name.
+  BINDING_TARGET_CHECKED(1, 37),
+
+  /// The UID in a container's status can be larger than one in its spec.
+  LARGE_STATUS_UIDS(1, 37),
+
+  /// `allocatedResourcesStatus` can refer to the claim for a pod's extended resources.
+  EXTENDED_RESOURCE_HEALTH(1, 37),
+
+  /// A forbidden eviction has a cause in its details.
+  EVICTION_DENIAL_CAUSE(1, 37),
+
+  /// A status with `podIPs` needs `podIP`.
+  POD_IP_REQUIRED(1, 37),
+
+  /// The QoS class that a client sends with a new pod is ignored.
+  QOS_CLASS_ALWAYS_COMPUTED(1, 37),
+
+  /// The QoS class compares requests and limits in each container, not only their totals.
+  QOS_CLASS_BY_CONTAINER(1, 37),
+
+  /// A status update that omits the statuses of claims keeps the stored ones.
+  OMITTED_CLAIM_STATUSES_KEPT(1, 37),
+
+  /// An update can keep `CAP_SYS_ADMIN` without privilege escalation.
+  STORED_SYS_ADMIN_ALLOWED(1, 37),
+
+  /// The internal type has `hostPID` and the other namespace fields in the spec instead of the
+  /// security context, which changes the paths and the order of errors.
+  HOST_FIELDS_IN_POD_SPEC(1, 37),
+
+  /// An image volume needs its `reference` in templates too.
+  TEMPLATE_IMAGE_REQUIRED(1, 37),
+
+  // Workloads
+
+  /// An HPA's `maxReplicas` of 0 is reported as required.
+  MAX_REPLICAS_REQUIRED(1, 36),
+
+  /// A changed `startTime` of a Job is reported as immutable instead of required.
+  JOB_START_TIME_IMMUTABLE(1, 36),
+
+  /// An update of a Job is not first validated as a new Job.
+  SINGLE_JOB_VALIDATION(1, 37),
+
+  /// An HPA's conditions store `observedGeneration`. Before, only an annotation of `v1` has it.
+  HPA_CONDITION_GENERATION(1, 37),
+
+  /// The message about HPAs that select the same pods lists only two of them.
+  HPA_AMBIGUITY_MESSAGE(1, 37),
+
+  /// The message about a missing object metric has its parts in the right order.
+  HPA_OBJECT_METRIC_MESSAGE(1, 37),
+
+  /// Each immutable field of a StatefulSet has its own error.
+  STATEFUL_SET_ERRORS_BY_FIELD(1, 37),
+
+  /// A StatefulSet replaces unavailable pods regardless of `maxUnavailable`.
+  UNAVAILABLE_PODS_REPLACED(1, 37),
+
+  /// A StatefulSet's `currentRevision` also advances with the strategy `OnDelete`.
+  ON_DELETE_UPDATE_COMPLETES(1, 37),
+
+  /// The StatefulSet controller keeps the conditions that other clients have set.
+  STATEFUL_SET_CONDITIONS_KEPT(1, 37),
+
+  /// A PodDisruptionBudget's new selector loses the label that `v1beta1` reserved.
+  PDB_RESERVED_LABEL_DROPPED(1, 37),
+
+  // Networking
+
+  /// The traffic distribution `PreferClose` causes a warning.
+  PREFER_CLOSE_DEPRECATED(1, 35),
+
+  /// A Service's `externalIPs` cause a warning.
+  EXTERNAL_IPS_DEPRECATED(1, 36),
+
+  /// The warning about a nonstandard IP or CIDR calls it invalid now, not in a future release.
+  NONSTANDARD_ADDRESS_INVALID(1, 36),
+
+  /// Tables mark the default IngressClass.
+  DEFAULT_INGRESS_CLASS_MARK(1, 36),
+
+  /// An update of a NetworkPolicy is not first validated as a new one, which repeats errors.
+  SINGLE_NETWORK_POLICY_VALIDATION(1, 36),
+
+  /// The manager of a ServiceCIDR's status owns neither spec nor metadata.
+  SERVICE_CIDR_RESET_FIELDS(1, 36),
+
+  /// The error for a NetworkPolicy's `endPort` prints that value instead of `port`.
+  END_PORT_IN_ERROR(1, 37),
+
+  /// `services/proxy` reads EndpointSlices instead of Endpoints.
+  PROXY_USES_ENDPOINT_SLICES(1, 37),
+
+  /// kube-proxy warns without a `mode`, since its default is going to change.
+  KUBE_PROXY_NEEDS_MODE(1, 37),
+
+  // Storage
+
+  /// An empty driver name is not also reported as invalid.
+  EMPTY_DRIVER_ONLY_REQUIRED(1, 35),
+
+  /// A changed StorageClass has the standard errors of immutable fields.
+  STORAGE_CLASS_IMMUTABLE_MESSAGES(1, 36),
+
+  /// An update of a VolumeAttachment validates its names again.
+  ATTACHMENT_NAMES_RECHECKED(1, 36),
+
+  /// The error for a VolumeAttachment's long message has its limit instead of that of metadata.
+  ATTACHMENT_ERROR_LIMIT(1, 37),
+
+  /// CSINodes have a status subresource, even without the gate CSIVolumeHealth.
+  CSI_NODE_STATUS(1, 37),
+
+  /// Tables mark only the default StorageClass that new PVCs get.
+  EFFECTIVE_DEFAULT_CLASS_MARK(1, 37),
+
+  /// The Event "Multi-Attach error" reads "Waiting for detach".
+  WAITING_FOR_DETACH_EVENT(1, 37),
+
+  /// Only bound PVCs get the condition `Unused`.
+  ONLY_BOUND_PVCS_UNUSED(1, 37),
+
+  // Dynamic resource allocation
+
+  /// Counter sets have their own ResourceSlices, and limits apply to each list instead of totals.
+  DRA_SEPARATE_COUNTER_SLICES(1, 35),
+
+  /// Empty names and attributes of devices are reported as invalid instead of required.
+  DRA_EMPTY_VALUES_INVALID(1, 35),
+
+  /// The alternatives of a request that also has `exactly` are not validated.
+  DRA_REQUEST_UNION(1, 35),
+
+  /// The items of a list that is too long are not validated.
+  DRA_LONG_LISTS_SKIPPED(1, 35),
+
+  /// A duplicate is reported on the list's item instead of its key.
+  DRA_DUPLICATES_ON_ITEMS(1, 35),
+
+  /// A device can have more than four taints.
+  DRA_MORE_TAINTS(1, 35),
+
+  /// Taints and tolerations can have the effect `None`.
+  DRA_TAINT_EFFECT_NONE(1, 35),
+
+  /// Disabled gates drop `distinctAttribute` and `tolerations`, but keep `allocationTimestamp`.
+  DRA_REVISED_GATED_FIELDS(1, 35),
+
+  /// The manager of a ResourceClaim's status owns no metadata.
+  DRA_STATUS_RESETS_METADATA(1, 35),
+
+  /// A driver name with uppercase letters causes a warning.
+  DRA_DRIVER_CASE_WARNING(1, 35),
+
+  /// A claim from a template does not set `blockOwnerDeletion`.
+  DRA_NONBLOCKING_OWNER(1, 35),
+
+  /// Quotas count a pod's requests for the implicit extended resource of a DeviceClass.
+  DRA_DEVICE_CLASS_QUOTA(1, 35),
+
+  /// The scheduler does not allocate from an incomplete pool.
+  DRA_COMPLETE_POOLS_ONLY(1, 35),
+
+  /// The scheduler prefers nodes that satisfy an earlier alternative of `firstAvailable`.
+  DRA_ALTERNATIVES_SCORED(1, 35),
+
+  /// An invalid key is reported on the map instead of its entry.
+  DRA_KEY_ERRORS_ON_MAPS(1, 36),
+
+  /// The total number of a device's attribute values is limited.
+  DRA_ATTRIBUTE_VALUE_LIMIT(1, 36),
+
+  /// A device's unchanged capacity is not validated again.
+  DRA_STORED_CAPACITY_ALLOWED(1, 37),
+
+  /// A DeviceClass's unchanged selectors are not validated again.
+  DRA_STORED_SELECTORS_ALLOWED(1, 37),
+
+  /// A default capacity outside its range is reported on `default` instead of the bound.
+  DRA_DEFAULT_ERROR_PATH(1, 37),
+
+  /// A capacity's step must be positive, and its range must fit 64-bit integers.
+  DRA_STEP_RANGE_CHECKED(1, 37),
+
+  /// The tolerations in an allocation are validated.
+  DRA_RESULT_TOLERATIONS_CHECKED(1, 37),
+
+  /// Requests have the field `derivedAttributes`.
+  DRA_DERIVED_ATTRIBUTES(1, 37),
+
+  /// ResourceSlices can be selected by `spec.pool.name`.
+  DRA_POOL_FIELD_SELECTOR(1, 37),
+
+  /// The controller sorts a pod's `resourceClaimStatuses` by name.
+  DRA_SORTED_CLAIM_STATUSES(1, 37),
+
+  /// Taints also evict the pods that use a device as an extended resource.
+  DRA_EXTENDED_RESOURCE_EVICTION(1, 37),
+
+  /// An allocation does not repeat a configuration for each of its requests.
+  DRA_COMPACT_CONFIGURATIONS(1, 37),
+
+  /// The scheduler reports the request with which a claim exceeds the limit of devices.
+  DRA_DEVICE_LIMIT_BY_REQUEST(1, 37),
+
+  /// A request for all devices includes a shared one whose capacity other claims have used up.
+  DRA_ALL_INCLUDES_EXHAUSTED(1, 37),
+
+  /// A rounded capacity has the format of its step instead of the binary one.
+  DRA_STEP_FORMAT_KEPT(1, 37),
+
+  /// A selector's runtime error includes the device, and a hint if a key is missing.
+  DRA_DEVICE_IN_CEL_ERRORS(1, 37),
+
+  /// The scheduler does not report that it found no claim to deallocate.
+  DRA_SILENT_POST_FILTER(1, 37),
+
+  // Scheduling
+
+  /// Only the scoring strategy of that name can have `requestedToCapacityRatio`.
+  UNUSED_RATIO_FORBIDDEN(1, 36),
+
+  /// Balanced allocation scores how a pod changes a node's balance, not the resulting balance.
+  BALANCE_CHANGE_SCORED(1, 36),
+
+  /// Image locality includes the images of volumes.
+  IMAGE_VOLUMES_SCORED(1, 36),
+
+  /// Image volumes count as containers in the upper bound of image locality.
+  IMAGE_VOLUMES_COUNTED(1, 37),
+
+  /// In preemption, a pod that violates one budget takes nothing from the later ones.
+  FIRST_PDB_VIOLATION_ONLY(1, 37),
+
+  /// A successful preemption reports the node and the number of victims.
+  PREEMPTION_PLACEMENT_MESSAGE(1, 37),
+
+  // Other kinds
+
+  /// An approved CSR without a certificate is deleted, like a pending one.
+  UNSIGNED_CSRS_EXPIRE(1, 35),
+
+  /// A ResourceQuota whose requests exceed its limits causes a warning.
+  QUOTA_WARNINGS(1, 35),
+
+  /// Tables of ServiceAccounts do not count secrets.
+  NO_SECRETS_COLUMN(1, 35),
+
+  /// The errors of a RuntimeClass do not repeat `tolerations` in their path.
+  RUNTIME_TOLERATIONS_PATH(1, 35),
+
+  /// A RuntimeClass's empty handler is reported as required.
+  RUNTIME_HANDLER_REQUIRED(1, 36),
+
+  /// An empty type in a PriorityLevelConfiguration is reported as required.
+  PRIORITY_LEVEL_TYPE_REQUIRED(1, 36),
+
+  /// Tables of Nodes show the architecture after the kernel version.
+  NODE_ARCHITECTURE_CELL(1, 36),
+
+  /// The storage version migrator may read and write CRDs.
+  MIGRATION_UPDATES_CRD(1, 36),
+
+  /// A Node's changed `providerID` is reported as invalid instead of forbidden.
+  PROVIDER_ID_SET_ONCE(1, 37),
+
+  /// An Event's namespace has no check apart from that of all metadata.
+  EVENT_NAMESPACE_UNCHECKED(1, 37),
+
+  /// `metrics.k8s.io` has `v1`.
+  METRICS_API_V1(1, 37);
+
+  private final int major;
+  private final int minor;
+
+  VersionChange(int major, int minor) {
+    this.major = major;
+    this.minor = minor;
+  }
+
+  public boolean isIn(KubernetesVersion version) {
+    return version.isAtLeast(major, minor);
+  }
+
+  public boolean isIn(KubernetesFeatures features) {
+    return isIn(features.version());
+  }
+}
