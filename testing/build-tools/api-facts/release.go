@@ -15,7 +15,7 @@ type release struct {
 	version string
 	modules map[string]string
 	// The lines that the release contributes to each table.
-	schemas, enums, resources, gates blocks
+	schemas, enums, resources, gates, internal blocks
 }
 
 func newRelease(version string) *release {

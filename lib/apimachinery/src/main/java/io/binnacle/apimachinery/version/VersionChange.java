@@ -366,9 +366,6 @@ public enum VersionChange {
   /// The tolerations in an allocation are validated.
   DRA_RESULT_TOLERATIONS_CHECKED(1, 37),
 
-  /// Requests have the field `derivedAttributes`.
-  DRA_DERIVED_ATTRIBUTES(1, 37),
-
   /// ResourceSlices can be selected by `spec.pool.name`.
   DRA_POOL_FIELD_SELECTOR(1, 37),
 

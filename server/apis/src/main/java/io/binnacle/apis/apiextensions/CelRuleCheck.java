@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.apiextensions.RuleCompilations.Variables;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.cel.Compilation;
 import io.binnacle.cel.Program;
 import io.binnacle.spi.value.BoolValue;
@@ -56,7 +57,7 @@ final class CelRuleCheck {
     for (ValidatedField rule : rules.items()) {
       Variables variables =
           new Variables(owner.type().get(), rule.field("optionalOldSelf").isTrue());
-      String shown = JsonWriter.text(GoCrdStructs.rule(rule.object()));
+      String shown = GoStruct.VALIDATION_RULE.toJson(rule);
       checkRule(rule.path(), rule.object(), new RuleContext(owner, rule, variables, shown));
     }
   }

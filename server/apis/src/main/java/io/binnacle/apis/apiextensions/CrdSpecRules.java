@@ -1,10 +1,10 @@
 package io.binnacle.apis.apiextensions;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.GoUnicode;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -163,12 +163,12 @@ record CrdSpecRules(
     }
     if (!unique) {
       versions.reportInvalid(
-          "must contain unique version names", JsonWriter.text(GoCrdStructs.versions(versions)));
+          "must contain unique version names", GoStruct.CRD_VERSION.toJson(versions));
     }
     if (storageVersions != 1) {
       versions.reportInvalid(
           "must have exactly one version marked as storage version",
-          JsonWriter.text(GoCrdStructs.versions(versions)));
+          GoStruct.CRD_VERSION.toJson(versions));
     }
     ValidatedField first = spec.field("version");
     if (!first.isEmpty()) {

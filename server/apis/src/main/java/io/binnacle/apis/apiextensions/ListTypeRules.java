@@ -2,6 +2,7 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -89,7 +90,7 @@ final class ListTypeRules {
     Optional<ValidatedField> item = SubSchemas.itemSchema(schema);
     if (item.isEmpty()) {
       items
-          .withValue(GoCrdStructs.items(SubSchemas.valueOrEmpty(items)))
+          .withValue(GoStruct.SCHEMA_OR_ARRAY.of(items.shownValue(), items.features().version()))
           .reportInvalid("must only have a single schema if x-kubernetes-list-type is map");
       return;
     }

@@ -2,6 +2,8 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.structural.DefaultsValidator;
 import java.util.ArrayList;
@@ -153,7 +155,8 @@ final class SchemaRules {
   }
 
   private static void checkRootWithStatus(ValidatedField schema) {
-    for (String member : GoCrdStructs.presentFields(schema.object())) {
+    KubernetesVersion version = schema.features().version();
+    for (String member : GoStruct.SCHEMA.presentFields(schema.object(), version)) {
       if (member.equals("Type")) {
         if (!schema.field("type").is("object")) {
           schema
@@ -165,7 +168,7 @@ final class SchemaRules {
         }
       } else if (!ROOT_FIELDS_WITH_STATUS.contains(member)) {
         schema
-            .withValue(GoCrdStructs.schema(schema.object()))
+            .withValue(GoStruct.SCHEMA.of(schema.object(), version))
             .reportInvalid(
                 "only ["
                     + String.join(" ", ROOT_FIELDS_WITH_STATUS)

@@ -3,9 +3,11 @@ package io.binnacle.apis.apiextensions;
 import static io.binnacle.apis.apiextensions.StructuralRules.INT_OR_STRING;
 import static io.binnacle.apis.apiextensions.StructuralRules.PRESERVE;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.regex.GoPattern;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.apiextensions.SchemaSite.Role;
+import io.binnacle.apis.validation.GoStruct;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -97,9 +99,11 @@ final class StructuralKeywordRules {
 
   private static void checkRootMetadata(ValidatedField properties) {
     ValidatedField metadata = properties.entry("metadata");
+    // Stored schemas are checked without a version. The latest has the keywords of all.
+    List<String> keywords =
+        GoStruct.SCHEMA.presentFields(metadata.object(), KubernetesRelease.LATEST.version());
     if (!Set.of("name", "generateName").containsAll(metadata.field("properties").keys())
-        || !Set.of("Type", "Default", "Properties")
-            .containsAll(GoCrdStructs.presentFields(metadata.object()))) {
+        || !Set.of("Type", "Default", "Properties").containsAll(keywords)) {
       metadata.reportForbidden(
           "must not specify anything other than name and generateName, but metadata is implicitly"
               + " specified");

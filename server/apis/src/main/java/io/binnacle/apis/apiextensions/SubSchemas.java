@@ -3,7 +3,6 @@ package io.binnacle.apis.apiextensions;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,9 +76,5 @@ final class SubSchemas {
         .map(validation -> validation.field("openAPIV3Schema"))
         .filter(ValidatedField::isPresent)
         .map(ValidatedField::object);
-  }
-
-  static Value valueOrEmpty(ValidatedField part) {
-    return part.value().orElse(ObjectValue.empty());
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.apis.apps;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -11,9 +12,6 @@ import java.util.Optional;
 /// Validates DaemonSets, as `ValidateDaemonSet`, `ValidateDaemonSetUpdate` and
 /// `ValidateDaemonSetStatusUpdate` do. Pure.
 final class DaemonSetRules implements KindRules {
-  private static final String[] FIELDS_AND_GO_NAMES = {
-    "maxUnavailable", "MaxUnavailable", "maxSurge", "MaxSurge"
-  };
 
   @Override
   public void validateCreate(ValidatedField object) {
@@ -57,7 +55,7 @@ final class DaemonSetRules implements KindRules {
       default ->
           RollingUpdateRules.reportUnknownType(
               strategy,
-              RollingUpdateRules.goStrategyText(strategy, FIELDS_AND_GO_NAMES),
+              GoStruct.DAEMON_SET_UPDATE_STRATEGY.toJson(strategy),
               "RollingUpdate",
               "OnDelete");
     }

@@ -2,6 +2,7 @@ package io.binnacle.apis.apps;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
@@ -50,11 +51,7 @@ final class DeploymentRules implements KindRules {
       }
       default ->
           RollingUpdateRules.reportUnknownType(
-              strategy,
-              RollingUpdateRules.goStrategyText(
-                  strategy, "maxUnavailable", "MaxUnavailable", "maxSurge", "MaxSurge"),
-              "Recreate",
-              "RollingUpdate");
+              strategy, GoStruct.DEPLOYMENT_STRATEGY.toJson(strategy), "Recreate", "RollingUpdate");
     }
   }
 

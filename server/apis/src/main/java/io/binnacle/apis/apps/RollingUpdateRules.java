@@ -1,18 +1,14 @@
 package io.binnacle.apis.apps;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
-import java.util.Optional;
 
-/// Validates how many pods a rolling update may replace at once: a number or a percentage. Also
-/// prints update strategies as kube-apiserver does in error messages. Pure.
+/// Validates how many pods a rolling update may replace at once: a number or a percentage. Pure.
 final class RollingUpdateRules {
   private RollingUpdateRules() {}
 
@@ -44,30 +40,6 @@ final class RollingUpdateRules {
     }
     String digits = count.text().replace("%", "");
     return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits) : 0;
-  }
-
-  /// Prints a strategy with the Go names of its fields.
-  ///
-  /// @param fieldsAndGoNames the fields of `rollingUpdate`, each followed by its Go name
-  static String goStrategyText(ValidatedField strategy, String... fieldsAndGoNames) {
-    ValidatedField rolling = strategy.field("rollingUpdate");
-    return JsonWriter.text(
-        ObjectValue.builder()
-            .put("Type", strategy.field("type").text())
-            .put(
-                "RollingUpdate",
-                rolling.isPresent() ? goRollingUpdate(rolling, fieldsAndGoNames) : NullValue.NULL)
-            .build());
-  }
-
-  /// Returns `rollingUpdate` with the Go names of its fields; absent fields are null.
-  static Value goRollingUpdate(ValidatedField rolling, String... fieldsAndGoNames) {
-    ObjectValue.Builder goStruct = ObjectValue.builder();
-    for (int i = 0; i < fieldsAndGoNames.length; i += 2) {
-      Optional<Value> value = rolling.field(fieldsAndGoNames[i]).value();
-      goStruct.put(fieldsAndGoNames[i + 1], value.orElse(NullValue.NULL));
-    }
-    return goStruct.build();
   }
 
   /// Checks that `collisionCount` of a status does not decrease.

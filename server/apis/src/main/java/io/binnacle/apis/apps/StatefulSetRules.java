@@ -1,6 +1,5 @@
 package io.binnacle.apis.apps;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -8,8 +7,8 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
-import io.binnacle.apis.core.volume.GoPersistentVolumeClaim;
 import io.binnacle.apis.core.volume.PersistentVolumeClaimRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ListValue;
@@ -59,15 +58,8 @@ final class StatefulSetRules implements KindRules {
 
   private static void checkImmutableFields(ValidatedField spec, ValidatedField oldSpec) {
     spec.field("selector").requireUnchanged(oldSpec.field("selector"));
-    ValidatedField claims = spec.field("volumeClaimTemplates");
-    if (!claims.value().equals(oldSpec.field("volumeClaimTemplates").value())) {
-      List<Value> shown =
-          claims.items().stream()
-              .<Value>map(claim -> GoPersistentVolumeClaim.of(claim.shownObject()))
-              .toList();
-      claims.reportInvalid(
-          "field is immutable", claims.isNotNil() ? JsonWriter.text(new ListValue(shown)) : "null");
-    }
+    GoStruct.PVC.requireUnchanged(
+        spec.field("volumeClaimTemplates"), oldSpec.field("volumeClaimTemplates"));
     spec.field("serviceName").requireUnchangedString(oldSpec.field("serviceName"));
     spec.field("podManagementPolicy").requireUnchangedEnum(oldSpec.field("podManagementPolicy"));
   }
@@ -177,19 +169,13 @@ final class StatefulSetRules implements KindRules {
 
   private static void checkStrategy(ValidatedField strategy) {
     ValidatedField rolling = strategy.field("rollingUpdate");
-    String[] fieldsAndGoNames = {"partition", "Partition", "maxUnavailable", "MaxUnavailable"};
     switch (strategy.field("type").text()) {
       case "" -> strategy.reportRequired();
       case "OnDelete" -> {
         if (rolling.isPresent()) {
-          // An absent partition is printed as 0, since it is no pointer in the internal type.
-          ValidatedField withPartition =
-              rolling.field("partition").isPresent()
-                  ? rolling
-                  : rolling.withField("partition", Value.of(0));
           rolling.reportInvalid(
               "only allowed for updateStrategy 'RollingUpdate'",
-              JsonWriter.text(RollingUpdateRules.goRollingUpdate(withPartition, fieldsAndGoNames)));
+              GoStruct.ROLLING_UPDATE_STATEFUL_SET_STRATEGY.toJson(rolling));
         }
       }
       case "RollingUpdate" -> {
@@ -206,7 +192,7 @@ final class StatefulSetRules implements KindRules {
       default ->
           strategy.reportInvalid(
               "must be 'RollingUpdate' or 'OnDelete'",
-              RollingUpdateRules.goStrategyText(strategy, fieldsAndGoNames));
+              GoStruct.STATEFUL_SET_UPDATE_STRATEGY.toJson(strategy));
     }
   }
 

@@ -1,13 +1,13 @@
 package io.binnacle.apis.batch;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.apis.core.podspec.GoPodStructs;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -120,23 +120,12 @@ final class JobRules implements KindRules {
     spec.field("selector").requireUnchanged(oldSpec.field("selector"));
     checkTemplate(spec, oldSpec, oldJob);
     spec.field("completionMode").requireUnchangedEnum(oldSpec.field("completionMode"));
-    requireUnchanged(spec, oldSpec, "podFailurePolicy");
+    GoStruct.POD_FAILURE_POLICY.requireUnchanged(
+        spec.field("podFailurePolicy"), oldSpec.field("podFailurePolicy"));
     spec.field("backoffLimitPerIndex").requireUnchanged(oldSpec.field("backoffLimitPerIndex"));
     spec.field("managedBy").requireUnchanged(oldSpec.field("managedBy"));
-    requireUnchanged(spec, oldSpec, "successPolicy");
-  }
-
-  private static void requireUnchanged(ValidatedField spec, ValidatedField oldSpec, String name) {
-    ValidatedField now = spec.field(name);
-    if (!now.value().equals(oldSpec.field(name).value())) {
-      String shown =
-          !now.isPresent()
-              ? "null"
-              : name.equals("successPolicy")
-                  ? SuccessPolicyRules.goText(now)
-                  : JsonWriter.text(GoPodFailurePolicy.of(now.object()));
-      now.reportInvalid("field is immutable", shown);
-    }
+    GoStruct.SUCCESS_POLICY.requireUnchanged(
+        spec.field("successPolicy"), oldSpec.field("successPolicy"));
   }
 
   private static void checkCompletions(ValidatedField spec, ValidatedField oldSpec) {
@@ -154,7 +143,7 @@ final class JobRules implements KindRules {
   /// that may change while the Job is suspended.
   private static void checkTemplate(
       ValidatedField spec, ValidatedField oldSpec, ValidatedField oldJob) {
-    GoPodStructs structs = GoPodStructs.forVersionOf(spec);
+    KubernetesVersion version = spec.features().version();
     ObjectValue newTemplate = spec.field("template").object();
     ObjectValue oldTemplate = oldSpec.field("template").object();
     if (allowsNewSchedulingDirectives(oldJob)) {
@@ -166,13 +155,13 @@ final class JobRules implements KindRules {
       ObjectValue oldPod =
           SuspendedJobTemplate.withResourcesOf(
               oldTemplate.object("spec").orElse(ObjectValue.empty()), pod);
-      if (!structs.of("PodSpec", pod).equals(structs.of("PodSpec", oldPod))) {
-        reportImmutable(spec.field("template", "spec"), "PodSpec");
+      if (!GoStruct.POD_SPEC.of(pod, version).equals(GoStruct.POD_SPEC.of(oldPod, version))) {
+        reportImmutable(spec.field("template", "spec"), GoStruct.POD_SPEC);
       }
-    } else if (!structs
-        .of("PodTemplateSpec", newTemplate)
-        .equals(structs.of("PodTemplateSpec", oldTemplate))) {
-      reportImmutable(spec.field("template"), "PodTemplateSpec");
+    } else if (!GoStruct.POD_TEMPLATE_SPEC
+        .of(newTemplate, version)
+        .equals(GoStruct.POD_TEMPLATE_SPEC.of(oldTemplate, version))) {
+      reportImmutable(spec.field("template"), GoStruct.POD_TEMPLATE_SPEC);
     }
   }
 
@@ -191,8 +180,8 @@ final class JobRules implements KindRules {
         && status.field("active").integer().orElse(0) == 0;
   }
 
-  private static void reportImmutable(ValidatedField field, String type) {
-    field.reportInvalid("field is immutable", GoPodStructs.toJson(type, field));
+  private static void reportImmutable(ValidatedField field, GoStruct type) {
+    field.reportInvalid("field is immutable", type.toJson(field));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class JobSpecRules {
         SuccessPolicyRules.check(success, spec.field("completions").integer().orElse(0));
       } else {
         success.reportInvalid(
-            "requires indexed completion mode", SuccessPolicyRules.goText(success));
+            "requires indexed completion mode", GoStruct.SUCCESS_POLICY.toJson(success));
       }
     }
     ValidatedField replacement = spec.field("podReplacementPolicy");

@@ -2,6 +2,7 @@ package io.binnacle.apis.batch;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.GoStruct;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -149,12 +150,7 @@ final class JobStatusRules {
         && isFinished()
         && uncounted.field("failed").size() + uncounted.field("succeeded").size() > 0) {
       uncounted.reportInvalid(
-          "must be empty for finished job",
-          "{\"Succeeded\":"
-              + uncounted.field("succeeded").goText()
-              + ",\"Failed\":"
-              + uncounted.field("failed").goText()
-              + "}");
+          "must be empty for finished job", GoStruct.UNCOUNTED_TERMINATED_PODS.toJson(uncounted));
     }
   }
 

@@ -1,11 +1,6 @@
 package io.binnacle.apis.batch;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 
 /// Validates the success policy of an indexed Job, by which it can succeed before all its pods do,
 /// as `validateSuccessPolicy` does.
@@ -58,28 +53,5 @@ final class SuccessPolicyRules {
                 + " (the number of indexes in the specified succeededIndexes field)");
       }
     }
-  }
-
-  /// Prints a policy with the Go names of its fields.
-  static String goText(ValidatedField policy) {
-    Value rules = NullValue.NULL;
-    if (policy.field("rules").isPresent()) {
-      rules =
-          new ListValue(
-              policy.field("rules").items().stream()
-                  .map(
-                      rule ->
-                          (Value)
-                              ObjectValue.builder()
-                                  .put(
-                                      "SucceededIndexes",
-                                      rule.field("succeededIndexes").value().orElse(NullValue.NULL))
-                                  .put(
-                                      "SucceededCount",
-                                      rule.field("succeededCount").value().orElse(NullValue.NULL))
-                                  .build())
-                  .toList());
-    }
-    return JsonWriter.text(ObjectValue.of("Rules", rules));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.certificates;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -34,12 +33,6 @@ final class PodCertificateRequestRules implements KindRules {
   private static final Set<Integer> CURVE_BITS = Set.of(256, 384, 521);
   private static final Set<Integer> RSA_BITS = Set.of(3072, 4096);
 
-  /// The internal type also has two fields of the beta API.
-  private static final String GO_SPEC =
-      "signerName,podName,podUID,serviceAccountName,serviceAccountUID,nodeName,nodeUID,"
-          + "maxExpirationSeconds?,pkixPublicKey=PKIXPublicKey?,proofOfPossession?,"
-          + "stubPKCS10Request?,unverifiedUserAnnotations?";
-
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
@@ -72,8 +65,7 @@ final class PodCertificateRequestRules implements KindRules {
     boolean losesKey =
         hidesKey(object.object(), object.features()) && !Metadata.isBeingDeleted(old);
     if (losesKey || !spec.object().equals(object.other(old).field("spec").object())) {
-      spec.reportInvalid(
-          "field is immutable", JsonWriter.text(GoStruct.of(spec.shownObject(), GO_SPEC)));
+      spec.reportInvalid("field is immutable", GoStruct.POD_CERTIFICATE_REQUEST_SPEC.toJson(spec));
     }
   }
 

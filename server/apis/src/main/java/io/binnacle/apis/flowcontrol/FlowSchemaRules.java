@@ -1,6 +1,5 @@
 package io.binnacle.apis.flowcontrol;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -37,7 +36,7 @@ final class FlowSchemaRules implements KindRules {
       type.report(
           FieldError.notSupported(
               type.path(),
-              JsonWriter.text(GoStruct.of(method.object(), "type")),
+              GoStruct.FLOW_DISTINGUISHER_METHOD.toJson(method),
               List.of("ByNamespace", "ByUser")));
     }
     ValidatedField level = spec.field("priorityLevelConfiguration", "name");

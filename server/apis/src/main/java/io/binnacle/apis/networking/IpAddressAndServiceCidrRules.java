@@ -1,7 +1,6 @@
 package io.binnacle.apis.networking;
 
 import io.binnacle.apimachinery.address.Cidr;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.DeclarativeValidation;
@@ -39,11 +38,7 @@ final class IpAddressAndServiceCidrRules {
         if (!parent
             .object()
             .equals(ValidatedField.ignoringErrors(old).field("spec", "parentRef").object())) {
-          parent.reportInvalid(
-              "field is immutable",
-              parent.isPresent()
-                  ? JsonWriter.text(GoStruct.of(parent.object(), "group,resource,namespace,name"))
-                  : "null");
+          parent.reportInvalid("field is immutable", GoStruct.PARENT_REFERENCE.toJson(parent));
         }
       }
     };
@@ -71,9 +66,7 @@ final class IpAddressAndServiceCidrRules {
       return;
     }
     if (ranges.size() > 2) {
-      ranges.reportInvalid(
-          "may only hold up to 2 values",
-          JsonWriter.text(GoStruct.of(spec.object(), "cidrs=CIDRs")));
+      ranges.reportInvalid("may only hold up to 2 values", GoStruct.SERVICE_CIDR_SPEC.toJson(spec));
       return;
     }
     ranges.items().forEach(AddressRules::checkCanonicalCidr);

@@ -1,6 +1,5 @@
 package io.binnacle.apis.node;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -38,13 +37,10 @@ public final class RuntimeClassRules implements KindRules {
         allowLtAndGt);
     Set<ObjectValue> seen = new HashSet<>();
     for (ValidatedField toleration : tolerations.items()) {
-      if (!seen.add(GoStruct.of(toleration.object(), "key,operator,value,effect"))) {
+      if (!seen.add(
+          GoStruct.TOLERATION.of(toleration.object().without("tolerationSeconds"), version))) {
         toleration.report(
-            FieldError.duplicate(
-                toleration.path(),
-                JsonWriter.text(
-                    GoStruct.of(
-                        toleration.object(), "key,operator,value,effect,tolerationSeconds?"))));
+            FieldError.duplicate(toleration.path(), GoStruct.TOLERATION.toJson(toleration)));
       }
     }
   }

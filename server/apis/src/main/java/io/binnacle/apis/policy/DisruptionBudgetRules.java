@@ -40,10 +40,7 @@ public final class DisruptionBudgetRules implements KindRules {
     if (spec.field("minAvailable").isPresent() && spec.field("maxUnavailable").isPresent()) {
       spec.reportInvalid(
           "minAvailable and maxUnavailable cannot be both set",
-          JsonWriter.text(
-              GoStruct.of(
-                  spec.object(),
-                  "minAvailable?,selector?,maxUnavailable?,unhealthyPodEvictionPolicy?")));
+          JsonWriter.text(GoStruct.PDB_SPEC.of(spec.object(), spec.features().version())));
     }
     checkCountOrPercentage(spec.field("minAvailable"));
     checkCountOrPercentage(spec.field("maxUnavailable"));

@@ -1,6 +1,5 @@
 package io.binnacle.apis.rbac;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -39,7 +38,7 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
           role.has(VersionChange.ROLE_REF_IMMUTABLE_MESSAGE)
               ? "field is immutable"
               : "cannot change roleRef",
-          JsonWriter.text(GoStruct.of(role.object(), "apiGroup=APIGroup,kind,name")));
+          GoStruct.ROLE_REF.toJson(role));
     }
   }
 

@@ -1,6 +1,5 @@
 package io.binnacle.apis.resource;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -9,7 +8,6 @@ import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,15 +123,8 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
           "exactly one value must be specified",
           specified.isEmpty()
               ? ValidatedField.NO_VALUE
-              : JsonWriter.text(goAttribute(attribute.object())));
+              : GoStruct.DEVICE_ATTRIBUTE.toJson(attribute));
     }
-  }
-
-  private static ObjectValue goAttribute(ObjectValue attribute) {
-    return GoStruct.of(
-        attribute,
-        "int=IntValue?,bool=BoolValue?,string=StringValue?,version=VersionValue?,ints=IntValues?,"
-            + "bools=BoolValues?,strings=StringValues?,versions=VersionValues?");
   }
 
   private static void checkValue(ValidatedField value, String type) {

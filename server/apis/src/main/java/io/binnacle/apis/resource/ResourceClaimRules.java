@@ -2,6 +2,7 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class ResourceClaimRules implements KindRules {
       if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
         validateCreate(object);
       }
-      spec.withValue(GoResourceClaim.claimSpec(spec)).reportInvalid("field is immutable");
+      spec.reportInvalid("field is immutable", GoStruct.RESOURCE_CLAIM_SPEC.toJson(spec));
     }
   }
 

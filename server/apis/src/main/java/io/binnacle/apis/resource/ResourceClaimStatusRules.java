@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.ConditionRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -52,10 +53,8 @@ final class ResourceClaimStatusRules {
     }
     if (!old.field("allocation").isPresent()) {
       checkAllocation(allocation, DeviceRequestNames.of(claim.field("spec", "devices")));
-    } else if (!allocation.value().equals(old.field("allocation").value())) {
-      allocation
-          .withValue(GoResourceClaim.allocation(allocation.object()))
-          .reportInvalid("field is immutable");
+    } else {
+      GoStruct.ALLOCATION_RESULT.requireUnchanged(allocation, old.field("allocation"));
     }
   }
 

@@ -2,9 +2,9 @@ package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.TemplateMetadataRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
 /// Validates ResourceClaimTemplates, as `ValidateResourceClaimTemplate` of Kubernetes does.
@@ -20,11 +20,7 @@ final class ResourceClaimTemplateRules implements KindRules {
     validateCreate(object);
     ValidatedField spec = object.field("spec");
     if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
-      ObjectValue.Builder shown = ObjectValue.builder(); // Go inlines the metadata.
-      ObjectValue metadata = spec.field("metadata").object();
-      metadata.names().forEach(name -> shown.put(name, metadata.get(name).orElseThrow()));
-      Value claim = GoResourceClaim.claimSpec(spec.field("spec"));
-      spec.withValue(shown.put("Spec", claim).build()).reportInvalid("field is immutable");
+      spec.reportInvalid("field is immutable", GoStruct.RESOURCE_CLAIM_TEMPLATE_SPEC.toJson(spec));
     }
   }
 

@@ -1,12 +1,11 @@
 package io.binnacle.apis.resource;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
-import io.binnacle.apis.validation.GoNodeSelector;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -111,8 +110,7 @@ final class ResourceSliceRules implements KindRules {
       if (terms.size() != 1) {
         // Upstream merges the selectors of several slices, which requires one term in each.
         terms.reportInvalid(
-            "must have exactly one node selector term",
-            JsonWriter.text(GoNodeSelector.terms(terms.shownValue())));
+            "must have exactly one node selector term", GoStruct.NODE_SELECTOR_TERM.toJson(terms));
       }
     }
     for (String member : List.of("allNodes", "perDeviceNodeSelection")) {

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -123,11 +124,7 @@ public final class AccessReviewValidation {
   /// The attributes with Go's field names: upstream's internal type has no JSON names.
   private String pathInGoSyntax() {
     ObjectValue attributes = path.orElse(ObjectValue.empty());
-    return JsonWriter.text(
-        ObjectValue.builder()
-            .put("Path", attributes.text("path").orElse(""))
-            .put("Verb", attributes.text("verb").orElse(""))
-            .build());
+    return JsonWriter.text(GoStruct.NON_RESOURCE_ATTRIBUTES.of(attributes, version));
   }
 
   private void checkSelectors() {

@@ -1,6 +1,5 @@
 package io.binnacle.apis.storage;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
@@ -36,7 +35,8 @@ final class CsiNodeRules implements KindRules {
       for (ValidatedField driver : byName.getOrDefault(before.field("name").text(), List.of())) {
         ObjectValue immutable = immutablePart(driver);
         if (!immutable.equals(immutablePart(before))) {
-          drivers.reportInvalid("field is immutable", JsonWriter.text(goStruct(immutable)));
+          drivers.reportInvalid(
+              "field is immutable", GoStruct.CSI_NODE_DRIVER.toJson(driver.withValue(immutable)));
         }
       }
     }
@@ -46,14 +46,6 @@ final class CsiNodeRules implements KindRules {
     return driver.isEnabled(FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)
         ? driver.object().without("allocatable")
         : driver.object();
-  }
-
-  private static ObjectValue goStruct(ObjectValue driver) {
-    ObjectValue shown = GoStruct.of(driver, "name,nodeID,topologyKeys?,allocatable?");
-    return driver
-        .object("allocatable")
-        .map(limits -> shown.with("Allocatable", GoStruct.of(limits, "count?")))
-        .orElse(shown);
   }
 
   private static void checkDriver(ValidatedField driver, Set<String> names) {

@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
-import io.binnacle.apis.core.volume.GoPersistentVolumeSpec;
 import io.binnacle.apis.core.volume.PersistentVolumeRules;
 import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.GoStruct;
@@ -46,9 +45,7 @@ final class VolumeAttachmentRules implements KindRules {
       spec.field("attacher").requireNonEmpty();
       checkAllButNames(object);
     }
-    if (!spec.value().equals(object.other(old).field("spec").value())) {
-      spec.withValue(goStruct(spec)).reportInvalid("field is immutable");
-    }
+    GoStruct.VOLUME_ATTACHMENT_SPEC.requireUnchanged(spec, object.other(old).field("spec"));
   }
 
   @Override
@@ -62,17 +59,6 @@ final class VolumeAttachmentRules implements KindRules {
       DeclarativeValidation.checkDriverName(object.field("spec", "attacher"));
     }
     DeclarativeValidation.checkImmutable(object, old, "spec");
-  }
-
-  private static ObjectValue goStruct(ValidatedField spec) {
-    ObjectValue source =
-        GoStruct.of(spec.field("source").shownObject(), "persistentVolumeName?,inlineVolumeSpec?");
-    source =
-        GoStruct.convertMember(
-            source,
-            "InlineVolumeSpec",
-            volume -> GoPersistentVolumeSpec.spec(volume, spec.features().version()));
-    return GoStruct.of(spec.shownObject(), "attacher,source?,nodeName").with("Source", source);
   }
 
   private static void checkSource(ValidatedField source) {

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.event;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -19,8 +18,6 @@ record EventRules(boolean eventsGroup) implements KindRules {
   static final EventRules OF_CORE_GROUP = new EventRules(/* eventsGroup= */ false);
   static final EventRules OF_EVENTS_GROUP = new EventRules(/* eventsGroup= */ true);
 
-  private static final String REFERENCE =
-      "kind,namespace,name,uid=UID,apiVersion=APIVersion,resourceVersion,fieldPath";
   private static final int LONGEST_WORD = 128;
   private static final int LONGEST_NOTE = 1024;
 
@@ -91,8 +88,8 @@ record EventRules(boolean eventsGroup) implements KindRules {
 
   private static void checkUnchanged(ValidatedField now, ValidatedField before) {
     switch (now.path()) {
-      case "involvedObject", "related" -> checkUnchanged(now, before, REFERENCE);
-      case "source" -> checkUnchanged(now, before, "component,host");
+      case "involvedObject", "related" -> GoStruct.OBJECT_REFERENCE.requireUnchanged(now, before);
+      case "source" -> GoStruct.EVENT_SOURCE.requireUnchanged(now, before);
       case "eventTime", "firstTimestamp", "lastTimestamp" -> now.requireUnchanged(before);
       case "count" -> withZero(now).requireUnchanged(withZero(before));
       default -> now.requireUnchangedString(before);
@@ -101,14 +98,6 @@ record EventRules(boolean eventsGroup) implements KindRules {
 
   private static ValidatedField withZero(ValidatedField count) {
     return count.withValue(Value.of(count.integer().orElse(0)));
-  }
-
-  private static void checkUnchanged(ValidatedField now, ValidatedField before, String fields) {
-    if (!now.value().equals(before.value())) {
-      now.reportInvalid(
-          "field is immutable",
-          now.isPresent() ? JsonWriter.text(GoStruct.of(now.object(), fields)) : "null");
-    }
   }
 
   private static void checkSeries(ValidatedField object) {

@@ -4,15 +4,11 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Validates the kubelet configuration sources in the specification and status of a Node. These
 /// fields are no longer used, but upstream still validates them when a Node changes.
 final class NodeConfigRules {
-  private static final String CONFIG_MAP_FIELDS =
-      "namespace,name,uid=UID,resourceVersion,kubeletConfigKey";
-
   private NodeConfigRules() {}
 
   static void check(ValidatedField node) {
@@ -31,10 +27,9 @@ final class NodeConfigRules {
     }
     ValidatedField configMap = source.field("configMap");
     if (!configMap.isPresent()) {
-      ObjectValue shown =
-          ObjectValue.of(
-              "ConfigMap", GoStruct.structOrNull(source.object(), "configMap", CONFIG_MAP_FIELDS));
-      source.withValue(shown).reportInvalid("exactly one reference subfield must be non-nil");
+      source.reportInvalid(
+          "exactly one reference subfield must be non-nil",
+          GoStruct.NODE_CONFIG_SOURCE.toJson(source));
       return;
     }
     for (String member : List.of("uid", "resourceVersion")) {

@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.node;
 
 import io.binnacle.apimachinery.address.Cidr;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -60,8 +59,7 @@ final class NodeRules implements KindRules {
     Set<String> addresses = new HashSet<>();
     for (ValidatedField address : object.field("status", "addresses").items()) {
       if (!addresses.add(address.goText())) {
-        String shown = JsonWriter.text(GoStruct.of(address.object(), "type,address"));
-        address.report(FieldError.duplicate(address.path(), shown));
+        address.report(FieldError.duplicate(address.path(), GoStruct.NODE_ADDRESS.toJson(address)));
       }
     }
     checkPodRangesUnchanged(podCidrs(object), podCidrs(before));
@@ -160,7 +158,7 @@ final class NodeRules implements KindRules {
                 FieldError.Type.DUPLICATE,
                 taint.path(),
                 "Duplicate value: "
-                    + JsonWriter.text(GoStruct.of(taint.object(), "key,value,effect,timeAdded?"))
+                    + GoStruct.TAINT.toJson(taint)
                     + ": taints must be unique by key and effect pair"));
       }
     }

@@ -1,10 +1,8 @@
 package io.binnacle.apis.core.pod;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.ObjectValues;
-import io.binnacle.apis.core.podspec.GoPodStructs;
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -35,16 +33,9 @@ final class GatedPodRules {
       return;
     }
     if (before.size() != now.size()) {
-      GoPodStructs structs = GoPodStructs.forVersionOf(spec);
       terms.reportInvalid(
           "no additions/deletions to non-empty NodeSelectorTerms list are allowed",
-          now.isEmpty()
-              ? "null"
-              : JsonWriter.text(
-                  new ListValue(
-                      now.stream()
-                          .map(term -> (Value) structs.of("NodeSelectorTerm", term.object()))
-                          .toList())));
+          now.isEmpty() ? "null" : GoStruct.NODE_SELECTOR_TERM.toJson(terms));
       return;
     }
     for (int i = 0; i < before.size(); i++) {
@@ -52,7 +43,7 @@ final class GatedPodRules {
         now.get(i)
             .reportInvalid(
                 "only additions are allowed (no mutations or deletions)",
-                GoPodStructs.toJson("NodeSelectorTerm", now.get(i)));
+                GoStruct.NODE_SELECTOR_TERM.toJson(now.get(i)));
       }
     }
   }

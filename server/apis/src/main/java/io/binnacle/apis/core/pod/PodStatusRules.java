@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
@@ -9,9 +8,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.Containers;
 import io.binnacle.apis.validation.AddressRules;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import io.binnacle.apis.validation.GoStruct;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,13 +69,9 @@ final class PodStatusRules {
     if (status.has(VersionChange.POD_IP_REQUIRED)
         && addresses.size() > 0
         && status.field("podIP").isEmpty()) {
-      List<Value> structs =
-          addresses.items().stream()
-              .<Value>map(address -> ObjectValue.of("IP", Value.of(address.field("ip").text())))
-              .toList();
       addresses.reportInvalid(
           "podIP and podIPs must either both be set or both be unset",
-          JsonWriter.text(new ListValue(structs)));
+          GoStruct.POD_IP.toJson(addresses));
     }
   }
 
@@ -186,14 +179,8 @@ final class PodStatusRules {
       hasIpv6 |= isAddress && isIpv6;
     }
     if (addresses.size() > 2 || (addresses.size() == 2 && !(hasIpv4 && hasIpv6))) {
-      String shown =
-          String.join(
-              ",",
-              addresses.items().stream()
-                  .map(a -> "{\"IP\":" + FieldError.quote(a.field("ip").text()) + "}")
-                  .toList());
       addresses.reportInvalid(
-          "may specify no more than one IP for each IP family", "[" + shown + "]");
+          "may specify no more than one IP for each IP family", GoStruct.POD_IP.toJson(addresses));
     }
   }
 }

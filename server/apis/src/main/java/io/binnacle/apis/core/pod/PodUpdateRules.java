@@ -5,10 +5,11 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.apis.core.podspec.ContainerRules;
-import io.binnacle.apis.core.podspec.GoPodStructs;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.apis.core.podspec.TolerationRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.JsonDiff;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -59,9 +60,9 @@ final class PodUpdateRules {
       return;
     }
     // Specifications that differ may still be equal as Go's structs.
-    GoPodStructs structs = GoPodStructs.forVersionOf(spec);
-    ObjectValue oldStruct = structs.of("PodSpec", before);
-    ObjectValue newStruct = structs.of("PodSpec", kept);
+    KubernetesVersion version = spec.features().version();
+    ObjectValue oldStruct = GoStruct.POD_SPEC.of(before, version);
+    ObjectValue newStruct = GoStruct.POD_SPEC.of(kept, version);
     if (!oldStruct.equals(newStruct)) {
       spec.reportForbidden(
           "pod updates may not change fields other than "
@@ -129,7 +130,7 @@ final class PodUpdateRules {
 
   /// Checks that the existing ephemeral containers are unchanged.
   static void checkEphemeralContainers(ValidatedField spec, ValidatedField old) {
-    GoPodStructs structs = GoPodStructs.forVersionOf(spec);
+    KubernetesVersion version = spec.features().version();
     ValidatedField containers = spec.field("ephemeralContainers");
     // Like upstream, takes the last container that has a name.
     Map<String, ValidatedField> byName =
@@ -142,8 +143,8 @@ final class PodUpdateRules {
         containers.reportForbidden(what + " may not be removed\n");
         continue;
       }
-      ObjectValue oldStruct = structs.of("EphemeralContainer", before.object());
-      ObjectValue newStruct = structs.of("EphemeralContainer", now.get().object());
+      ObjectValue oldStruct = GoStruct.EPHEMERAL_CONTAINER.of(before.object(), version);
+      ObjectValue newStruct = GoStruct.EPHEMERAL_CONTAINER.of(now.get().object(), version);
       if (!oldStruct.equals(newStruct)) {
         containers.reportForbidden(
             what + " may not be changed\n" + JsonDiff.of(oldStruct, newStruct));

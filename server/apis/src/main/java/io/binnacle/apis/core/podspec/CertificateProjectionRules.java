@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.PodCertificateRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -27,7 +28,7 @@ record CertificateProjectionRules(ValidatedField volume, Set<String> paths) {
     if (name.isPresent() && signer.isPresent()) {
       bundle.reportInvalid(
           "only one of name and signerName may be used",
-          GoPodStructs.toJson("ClusterTrustBundleProjection", bundle));
+          GoStruct.CLUSTER_TRUST_BUNDLE_PROJECTION.toJson(bundle));
     } else if (name.isPresent()) {
       checkBundleName(name);
       if (selector.isPresent()) {

@@ -2,6 +2,7 @@ package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -39,12 +40,12 @@ final class PodResourceClaimRules {
     if (existing.isPresent() && template.isPresent()) {
       claim.reportInvalid(
           "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified",
-          GoPodStructs.toJson("PodResourceClaim", claim));
+          GoStruct.POD_RESOURCE_CLAIM.toJson(claim));
     }
     if (!existing.isPresent() && !template.isPresent()) {
       claim.reportInvalid(
           "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`",
-          GoPodStructs.toJson("PodResourceClaim", claim));
+          GoStruct.POD_RESOURCE_CLAIM.toJson(claim));
     }
     existing.checkIfPresent(NameRules::dnsSubdomain);
     template.checkIfPresent(NameRules::dnsSubdomain);

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.PathRules;
 import java.util.List;
 
@@ -37,14 +38,14 @@ final class SecurityContextRules {
       if (context.field("privileged").isTrue()) {
         context.reportInvalid(
             "cannot set `allowPrivilegeEscalation` to false and `privileged` to true",
-            GoPodStructs.toJson("SecurityContext", context));
+            GoStruct.SECURITY_CONTEXT.toJson(context));
       }
       for (ValidatedField capability : context.field("capabilities", "add").items()) {
         if (capability.is("CAP_SYS_ADMIN") && !pod.options().allowSysAdminWithoutEscalation()) {
           context.reportInvalid(
               "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add`"
                   + " CAP_SYS_ADMIN",
-              GoPodStructs.toJson("SecurityContext", context));
+              GoStruct.SECURITY_CONTEXT.toJson(context));
         }
       }
     }
@@ -108,7 +109,7 @@ final class SecurityContextRules {
       if (path.isPresent()) {
         path.reportInvalid(
             "can only be set when seccomp type is Localhost",
-            GoPodStructs.toJson("SeccompProfile", profile));
+            GoStruct.SECCOMP_PROFILE.toJson(profile));
       }
     } else if (!path.isPresent()) {
       path.reportRequired("must be set when seccomp type is Localhost");

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.quota;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -140,7 +141,8 @@ final class ResourceQuotaRules implements KindRules {
           .forEach(
               _ ->
                   expressions.reportInvalid(
-                      "unsupported scope applied to resource", GoScopeSelector.of(selector)));
+                      "unsupported scope applied to resource",
+                      GoStruct.SCOPE_SELECTOR.toJson(selector)));
       checkValues(
           scope.text(),
           expression.field("operator").withPath(expressions.path() + ".operator"),

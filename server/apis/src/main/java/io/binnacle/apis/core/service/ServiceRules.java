@@ -1,16 +1,15 @@
 package io.binnacle.apis.core.service;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.LoadBalancerStatusRules;
 import io.binnacle.apis.validation.PortRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
@@ -186,22 +185,19 @@ final class ServiceRules implements KindRules {
       long number = port.field("port").integer().orElse(0);
       String protocol = port.field("protocol").text();
       if (!numbers.add(protocol + " " + number)) {
-        port.report(FieldError.duplicate(port.path(), goPort(protocol, number)));
+        port.report(FieldError.duplicate(port.path(), goPort(port)));
       }
     }
   }
 
   /// Prints the Go struct by which upstream finds duplicate ports: only the protocol and the port
   /// number are set in it.
-  private static String goPort(String protocol, long number) {
-    return JsonWriter.text(
+  private static String goPort(ValidatedField port) {
+    ObjectValue key =
         ObjectValue.builder()
-            .put("Name", "")
-            .put("Protocol", protocol)
-            .put("AppProtocol", NullValue.NULL)
-            .put("Port", number)
-            .put("TargetPort", 0)
-            .put("NodePort", 0)
-            .build());
+            .put("protocol", port.field("protocol").text())
+            .put("port", port.field("port").integer().orElse(0))
+            .build();
+    return GoStruct.SERVICE_PORT.toJson(port.withValue(key));
   }
 }

@@ -2,8 +2,10 @@ package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.JsonDiff;
 import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -47,15 +49,15 @@ final class PersistentVolumeClaimUpdateRules {
       after = withMemberOf(after, before, "volumeAttributesClassName");
       shown = withMemberOf(shown, before, "volumeAttributesClassName");
     }
-    if (!GoPersistentVolumeClaimSpec.of(after).equals(GoPersistentVolumeClaimSpec.of(before))) {
+    KubernetesVersion version = object.features().version();
+    ObjectValue oldStruct = GoStruct.PVC_SPEC.of(before, version);
+    if (!GoStruct.PVC_SPEC.of(after, version).equals(oldStruct)) {
       object
           .field("spec")
           .reportForbidden(
               "spec is immutable after creation except resources.requests and"
                   + " volumeAttributesClassName for bound claims\n"
-                  + JsonDiff.of(
-                      GoPersistentVolumeClaimSpec.of(before),
-                      GoPersistentVolumeClaimSpec.of(shown)));
+                  + JsonDiff.of(oldStruct, GoStruct.PVC_SPEC.of(shown, version)));
     }
     checkSize(object, old);
     // Upstream's path lacks `spec`.

@@ -2,6 +2,7 @@ package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.JsonDiff;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.NodeSelectorRules;
@@ -166,14 +167,14 @@ public final class PersistentVolumeRules implements KindRules {
       shown = shown.withoutAt("csi", secret);
     }
     KubernetesVersion version = spec.features().version();
-    ObjectValue newSource = GoPersistentVolumeSpec.volumeSource(after, version);
-    ObjectValue oldSource = GoPersistentVolumeSpec.volumeSource(before.object(), version);
+    ObjectValue newSource = GoStruct.PV_SOURCE.of(after, version);
+    ObjectValue oldSource = GoStruct.PV_SOURCE.of(before.object(), version);
     if (!newSource.equals(oldSource)) {
       spec.report(
           FieldError.forbidden(
               "spec.persistentvolumesource",
               "spec.persistentvolumesource is immutable after creation\n"
-                  + JsonDiff.of(oldSource, GoPersistentVolumeSpec.volumeSource(shown, version))));
+                  + JsonDiff.of(oldSource, GoStruct.PV_SOURCE.of(shown, version))));
     }
   }
 }
