@@ -45,9 +45,6 @@ public final class OpenApiHandler implements PathHandler {
           OpenApi3Protobuf.MEDIA_TYPE,
           "application/com.github.proto-openapi.spec.v3@v1.0+protobuf");
 
-  private static final OpenApi2Encoding IN_JSON = new OpenApi2Json();
-  private static final OpenApi2Encoding IN_PROTOBUF = new OpenApi2Protobuf();
-
   /// The date format of upstream's `Expires`, which names the time zone UTC instead of GMT.
   private static final DateTimeFormatter EXPIRY =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'UTC'", Locale.ROOT)
@@ -183,11 +180,12 @@ public final class OpenApiHandler implements PathHandler {
   private Response answerOpenApi2(RawRequest request) {
     Optional<String> mediaType =
         DocumentNegotiation.preferredMediaType(
-            request.headers(), List.of(JSON, REQUESTED_PROTOBUF, IN_PROTOBUF.mediaType()));
+            request.headers(), List.of(JSON, REQUESTED_PROTOBUF, OpenApi2Protobuf.MEDIA_TYPE));
     if (mediaType.isEmpty()) {
       return notAcceptable();
     }
-    OpenApi2Encoding encoding = mediaType.get().equals(JSON) ? IN_JSON : IN_PROTOBUF;
+    OpenApi2Encoding encoding =
+        mediaType.get().equals(JSON) ? new OpenApi2Json() : new OpenApi2Protobuf();
     OpenApiIndex current = index();
     return current
         .openApi2Tag()
@@ -227,7 +225,7 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private RemotePart mergeRemote(OpenApi2Encoding encoding, OpenApiIndex current) {
-    BuiltInOpenApi.OpenApi2 own = documents.openApi2(IN_JSON);
+    BuiltInOpenApi.OpenApi2 own = documents.openApi2(new OpenApi2Json());
     OpenApi2Merger merger =
         new OpenApi2Merger(
             OpenApi2Json.definitions(own.part()),

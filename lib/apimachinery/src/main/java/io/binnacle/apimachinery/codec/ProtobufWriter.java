@@ -85,13 +85,6 @@ public final class ProtobufWriter {
     return head.toBytes();
   }
 
-  /// Encodes a boolean field with the value true.
-  public static byte[] trueField(int number) {
-    ProtobufFieldWriter flag = new ProtobufFieldWriter(MAX_HEAD_BYTES);
-    flag.writeBool(number, true);
-    return flag.toBytes();
-  }
-
   /// Encodes an integer field.
   public static byte[] integerField(int number, long value) {
     ProtobufFieldWriter integer = new ProtobufFieldWriter(MAX_SCALAR_FIELD_BYTES);
