@@ -422,6 +422,18 @@ public final class ValidatedField {
     report(FieldError.required(path(), detail));
   }
 
+  public boolean requirePresent() {
+    return requirePresent("");
+  }
+
+  /// Reports an absent field as required, and returns whether it is present. It may be empty.
+  public boolean requirePresent(String detail) {
+    if (!isPresent()) {
+      reportRequired(detail);
+    }
+    return isPresent();
+  }
+
   /// Checks that the field is not empty, as [#requireNonEmpty(String)] does, without a detail.
   public boolean requireNonEmpty() {
     return requireNonEmpty("");
@@ -507,6 +519,12 @@ public final class ValidatedField {
     }
   }
 
+  public void forbidIfNotEmpty(String detail) {
+    if (!isEmpty()) {
+      reportForbidden(detail);
+    }
+  }
+
   public void reportForbidden(String detail) {
     report(FieldError.forbidden(path(), detail));
   }
@@ -587,15 +605,18 @@ public final class ValidatedField {
 
   /// Checks that a number is not negative; an absent one is fine.
   public void requireNotNegative() {
-    if (integer().orElse(0) < 0) {
-      reportInvalid("must be greater than or equal to 0");
-    }
+    requireAtLeast(0, "must be greater than or equal to 0");
   }
 
   /// Checks that a number is above zero; an absent one is fine.
   public void requirePositive() {
-    if (integer().orElse(1) <= 0) {
-      reportInvalid("must be greater than 0");
+    requireAtLeast(1, "must be greater than 0");
+  }
+
+  /// Checks the lower bound of a number; an absent one is fine.
+  public void requireAtLeast(long least, String detail) {
+    if (integer().orElse(least) < least) {
+      reportInvalid(detail);
     }
   }
 

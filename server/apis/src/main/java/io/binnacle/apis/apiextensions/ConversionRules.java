@@ -52,12 +52,8 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
     ValidatedField reviews = conversion.field("conversionReviewVersions");
     if (!strategy.is("Webhook")) {
       String error = "should not be set when strategy is not set to Webhook";
-      if (client.isPresent()) {
-        client.reportForbidden(error);
-      }
-      if (reviews.size() > 0) {
-        reviews.reportForbidden(error);
-      }
+      client.forbidIfPresent(error);
+      reviews.forbidIfNotEmpty(error);
       return;
     }
     if (client.isPresent()) {

@@ -83,8 +83,7 @@ final class ListTypeRules {
     ValidatedField keys = schema.field(KEYS);
     keys.requireNonEmpty("must not be empty if x-kubernetes-list-type is map");
     ValidatedField items = schema.field("items");
-    if (!items.isPresent()) {
-      items.reportRequired("must have a schema if x-kubernetes-list-type is map");
+    if (!items.requirePresent("must have a schema if x-kubernetes-list-type is map")) {
       return;
     }
     Optional<ValidatedField> item = SubSchemas.itemSchema(schema);

@@ -268,9 +268,7 @@ final class SchemaRules {
   /// Reports keywords and values that are not supported, or not at this position.
   private void forbidUnsupported(ValidatedField schema, Position position) {
     checkTypeAndDefault(schema, position);
-    if (!schema.field("id").isEmpty()) {
-      schema.field("id").reportForbidden("id is not supported");
-    }
+    schema.field("id").forbidIfNotEmpty("id is not supported");
     for (String member : UNSUPPORTED_KEYWORDS) {
       ValidatedField part = schema.field(member);
       boolean map = member.equals("patternProperties") || member.equals("definitions");

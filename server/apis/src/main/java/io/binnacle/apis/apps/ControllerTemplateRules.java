@@ -14,8 +14,7 @@ final class ControllerTemplateRules {
   ///
   /// @param kind the kind of the controller, for messages
   static void checkSelector(ValidatedField selector, String kind) {
-    if (!selector.isPresent()) {
-      selector.reportRequired();
+    if (!selector.requirePresent()) {
       return;
     }
     SelectorRules.check(selector);

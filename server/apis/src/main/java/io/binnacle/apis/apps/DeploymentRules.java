@@ -39,9 +39,8 @@ final class DeploymentRules implements KindRules {
   private static void checkStrategy(ValidatedField strategy) {
     ValidatedField rolling = strategy.field("rollingUpdate");
     switch (strategy.field("type").text()) {
-      case "Recreate" -> {
-        rolling.forbidIfPresent("may not be specified when strategy `type` is 'Recreate'");
-      }
+      case "Recreate" ->
+          rolling.forbidIfPresent("may not be specified when strategy `type` is 'Recreate'");
       case "RollingUpdate" -> {
         if (rolling.isPresent()) {
           checkRollingUpdate(rolling.field("maxUnavailable"), rolling.field("maxSurge"));

@@ -157,9 +157,7 @@ public final class HpaRules implements KindRules {
       return;
     }
     ValidatedField window = rules.field("stabilizationWindowSeconds");
-    if (window.integer().orElse(0) < 0) {
-      window.reportInvalid("must be greater than or equal to zero");
-    }
+    window.requireAtLeast(0, "must be greater than or equal to zero");
     checkAtMost(window, MAX_WINDOW_SECONDS);
     rules.field("selectPolicy").checkEnumIfPresent(List.of("Disabled", "Max", "Min"));
     rules.field("policies").requireNonEmpty("must specify at least one Policy");

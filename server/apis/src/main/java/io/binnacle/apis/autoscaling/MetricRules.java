@@ -141,9 +141,6 @@ final class MetricRules {
             "must be positive", FieldError.quote(ResourceRules.quantityText(amount)));
       }
     }
-    ValidatedField utilization = target.field("averageUtilization");
-    if (utilization.integer().orElse(1) < 1) {
-      utilization.reportInvalid("must be greater than 0");
-    }
+    target.field("averageUtilization").requirePositive();
   }
 }

@@ -99,9 +99,7 @@ final class JobSpecRules {
     ValidatedField completions = spec.field("completions");
     ValidatedField parallelism = spec.field("parallelism");
     ValidatedField failed = spec.field("maxFailedIndexes");
-    if (!completions.isPresent()) {
-      completions.reportRequired("when completion mode is Indexed");
-    }
+    completions.requirePresent("when completion mode is Indexed");
     checkAtMost(parallelism, MAX_WHEN_INDEXED, " when completion mode is Indexed");
     if (completions.isPresent()
         && failed.isPresent()
@@ -111,9 +109,7 @@ final class JobSpecRules {
     checkAtMost(failed, MAX_WHEN_INDEXED, "");
     if (completions.integer().orElse(0) > MANY_COMPLETIONS
         && spec.field("backoffLimitPerIndex").isPresent()) {
-      if (!failed.isPresent()) {
-        failed.reportRequired("must be specified when completions is above " + MANY_COMPLETIONS);
-      }
+      failed.requirePresent("must be specified when completions is above " + MANY_COMPLETIONS);
       String when =
           " when completions are above "
               + MANY_COMPLETIONS

@@ -56,9 +56,8 @@ final class CertificateSigningRequestRules implements KindRules {
     checkUsages(spec.field("usages"));
     checkSigner(spec.field("signerName"));
     ValidatedField seconds = spec.field("expirationSeconds");
-    if (seconds.integer().orElse(MIN_EXPIRATION_SECONDS) < MIN_EXPIRATION_SECONDS) {
-      seconds.reportInvalid("may not specify a duration less than 600 seconds (10 minutes)");
-    }
+    seconds.requireAtLeast(
+        MIN_EXPIRATION_SECONDS, "may not specify a duration less than 600 seconds (10 minutes)");
     new CertificateSigningRequestStatusRules(ValidatedField.ignoringErrors(ObjectValue.empty()))
         .check(object);
   }

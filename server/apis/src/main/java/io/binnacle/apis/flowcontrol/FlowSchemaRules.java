@@ -121,9 +121,7 @@ final class FlowSchemaRules implements KindRules {
   }
 
   private static boolean requirePresent(ValidatedField part, String name, String kind) {
-    if (!part.isPresent()) {
-      part.reportRequired(name + " is required when subject kind is '" + kind + "'");
-    }
+    part.requirePresent(name + " is required when subject kind is '" + kind + "'");
     return part.isPresent();
   }
 

@@ -82,9 +82,7 @@ final class PriorityLevelRules implements KindRules {
   }
 
   private static void checkShares(ValidatedField shares) {
-    if (shares.integer().orElse(0) < 0) {
-      shares.reportInvalid("must be a non-negative integer");
-    }
+    shares.requireAtLeast(0, "must be a non-negative integer");
   }
 
   private static void checkLimited(ValidatedField limited) {
@@ -92,9 +90,7 @@ final class PriorityLevelRules implements KindRules {
     checkLimitResponse(limited.field("limitResponse"));
     limited.field("lendablePercent").requireBetween(0, 100);
     ValidatedField borrowed = limited.field("borrowingLimitPercent");
-    if (borrowed.integer().orElse(0) < 0) {
-      borrowed.reportInvalid("if specified, must be a non-negative integer");
-    }
+    borrowed.requireAtLeast(0, "if specified, must be a non-negative integer");
   }
 
   private static void checkLimitResponse(ValidatedField response) {
@@ -102,9 +98,8 @@ final class PriorityLevelRules implements KindRules {
     ValidatedField queuing = response.field("queuing");
     // Where upstream's messages say `Limited`, they mean `Queue`.
     switch (type.text()) {
-      case "Reject" -> {
-        queuing.forbidIfPresent("must be nil if limited.limitResponse.type is not Limited");
-      }
+      case "Reject" ->
+          queuing.forbidIfPresent("must be nil if limited.limitResponse.type is not Limited");
       case "Queue" -> {
         if (queuing.isPresent()) {
           checkQueuing(queuing);

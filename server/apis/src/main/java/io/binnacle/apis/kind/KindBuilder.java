@@ -5,6 +5,7 @@ import static io.binnacle.kernel.operation.Verb.DELETE;
 import static io.binnacle.kernel.operation.Verb.DELETE_COLLECTION;
 import static io.binnacle.kernel.operation.Verb.GET;
 import static io.binnacle.kernel.operation.Verb.LIST;
+import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 import static io.binnacle.kernel.operation.Verb.WATCH;
@@ -25,6 +26,9 @@ import io.binnacle.apis.conversion.SameFieldsConversion;
 import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.kind.MetadataRules.Check;
 import io.binnacle.apis.printing.TablePrinters;
+import io.binnacle.apis.proxy.ProxyBackends;
+import io.binnacle.apis.proxy.ProxyOperation;
+import io.binnacle.apis.proxy.ProxyOperation.BackendLocator;
 import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.scale.WorkloadScale;
 import io.binnacle.apis.validation.KindRules;
@@ -165,6 +169,22 @@ public final class KindBuilder {
       operations.put(new Route(verb, name), operation);
     }
     return this;
+  }
+
+  /// Adds the subresource `proxy`, which forwards requests to the backend of an object.
+  public KindBuilder proxySubresource(Function<ProxyBackends, BackendLocator> locator) {
+    return subresource(
+        "proxy",
+        new GroupVersionKind("", "v1", kind.kind() + "ProxyOptions"),
+        server ->
+            new ProxyOperation(
+                server.connectSteps(), server.proxy(), locator.apply(server.proxyBackends())),
+        CREATE,
+        DELETE,
+        GET,
+        OPTIONS,
+        PATCH,
+        UPDATE);
   }
 
   /// Replaces the generic operation for a verb on the resource itself.

@@ -175,8 +175,7 @@ final class IngressRules implements KindRules {
   private static void checkPath(ValidatedField route, ObjectNameRule serviceNames) {
     ValidatedField type = route.field("pathType");
     ValidatedField path = route.field("path");
-    if (!type.isPresent()) {
-      type.reportRequired("pathType must be specified");
+    if (!type.requirePresent("pathType must be specified")) {
       return;
     }
     String shown = FieldError.quote(path.text());

@@ -35,9 +35,7 @@ final class IpAddressAndServiceCidrRules {
       public void validateUpdate(ValidatedField object, ObjectValue old) {
         validateCreate(object);
         ValidatedField parent = object.field("spec", "parentRef");
-        if (!parent
-            .object()
-            .equals(ValidatedField.ignoringErrors(old).field("spec", "parentRef").object())) {
+        if (!parent.object().equals(object.other(old).field("spec", "parentRef").object())) {
           parent.reportInvalid("field is immutable", GoStruct.PARENT_REFERENCE.toJson(parent));
         }
       }
@@ -53,9 +51,7 @@ final class IpAddressAndServiceCidrRules {
 
       @Override
       public void validateUpdate(ValidatedField object, ObjectValue old) {
-        checkUpdatedRanges(
-            object.field("spec"),
-            ValidatedField.ignoringErrors(old).field("spec", "cidrs").items());
+        checkUpdatedRanges(object.field("spec"), object.other(old).field("spec", "cidrs").items());
       }
     };
   }

@@ -31,8 +31,7 @@ final class ReferenceRules {
     checkLocalReference(reference);
     ValidatedField scope = reference.field("scope");
     ValidatedField namespace = reference.field("namespace");
-    if (!scope.isPresent()) {
-      scope.reportRequired();
+    if (!scope.requirePresent()) {
       return;
     }
     scope.requireOneOfStrings(List.of("Cluster", "Namespace"));
@@ -49,8 +48,7 @@ final class ReferenceRules {
 
   /// Validates `parentRef` of an IPAddress.
   static void checkParent(ValidatedField reference) {
-    if (!reference.isPresent()) {
-      reference.reportRequired();
+    if (!reference.requirePresent()) {
       return;
     }
     reference.field("group").checkIfNotEmpty(NameRules::dnsSubdomain);

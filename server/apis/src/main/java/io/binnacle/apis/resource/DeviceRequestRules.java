@@ -182,8 +182,7 @@ final class DeviceRequestRules {
   /// Validates configuration for a driver.
   static void checkConfiguration(ValidatedField configuration) {
     ValidatedField opaque = configuration.field("opaque");
-    if (!opaque.isPresent()) {
-      opaque.reportRequired();
+    if (!opaque.requirePresent()) {
       return;
     }
     CsiDriverNameRules.check(opaque.field("driver"));

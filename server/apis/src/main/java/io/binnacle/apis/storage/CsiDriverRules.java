@@ -16,9 +16,9 @@ final class CsiDriverRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
     // Upstream's messages misspell the name of this field.
-    requirePresent(spec.field("attachRequired").withPath("spec.attachedRequired"));
-    requirePresent(spec.field("podInfoOnMount"));
-    requirePresent(spec.field("storageCapacity"));
+    spec.field("attachRequired").withPath("spec.attachedRequired").requirePresent();
+    spec.field("podInfoOnMount").requirePresent();
+    spec.field("storageCapacity").requirePresent();
     ValidatedField policy = spec.field("fsGroupPolicy");
     policy.checkEnumIfPresent(List.of("File", "None", "ReadWriteOnceWithFSType"));
     checkTokenRequests(spec.field("tokenRequests"));
@@ -26,11 +26,9 @@ final class CsiDriverRules implements KindRules {
     modes
         .items()
         .forEach(m -> m.withPath(modes.path()).requireOneOf(List.of("Persistent", "Ephemeral")));
-    requirePresent(spec.field("seLinuxMount"));
+    spec.field("seLinuxMount").requirePresent();
     ValidatedField period = spec.field("nodeAllocatableUpdatePeriodSeconds");
-    if (period.isPresent() && period.integer().orElse(0) < 10) {
-      period.reportInvalid("must be greater than or equal to 10 seconds");
-    }
+    period.requireAtLeast(10, "must be greater than or equal to 10 seconds");
     ValidatedField secrets = spec.field("serviceAccountTokenInSecrets");
     if (secrets.isPresent() && spec.field("tokenRequests").size() == 0) {
       secrets.reportInvalid(
@@ -49,12 +47,6 @@ final class CsiDriverRules implements KindRules {
     spec.field("volumeLifecycleModes").requireUnchanged(before.field("volumeLifecycleModes"));
   }
 
-  private static void requirePresent(ValidatedField field) {
-    if (!field.isPresent()) {
-      field.reportRequired();
-    }
-  }
-
   private static void checkTokenRequests(ValidatedField requests) {
     Set<String> audiences = new HashSet<>();
     for (ValidatedField request : requests.items()) {
@@ -64,9 +56,7 @@ final class CsiDriverRules implements KindRules {
         continue;
       }
       ValidatedField seconds = request.field("expirationSeconds");
-      if (seconds.integer().orElse(MIN_TOKEN_SECONDS) < MIN_TOKEN_SECONDS) {
-        seconds.reportInvalid("may not specify a duration less than 10 minutes");
-      }
+      seconds.requireAtLeast(MIN_TOKEN_SECONDS, "may not specify a duration less than 10 minutes");
       if (seconds.integer().orElse(0) > MAX_TOKEN_SECONDS) {
         seconds.reportInvalid("may not specify a duration larger than 2^32 seconds");
       }

@@ -92,8 +92,6 @@ final class VolumeAttachmentRules implements KindRules {
               ? MAX_MESSAGE_LENGTH
               : MAX_METADATA_BYTES);
     }
-    if (error.field("errorCode").integer().orElse(0) < 0) {
-      error.field("errorCode").reportInvalid("must be between 0 and 2147483647, inclusive");
-    }
+    error.field("errorCode").requireAtLeast(0, "must be between 0 and 2147483647, inclusive");
   }
 }

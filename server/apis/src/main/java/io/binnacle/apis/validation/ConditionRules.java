@@ -38,9 +38,7 @@ public final class ConditionRules {
       status.requireOneOf(List.of("False", "True", "Unknown"));
     }
     ValidatedField generation = condition.field("observedGeneration");
-    if (generation.integer().orElse(0) < 0) {
-      generation.reportInvalid("must be greater than or equal to zero");
-    }
+    generation.requireAtLeast(0, "must be greater than or equal to zero");
     condition.field("lastTransitionTime").requireNonEmpty();
     ValidatedField reason = condition.field("reason");
     if (reason.requireNonEmpty()) {

@@ -25,9 +25,7 @@ public final class DeclarativeValidation {
 
   /// Checks that a number is not below a limit; an absent one is fine.
   public static void requireAtLeast(ValidatedField number, long least) {
-    if (number.integer().orElse(least) < least) {
-      number.reportInvalid("must be greater than or equal to " + least);
-    }
+    number.requireAtLeast(least, "must be greater than or equal to " + least);
   }
 
   /// Checks that a field is not empty, and that an update does not change it.

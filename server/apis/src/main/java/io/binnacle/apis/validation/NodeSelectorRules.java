@@ -60,13 +60,9 @@ public final class NodeSelectorRules {
     }
     ValidatedField key = requirement.field("key");
     if (!key.is("metadata.name")) {
-      reportInvalid(key, "not a valid field selector key");
+      key.reportInvalidString("not a valid field selector key");
       return;
     }
     values.forEach(value -> value.check(NameRules::dnsSubdomain));
-  }
-
-  private static void reportInvalid(ValidatedField field, String detail) {
-    field.reportInvalidString(detail);
   }
 }

@@ -79,7 +79,7 @@ public final class SelectorRules {
   /// Validates the key of a label.
   public static void checkKey(ValidatedField key) {
     for (String error : NameRules.labelKey(key.text())) {
-      reportInvalid(key, error);
+      key.reportInvalidString(error);
     }
   }
 
@@ -136,9 +136,5 @@ public final class SelectorRules {
   /// Whether a valid selector matches these labels; an absent one matches nothing.
   public static boolean selects(ValidatedField selector, ValidatedField labels) {
     return selector.isPresent() && LabelSelector.of(selector.object()).matches(labels.object());
-  }
-
-  private static void reportInvalid(ValidatedField field, String detail) {
-    field.reportInvalidString(detail);
   }
 }

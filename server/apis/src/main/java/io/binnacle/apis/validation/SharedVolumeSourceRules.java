@@ -53,9 +53,7 @@ public final class SharedVolumeSourceRules {
     }
     if (!targets.isEmpty()) {
       ValidatedField lun = source.field("lun");
-      if (!lun.isPresent()) {
-        lun.reportRequired("lun is required if targetWWNs is specified");
-      }
+      lun.requirePresent("lun is required if targetWWNs is specified");
       lun.requireBetween(0, 255);
     }
   }

@@ -34,8 +34,8 @@ final class SecretRules implements KindRules {
       case "kubernetes.io/basic-auth" -> checkBasicAuth(data);
       case "kubernetes.io/ssh-auth" -> data.entry("ssh-privatekey").requireNonEmpty();
       case "kubernetes.io/tls" -> {
-        requirePresent(data.entry("tls.crt"));
-        requirePresent(data.entry("tls.key"));
+        data.entry("tls.crt").requirePresent();
+        data.entry("tls.key").requirePresent();
       }
       default -> {}
     }
@@ -48,12 +48,6 @@ final class SecretRules implements KindRules {
     validateCreate(object);
   }
 
-  private static void requirePresent(ValidatedField entry) {
-    if (!entry.isPresent()) {
-      entry.reportRequired();
-    }
-  }
-
   private static void checkBasicAuth(ValidatedField data) {
     if (!data.entry("username").isPresent() && !data.entry("password").isPresent()) {
       data.entry("username").reportRequired();
@@ -64,8 +58,7 @@ final class SecretRules implements KindRules {
   /// Checks that an entry is a JSON object. Upstream's message contains the error of Go's JSON
   /// parser, which is only approximated here.
   private static void checkJson(ValidatedField entry) {
-    if (!entry.isPresent()) {
-      entry.reportRequired();
+    if (!entry.requirePresent()) {
       return;
     }
     byte[] text = Base64.getMimeDecoder().decode(entry.text());

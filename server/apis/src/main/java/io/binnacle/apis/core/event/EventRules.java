@@ -28,10 +28,7 @@ record EventRules(boolean eventsGroup) implements KindRules {
       return;
     }
     checkSeries(object);
-    ValidatedField time = object.field("eventTime");
-    if (!time.isPresent()) {
-      time.reportRequired();
-    }
+    object.field("eventTime").requirePresent();
     ValidatedField type = object.field("type");
     if (!type.isOneOf("Normal", "Warning")) {
       type.reportInvalid("has invalid value: " + type.text(), ValidatedField.NO_VALUE);

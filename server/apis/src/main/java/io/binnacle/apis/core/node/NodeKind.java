@@ -5,12 +5,6 @@ import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
-import static io.binnacle.kernel.operation.Verb.CREATE;
-import static io.binnacle.kernel.operation.Verb.DELETE;
-import static io.binnacle.kernel.operation.Verb.GET;
-import static io.binnacle.kernel.operation.Verb.OPTIONS;
-import static io.binnacle.kernel.operation.Verb.PATCH;
-import static io.binnacle.kernel.operation.Verb.UPDATE;
 
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.features.FeatureGate;
@@ -22,13 +16,11 @@ import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.proxy.ProxyOperation;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
-import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
@@ -49,18 +41,7 @@ public final class NodeKind {
   public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("v1", "Node", "nodes")
         .shortNames("no")
-        .subresource(
-            "proxy",
-            new GroupVersionKind("", "v1", "NodeProxyOptions"),
-            server ->
-                new ProxyOperation(
-                    server.connectSteps(), server.proxy(), server.proxyBackends()::node),
-            CREATE,
-            DELETE,
-            GET,
-            OPTIONS,
-            PATCH,
-            UPDATE)
+        .proxySubresource(backends -> backends::node)
         .statusSubresource()
         .storagePath("minions")
         .traits(KindTraits.plain().withStatus(StatusRule.SEPARATE_AFTER_CREATE, StatusMetadata.ALL))

@@ -43,9 +43,7 @@ final class ContainerStatusRules {
     checkAllocated(
         status.field("initContainerStatuses"), spec.field("initContainers"), extendedClaim);
     for (ValidatedField container : status.field("ephemeralContainerStatuses").items()) {
-      if (container.field(ALLOCATED).size() > 0) {
-        container.field(ALLOCATED).reportForbidden("must not be specified in container status");
-      }
+      container.field(ALLOCATED).forbidIfNotEmpty("must not be specified in container status");
     }
   }
 

@@ -3,9 +3,7 @@ package io.binnacle.apis.core.pod;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
-import static io.binnacle.kernel.operation.Verb.DELETE;
 import static io.binnacle.kernel.operation.Verb.GET;
-import static io.binnacle.kernel.operation.Verb.OPTIONS;
 import static io.binnacle.kernel.operation.Verb.PATCH;
 import static io.binnacle.kernel.operation.Verb.UPDATE;
 
@@ -18,7 +16,6 @@ import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.apis.proxy.ProxyOperation;
 import io.binnacle.kernel.engine.ResourceEngine;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.resource.StorageTraits;
@@ -64,18 +61,7 @@ public final class PodKind {
             server -> stream(server, "portForward"),
             CREATE,
             GET)
-        .subresource(
-            "proxy",
-            new GroupVersionKind("", "v1", "PodProxyOptions"),
-            server ->
-                new ProxyOperation(
-                    server.connectSteps(), server.proxy(), server.proxyBackends()::pod),
-            CREATE,
-            DELETE,
-            GET,
-            OPTIONS,
-            PATCH,
-            UPDATE)
+        .proxySubresource(backends -> backends::pod)
         .subresource("resize", GET, PATCH, UPDATE)
         .statusSubresource()
         .traits(

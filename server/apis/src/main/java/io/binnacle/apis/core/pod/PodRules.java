@@ -17,9 +17,7 @@ final class PodRules implements KindRules {
     PodValidationOptions options = PodValidationOptions.forNewPod();
     ValidatedField spec = pod.field("spec");
     checkMetadataAndSpec(pod, options);
-    if (spec.field("ephemeralContainers").size() > 0) {
-      spec.field("ephemeralContainers").reportForbidden("cannot be set on create");
-    }
+    spec.field("ephemeralContainers").forbidIfNotEmpty("cannot be set on create");
     if (!spec.field("nodeName").isEmpty() && spec.field("schedulingGates").size() > 0) {
       spec.field("nodeName")
           .reportForbidden("cannot be set until all schedulingGates have been cleared");

@@ -76,9 +76,7 @@ final class PodStatusRules {
   }
 
   private static void checkGeneration(ValidatedField generation) {
-    if (generation.integer().orElse(0) < 0) {
-      generation.reportInvalid("must be a non-negative integer");
-    }
+    generation.requireAtLeast(0, "must be a non-negative integer");
   }
 
   private static void checkNominatedNode(ValidatedField status, ValidatedField old) {

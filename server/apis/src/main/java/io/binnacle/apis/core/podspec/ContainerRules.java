@@ -112,9 +112,7 @@ public final class ContainerRules {
       }
       for (ValidatedField mount : container.field("volumeMounts").items()) {
         for (String field : List.of("subPath", "subPathExpr")) {
-          if (!mount.field(field).isEmpty()) {
-            mount.field(field).reportForbidden(NOT_EPHEMERAL);
-          }
+          mount.field(field).forbidIfNotEmpty(NOT_EPHEMERAL);
         }
       }
     }

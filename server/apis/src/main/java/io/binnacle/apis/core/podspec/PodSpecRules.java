@@ -38,9 +38,7 @@ public final class PodSpecRules {
   public static void check(
       ValidatedField spec, String podName, boolean mirror, PodValidationOptions options) {
     ValidatedField gracePeriod = spec.field("terminationGracePeriodSeconds");
-    if (!gracePeriod.isPresent()) {
-      gracePeriod.reportRequired();
-    }
+    gracePeriod.requirePresent();
     boolean hostUsers = !spec.field("hostUsers").isPresent() || spec.field("hostUsers").isTrue();
     Map<String, ValidatedField> volumes =
         VolumeRules.check(spec.field("volumes"), podName, options);
@@ -133,9 +131,7 @@ public final class PodSpecRules {
     }
     if (!options.allowBlockDevices()) {
       for (ValidatedField container : Containers.all(spec)) {
-        if (container.field("volumeDevices").size() > 0) {
-          container.field("volumeDevices").reportForbidden(why);
-        }
+        container.field("volumeDevices").forbidIfNotEmpty(why);
       }
     }
   }

@@ -32,10 +32,8 @@ public final class PodTemplateRules implements KindRules {
     AnnotationRules.checkValues(annotations, spec, options.allowInvalidDeletionCost());
     PodSpecRules.checkInTemplate(spec, options);
     AnnotationRules.checkFieldsAgree(annotations, spec);
-    if (spec.field("ephemeralContainers").size() > 0) {
-      spec.field("ephemeralContainers")
-          .reportForbidden("ephemeral containers not allowed in pod template");
-    }
+    spec.field("ephemeralContainers")
+        .forbidIfNotEmpty("ephemeral containers not allowed in pod template");
   }
 
   @Override

@@ -34,8 +34,7 @@ final class RestartPolicyRules {
   private static void checkRule(ValidatedField rule, List<String> actions) {
     rule.field("action").requireOneOf(actions);
     ValidatedField codes = rule.field("exitCodes");
-    if (!codes.isPresent()) {
-      codes.reportRequired("must be specified");
+    if (!codes.requirePresent("must be specified")) {
       return;
     }
     codes.field("operator").requireOneOf(List.of("In", "NotIn"));

@@ -137,8 +137,7 @@ final class SecurityContextRules {
   }
 
   private static void checkLocalhostProfile(ValidatedField path) {
-    if (!path.isPresent()) {
-      path.reportRequired("must be set when AppArmor type is Localhost");
+    if (!path.requirePresent("must be set when AppArmor type is Localhost")) {
       return;
     }
     String text = path.text();

@@ -152,9 +152,7 @@ final class WindowsRules {
       forbidHostNamespaces(spec);
     }
     forbid(context, NOT_ON_WINDOWS, "seccompProfile", "fsGroup", "fsGroupChangePolicy");
-    if (context.field("sysctls").size() > 0) {
-      context.field("sysctls").reportForbidden(NOT_ON_WINDOWS);
-    }
+    context.field("sysctls").forbidIfNotEmpty(NOT_ON_WINDOWS);
     if (!areNamespacesLast) {
       forbid(spec, NOT_ON_WINDOWS, "shareProcessNamespace");
     }
@@ -198,9 +196,7 @@ final class WindowsRules {
 
   private static void forbid(ValidatedField context, String why, String... names) {
     for (String name : names) {
-      if (context.field(name).isPresent()) {
-        context.field(name).reportForbidden(why);
-      }
+      context.field(name).forbidIfPresent(why);
     }
   }
 }

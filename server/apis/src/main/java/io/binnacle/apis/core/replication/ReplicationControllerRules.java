@@ -47,8 +47,7 @@ final class ReplicationControllerRules implements KindRules {
     } else {
       spec.field("replicas").reportRequired();
     }
-    if (!template.isPresent()) {
-      template.reportRequired();
+    if (!template.requirePresent()) {
       return;
     }
     ValidatedField labels = template.field("metadata", "labels");

@@ -6,12 +6,6 @@ import static io.binnacle.apis.defaults.ListItems.mapObjects;
 import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
-import static io.binnacle.kernel.operation.Verb.CREATE;
-import static io.binnacle.kernel.operation.Verb.DELETE;
-import static io.binnacle.kernel.operation.Verb.GET;
-import static io.binnacle.kernel.operation.Verb.OPTIONS;
-import static io.binnacle.kernel.operation.Verb.PATCH;
-import static io.binnacle.kernel.operation.Verb.UPDATE;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
@@ -22,9 +16,7 @@ import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.AddressCells;
-import io.binnacle.apis.proxy.ProxyOperation;
 import io.binnacle.kernel.strategy.KindTraits;
-import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -44,18 +36,7 @@ public final class ServiceKind {
     return KindDefinition.namespaced("v1", "Service", "services")
         .shortNames("svc")
         .categories("all")
-        .subresource(
-            "proxy",
-            new GroupVersionKind("", "v1", "ServiceProxyOptions"),
-            server ->
-                new ProxyOperation(
-                    server.connectSteps(), server.proxy(), server.proxyBackends()::service),
-            CREATE,
-            DELETE,
-            GET,
-            OPTIONS,
-            PATCH,
-            UPDATE)
+        .proxySubresource(backends -> backends::service)
         .statusSubresource()
         .storagePath("services/specs")
         .relatedWrites(ApiDependencies::allocations)

@@ -153,8 +153,7 @@ final class ServiceRules implements KindRules {
     }
     ValidatedField timeout = config.field("clientIP", "timeoutSeconds");
     for (ValidatedField part : List.of(config, config.field("clientIP"), timeout)) {
-      if (!part.isPresent()) {
-        part.reportRequired("when session affinity type is ClientIP");
+      if (!part.requirePresent("when session affinity type is ClientIP")) {
         return;
       }
     }
@@ -167,9 +166,7 @@ final class ServiceRules implements KindRules {
   private static void checkNodePortsAndDuplicates(ValidatedField spec, List<ValidatedField> ports) {
     if (spec.field("type").is("ClusterIP")) {
       for (ValidatedField port : ports) {
-        if (!port.field("nodePort").isEmpty()) {
-          port.field("nodePort").reportForbidden("may not be used when `type` is 'ClusterIP'");
-        }
+        port.field("nodePort").forbidIfNotEmpty("may not be used when `type` is 'ClusterIP'");
       }
     }
     Set<String> nodePorts = new HashSet<>();

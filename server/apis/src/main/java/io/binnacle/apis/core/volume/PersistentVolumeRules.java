@@ -92,13 +92,9 @@ public final class PersistentVolumeRules implements KindRules {
 
   private static void checkInlineFields(ValidatedField spec) {
     for (String member : List.of("claimRef", "capacity")) {
-      if (!spec.field(member).isEmpty()) {
-        spec.field(member).reportForbidden("may not be specified " + INLINE);
-      }
+      spec.field(member).forbidIfNotEmpty("may not be specified " + INLINE);
     }
-    if (!spec.field("csi").isPresent()) {
-      spec.field("csi").reportRequired("has to be specified " + INLINE);
-    }
+    spec.field("csi").requirePresent("has to be specified " + INLINE);
   }
 
   private static void checkCapacity(ValidatedField capacity) {
@@ -136,9 +132,7 @@ public final class PersistentVolumeRules implements KindRules {
     ValidatedField name = spec.field("storageClassName");
     ValidatedField mode = spec.field("volumeMode");
     if (inline) {
-      if (!name.isEmpty()) {
-        name.reportForbidden("may not be specified " + INLINE);
-      }
+      name.forbidIfNotEmpty("may not be specified " + INLINE);
       if (mode.isPresent() && !mode.is("Filesystem")) {
         mode.reportForbidden("may not specify volumeMode other than Filesystem " + INLINE);
       }
@@ -151,10 +145,7 @@ public final class PersistentVolumeRules implements KindRules {
       if (attributesClass.requireNonEmpty("an empty string is disallowed")) {
         PersistentVolumeClaimRules.checkClassName(attributesClass);
       }
-      if (!spec.field("csi").isPresent()) {
-        spec.field("csi")
-            .reportRequired("has to be specified when using volumeAttributesClassName");
-      }
+      spec.field("csi").requirePresent("has to be specified when using volumeAttributesClassName");
     }
   }
 
