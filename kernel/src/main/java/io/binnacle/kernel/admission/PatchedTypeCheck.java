@@ -1,7 +1,7 @@
 package io.binnacle.kernel.admission;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.SchemeErrors;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.spi.ErrorKind;
@@ -39,7 +39,9 @@ record PatchedTypeCheck(ResourceCatalog catalog, GroupVersionKind expected) {
             kind.isEmpty() ? expected.kind() : kind);
     if (!found.equals(expected)) {
       throw failure(
-          catalog.ofKind(found).isPresent() ? unknownConversion(found) : notRegistered(found));
+          catalog.ofKind(found).isPresent()
+              ? unknownConversion(found)
+              : SchemeErrors.notRegistered(found.kind(), found.apiVersion()));
     }
     return patched
         .with("apiVersion", Value.of(found.apiVersion()))
@@ -58,14 +60,6 @@ record PatchedTypeCheck(ResourceCatalog catalog, GroupVersionKind expected) {
         + "."
         + expected.kind()
         + "): unknown conversion";
-  }
-
-  private static String notRegistered(GroupVersionKind found) {
-    return "no kind "
-        + FieldError.quote(found.kind())
-        + " is registered for version "
-        + FieldError.quote(found.apiVersion())
-        + " in scheme \"pkg/runtime/scheme.go:111\"";
   }
 
   private static SpiException failure(String message) {

@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.SchemeErrors;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
@@ -291,11 +292,7 @@ public final class ObjectDecoder {
     String kind = object.text("kind").filter(k -> !k.isEmpty()).orElse(expected.kind());
     if (!kind.equals(expected.kind())) {
       return new DecodeResult.DecodeFailure(
-          "no kind "
-              + FieldError.quote(kind)
-              + " is registered for the internal version of group "
-              + FieldError.quote(expected.group())
-              + IN_SCHEME);
+          SchemeErrors.notRegisteredInGroup(kind, expected.group()));
     }
     return new DecodeResult.Success(
         SubmittedObject.of(withType(ObjectValue.empty(), expected)),
@@ -430,11 +427,7 @@ public final class ObjectDecoder {
   /// The error for an object of another type than expected.
   private String typeMismatch(GroupVersionKind sent, GroupVersionKind expected) {
     return catalog.get().enabled().ofKind(sent).isEmpty()
-        ? "no kind "
-            + FieldError.quote(sent.kind())
-            + " is registered for version "
-            + FieldError.quote(sent.apiVersion())
-            + IN_SCHEME
+        ? SchemeErrors.notRegistered(sent.kind(), sent.apiVersion())
         : "converting ("
             + sent.version()
             + "."
@@ -486,11 +479,7 @@ public final class ObjectDecoder {
     String version = object.text("apiVersion").filter(v -> !v.isEmpty()).orElse("meta.k8s.io/v1");
     return KINDS_OF_ALL_GROUPS.contains(kind)
         ? "converting (v1." + kind + ") to (v1.DeleteOptions): unknown conversion"
-        : "no kind "
-            + FieldError.quote(kind)
-            + " is registered for version "
-            + FieldError.quote(version)
-            + IN_SCHEME;
+        : SchemeErrors.notRegistered(kind, version);
   }
 
   /// The options of a deletion: from the body if there is one, else from the query.

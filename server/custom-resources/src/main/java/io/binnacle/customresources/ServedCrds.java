@@ -1,6 +1,6 @@
 package io.binnacle.customresources;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
@@ -172,11 +172,10 @@ public final class ServedCrds {
     this.crdResource = catalog.get().find(CRDS).orElseThrow();
     this.builtInGroups = catalog.get().enabled().groups();
     KubernetesFeatures features = catalog.get().features();
-    KubernetesFeatures defaults = KubernetesRelease.of(features).defaults();
     this.builtInUse =
         catalog.get().all().stream()
             .map(ResourceDefinition::address)
-            .filter(address -> defaults.serves(address) || features.servesAnyVersionOf(address))
+            .filter(address -> OptionalApis.isInUse(features, address))
             .collect(HashTables.toSet());
   }
 

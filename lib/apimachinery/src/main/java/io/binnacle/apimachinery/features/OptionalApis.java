@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 public final class OptionalApis {
 
   /// The verbs with which controllers see a dormant resource: those that the garbage collector
-  /// needs. No served resource has exactly these.
+  /// needs. No served resource has exactly these. They also mark the resource as dormant, because
+  /// `ApiResource` is a released record, which another component would break.
   public static final Set<String> DORMANT_VERBS = Set.of("delete", "get", "list", "patch", "watch");
 
   /// The gates without which the objects of a resource are served, but have no effect.
@@ -36,12 +37,17 @@ public final class OptionalApis {
             .collect(Collectors.toSet()));
   }
 
-  /// Returns whether a control plane only keeps the objects of a built-in resource: it serves the
-  /// resource neither by default nor in any version that flags enable. Such objects have no effect.
-  /// The caller must rule out that a custom resource has taken the address.
+  /// Returns whether a control plane uses a built-in resource, even if clients cannot: it serves
+  /// the resource by default, or in any version that flags enable.
+  public static boolean isInUse(KubernetesFeatures features, GroupVersionResource resource) {
+    return features.servesAnyVersionOf(resource)
+        || KubernetesRelease.of(features).defaults().serves(resource);
+  }
+
+  /// Returns whether a built-in resource is not in use, so that its objects are only kept. The
+  /// caller must rule out that a custom resource has taken the address.
   public static boolean isDormant(KubernetesFeatures features, GroupVersionResource resource) {
-    return !features.servesAnyVersionOf(resource)
-        && !KubernetesRelease.of(features).defaults().serves(resource)
+    return !isInUse(features, resource)
         && KubernetesRelease.ALL.stream().anyMatch(any -> any.resources().contains(resource));
   }
 

@@ -33,6 +33,8 @@ public final class ResourceSliceKind {
         .traits(
             KindTraits.plain()
                 .withGeneration("spec")
+                // Upstream compares the specs before it drops disabled fields. A strategy cannot
+                // do that here, since the kernel drops them before it runs.
                 .withDisabledFieldsInGeneration()
                 .withDeletedObjectReturned())
         .strategy(ResourceSliceStrategy::new)

@@ -3,7 +3,7 @@ package io.binnacle.clients.webhook;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
-import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.error.SchemeErrors;
 import io.binnacle.apimachinery.error.ServerResponseErrors;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.clients.http.CompleteResponse;
@@ -118,11 +118,7 @@ final class ReviewDecoder {
                 + ") to ("
                 + shortName(expected)
                 + "): unknown conversion"
-            : "no kind "
-                + FieldError.quote(type.kind())
-                + " is registered for version "
-                + FieldError.quote(type.apiVersion())
-                + " in scheme \"pkg/runtime/scheme.go:111\"");
+            : SchemeErrors.notRegistered(type.kind(), type.apiVersion()));
   }
 
   private static String shortName(GroupVersionKind type) {
