@@ -106,6 +106,7 @@
                 <argument>${project.basedir}/src/main/resources/io/binnacle/apimachinery/builtin/api-facts.txt</argument>
                 <argument>${project.build.directory}/generator/proto-sources.zip</argument>
                 <argument>${project.basedir}/src/generator/paragraphs.txt</argument>
+                <argument>${project.basedir}/src/generator/newer-descriptions.txt</argument>
                 <argument>${project.build.directory}/generated-resources/kubernetes/descriptions.txt</argument>
               </arguments>
             </configuration>

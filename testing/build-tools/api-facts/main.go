@@ -55,6 +55,7 @@ func main() {
 		}
 		writeFile(file, header+merged.String())
 	}
+	writeFile(repository+"lib/apimachinery/src/generator/newer-descriptions.txt", header+newerDescriptions(releases))
 	writeTestModules(releases)
 	if last := len(releases) - 1; last > 0 {
 		printReport(releases[last-1], releases[last])

@@ -56,8 +56,7 @@ type table struct {
 
 // schemaTables lists the structs of the stable and beta APIs with their fields, and the values of their enums.
 func schemaTables(r *release) (structs, enums blocks) {
-	t := table{sources: newSources(r), structs: blocks{}, enums: blocks{}}
-	readJSON(r.path("k8s.io/kubernetes/api/openapi-spec/swagger.json"), &t.api)
+	t := table{sources: newSources(r), api: readSwagger(r), structs: blocks{}, enums: blocks{}}
 	for _, name := range append(t.api.stableAndBetaTypes(), unpublished...) {
 		t.add(parseTypeName(name))
 	}

@@ -9,8 +9,10 @@ import (
 type groupVersionKind struct{ Group, Version, Kind string }
 
 type definition struct {
-	Required []string
-	Kinds    []groupVersionKind `json:"x-kubernetes-group-version-kind"`
+	Description string
+	Properties  map[string]struct{ Description string }
+	Required    []string
+	Kinds       []groupVersionKind `json:"x-kubernetes-group-version-kind"`
 }
 
 type operation struct {
@@ -27,6 +29,12 @@ var (
 	alpha      = regexp.MustCompile(`\.v\d+alpha\d+\.`)
 	collection = regexp.MustCompile(`^/(?:api|apis/[^/]+)/v\w+/(?:namespaces/\{namespace\}/)?([a-z]+)$`)
 )
+
+func readSwagger(r *release) swagger {
+	var api swagger
+	readJSON(r.path("k8s.io/kubernetes/api/openapi-spec/swagger.json"), &api)
+	return api
+}
 
 func (s swagger) stableAndBetaTypes() []string {
 	var names []string

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /// The texts come from the official Java client: from the comments in the sources of its protobuf
 /// classes, and from its model classes. Each has lost some of the original's line breaks.
 ///
-/// Arguments: the table, the protobuf sources jar, `paragraphs.txt`, the output file.
+/// Arguments: the table, the protobuf sources jar, `paragraphs.txt`, the lines for what is newer
+/// than the client, the output file.
 class DescriptionGenerator {
   /// The types that the table writes as a letter, and whose descriptions OpenAPI publishes.
   private static final List<String> SCALAR_TYPES =
@@ -62,7 +63,10 @@ class DescriptionGenerator {
     for (String type : SCALAR_TYPES) {
       generator.describe(type, "", generator.comments.ofType(type));
     }
-    Path output = Path.of(arguments[3]);
+    for (String line : lines(Path.of(arguments[3]))) {
+      generator.descriptions.append(line).append('\n');
+    }
+    Path output = Path.of(arguments[4]);
     Files.createDirectories(output.getParent());
     Files.writeString(output, generator.descriptions);
   }
@@ -73,9 +77,8 @@ class DescriptionGenerator {
 
   private void describeStruct(List<String> lines) {
     String type = lines.getFirst().split(" ", -1)[1];
-    String source = lines.getFirst().contains(" since=") ? inClient(type) : type;
-    Optional<ApiModel> model = ApiModel.find(TypeName.parse(source));
-    describe(type, model.map(ApiModel::description).orElse(""), comments.ofType(source));
+    Optional<ApiModel> model = ApiModel.find(TypeName.parse(type));
+    describe(type, model.map(ApiModel::description).orElse(""), comments.ofType(type));
     for (String line : lines.subList(1, lines.size())) {
       String[] words = line.split("\t", -1);
       String field = words[0];
@@ -84,17 +87,8 @@ class DescriptionGenerator {
           TYPES_WITH_OWN_TEXT.contains(words[1])
               ? ""
               : model.map(found -> found.description(field)).orElse(""),
-          comments.ofField(declaringType(source, words), field));
+          comments.ofField(declaringType(type, words), field));
     }
-  }
-
-  /// A type that became stable after the client's release has the texts of its last beta version.
-  private static String inClient(String type) {
-    return Stream.of(".v1.", ".v1beta2.", ".v1beta1.")
-        .map(version -> type.replace(".v1.", version))
-        .filter(name -> ApiModel.find(TypeName.parse(name)).isPresent())
-        .findFirst()
-        .orElse(type);
   }
 
   /// The comment of a field stands in the innermost embedded struct, which is in the same package.

@@ -203,6 +203,13 @@ class OpenApiDocumentsTest {
   }
 
   @Test
+  void fieldsThatAreNewerThanTheJavaClientHaveDescriptions() {
+    String field = "io.k8s.api.core.v1.VolumeMount.bindMountOptions";
+
+    assertThat(SchemaDescriptions.load(field::equals).find(field)).isPresent();
+  }
+
+  @Test
   void closedSetsOfValuesAndUnionsAreTold() {
     ObjectValue schemas =
         DOCUMENTS.openApi3("api/v1").object("components", "schemas").orElseThrow();
