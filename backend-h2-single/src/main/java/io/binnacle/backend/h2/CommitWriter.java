@@ -1,5 +1,6 @@
 package io.binnacle.backend.h2;
 
+import io.binnacle.apimachinery.thread.Uninterruptibly;
 import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Journal;
 import io.binnacle.mvcc.RecentLatencies;
@@ -121,18 +122,8 @@ final class CommitWriter {
       stopCause = Optional.of(RevisionTimeline.closedException());
     }
     waiting.add(wakeUp);
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
+    Uninterruptibly.join(thread);
     refuseWaiting();
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   private void run() {

@@ -1,5 +1,6 @@
 package io.binnacle.backend.h2;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.LeaseTable;
@@ -19,8 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,10 +30,10 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 final class H2Leases implements Leases {
   private static final Logger LOG = LoggerFactory.getLogger(H2Leases.class);
-  private static final long POLL_MILLIS = 100;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final CommitWriter writer;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   /// Changed by the writer's thread alone.
   private final LeaseTable<ActiveLease> leases;
@@ -100,11 +99,11 @@ final class H2Leases implements Leases {
   }
 
   void start() {
-    Thread.ofVirtual().name("h2-leases").start(this::expire);
+    tasks.start(Thread.ofVirtual().name("h2-leases"), POLL_INTERVAL, this::expire);
   }
 
   void close() {
-    closed.countDown();
+    tasks.close();
   }
 
   @Override
@@ -203,16 +202,10 @@ final class H2Leases implements Leases {
   }
 
   private void expire() {
-    try {
-      while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && writer.stopCause().isEmpty()) {
-        for (ActiveLease lease : leases.all().values()) {
-          if (lease.remainingNanos() == 0) {
-            expire(lease);
-          }
-        }
+    for (ActiveLease lease : leases.all().values()) {
+      if (lease.remainingNanos() == 0 && writer.stopCause().isEmpty()) {
+        expire(lease);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

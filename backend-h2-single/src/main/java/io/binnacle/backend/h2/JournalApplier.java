@@ -1,5 +1,6 @@
 package io.binnacle.backend.h2;
 
+import io.binnacle.apimachinery.thread.Uninterruptibly;
 import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Journal;
 import io.binnacle.backend.h2.log.StoreMutation;
@@ -37,13 +38,13 @@ final class JournalApplier {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  /// This field and the next four are guarded by the lock.
+  /// This field and the next four are changed only under the lock.
   private final ArrayDeque<Frame> waiting = new ArrayDeque<>();
 
   private long waitingBytes;
-  private boolean closing;
-  private boolean abandoned;
-  private Optional<IOException> problem = Optional.empty();
+  private volatile boolean closing;
+  private volatile boolean abandoned;
+  private volatile Optional<IOException> problem = Optional.empty();
 
   /// This field and the next five are used only by the thread below.
   private long appliedFrame;
@@ -108,12 +109,7 @@ final class JournalApplier {
 
   /// Returns the current failure to write the tables, if there is one.
   Optional<IOException> problem() {
-    lock.lock();
-    try {
-      return problem;
-    } finally {
-      lock.unlock();
-    }
+    return problem;
   }
 
   /// Applies all queued frames, makes a checkpoint, and ends the thread.
@@ -135,17 +131,7 @@ final class JournalApplier {
     } finally {
       lock.unlock();
     }
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptibly.join(thread);
   }
 
   private void run() {
@@ -155,7 +141,7 @@ final class JournalApplier {
           applyAndClean();
           setProblem(Optional.empty());
         } catch (IOException e) {
-          if (isClosing()) {
+          if (closing) {
             LOG.atWarn()
                 .setCause(e)
                 .log(
@@ -169,7 +155,7 @@ final class JournalApplier {
           pause(RETRY_DELAY_NANOS);
         }
       }
-      if (!isAbandoned()) {
+      if (!abandoned) {
         checkpoint();
       }
     } catch (IOException e) {
@@ -321,24 +307,6 @@ final class JournalApplier {
       while (remainingNanos > 0 && !closing) {
         remainingNanos = changed.awaitNanos(remainingNanos);
       }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private boolean isClosing() {
-    lock.lock();
-    try {
-      return closing;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private boolean isAbandoned() {
-    lock.lock();
-    try {
-      return abandoned;
     } finally {
       lock.unlock();
     }

@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.thread.Uninterruptibly;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.server.lifecycle.ServerLifecycle;
 import io.binnacle.server.lifecycle.ThreadDump;
@@ -53,32 +54,36 @@ final class SeparateThread {
   }
 
   private static <T> T await(FutureTask<T> result, Thread thread, boolean interruptedBefore) {
-    boolean interrupted = interruptedBefore;
-    try {
-      while (true) {
-        try {
-          return interrupted
-              ? result.get(GRACE_PERIOD.toNanos(), TimeUnit.NANOSECONDS)
-              : result.get();
-        } catch (InterruptedException e) {
-          interrupted = true;
-          thread.interrupt();
-        }
+    if (!interruptedBefore) {
+      try {
+        return result.get();
+      } catch (ExecutionException e) {
+        throw unchecked(e);
+      } catch (InterruptedException e) {
+        thread.interrupt();
       }
+    }
+    try {
+      return Uninterruptibly.await(() -> awaitWithinGracePeriod(result), thread::interrupt);
+    } finally {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static <T> T awaitWithinGracePeriod(FutureTask<T> result) throws InterruptedException {
+    try {
+      return result.get(GRACE_PERIOD.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
-      throw unchecked(e.getCause() == null ? e : e.getCause());
+      throw unchecked(e);
     } catch (TimeoutException e) {
       ThreadDump.log("the control plane does not react to an interrupt");
       throw new ControlPlaneException(
           "interrupted while the control plane was stuck; see the thread dump in the log", e);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 
-  private static RuntimeException unchecked(Throwable failure) {
+  private static RuntimeException unchecked(ExecutionException e) {
+    Throwable failure = e.getCause() == null ? e : e.getCause();
     return switch (failure) {
       case RuntimeException itself -> itself;
       case Error fatal -> throw fatal;

@@ -1,9 +1,9 @@
 package io.binnacle.httpserver;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,35 +11,27 @@ import org.slf4j.LoggerFactory;
 /// alternately, never at the same time.
 final class TimeoutChecks {
   private static final Logger LOG = LoggerFactory.getLogger(TimeoutChecks.class);
-  private static final int INTERVAL_MILLIS = 500;
+  private static final Duration INTERVAL = Duration.ofMillis(500);
 
   private final List<Runnable> checks = new CopyOnWriteArrayList<>();
 
   /// Ends the current thread. An interrupt would also reach the callbacks of failed requests.
-  private CountDownLatch stop = new CountDownLatch(0);
+  private PeriodicTasks tasks = new PeriodicTasks();
 
   void add(Runnable check) {
     checks.add(check);
   }
 
   void start() {
-    CountDownLatch stopped = new CountDownLatch(1);
-    stop = stopped;
-    Thread.ofVirtual().name("http-timeouts").start(() -> checkUntil(stopped));
+    tasks = new PeriodicTasks();
+    tasks.start(
+        Thread.ofVirtual().name("http-timeouts"),
+        INTERVAL,
+        () -> checks.forEach(TimeoutChecks::run));
   }
 
   void stop() {
-    stop.countDown();
-  }
-
-  private void checkUntil(CountDownLatch stopped) {
-    try {
-      while (!stopped.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-        checks.forEach(TimeoutChecks::run);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    tasks.close();
   }
 
   private static void run(Runnable check) {

@@ -1,5 +1,6 @@
 package io.binnacle.backend.h2.sql;
 
+import io.binnacle.apimachinery.thread.Uninterruptibly;
 import io.binnacle.backend.h2.log.DamagedFileException;
 import io.binnacle.files.Fsync;
 import java.io.IOException;
@@ -337,7 +338,8 @@ final class H2Database {
 
   private <T> T run(Step<T> work) throws IOException {
     try {
-      return waitFor(thread.submit(() -> translateErrors(work)));
+      Future<T> result = thread.submit(() -> translateErrors(work));
+      return Uninterruptibly.await(result::get);
     } catch (ExecutionException e) {
       rethrowError(e);
       if (e.getCause() instanceof IOException failure) {
@@ -406,24 +408,5 @@ final class H2Database {
       }
     }
     return Optional.empty();
-  }
-
-  /// Waits for the work even if the caller is interrupted, since the work continues anyway.
-  /// Restores the interrupt afterwards.
-  private static <T> T waitFor(Future<T> future) throws ExecutionException {
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          return future.get();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
   }
 }

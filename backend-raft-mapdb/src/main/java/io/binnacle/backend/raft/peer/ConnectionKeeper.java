@@ -1,23 +1,22 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /// Keeps the connections to the other members open, including those that only a leader needs.
 /// Otherwise a new leader would first have to open them all, just when the old one has failed.
 /// Thread-safe.
 final class ConnectionKeeper {
-  private static final long RETRY_SECONDS = 1;
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final RaftStatus status;
   private final PeerConnections connections;
   private final MemberMeters meters;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   ConnectionKeeper(RaftStatus status, PeerConnections connections, MemberMeters meters) {
     this.status = status;
@@ -27,19 +26,14 @@ final class ConnectionKeeper {
 
   void start() {
     for (ConnectionType type : ConnectionType.values()) {
-      Thread.ofPlatform().daemon().name("raft-connections").start(() -> keepOpen(type));
+      tasks.start(
+          Thread.ofPlatform().daemon().name("raft-connections"), INTERVAL, () -> keepOpen(type));
     }
   }
 
   private void keepOpen(ConnectionType type) {
-    try {
-      while (!closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
-        for (String member : status.others()) {
-          call(member, type);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    for (String member : status.others()) {
+      call(member, type);
     }
   }
 
@@ -61,6 +55,6 @@ final class ConnectionKeeper {
   }
 
   void close() {
-    closed.countDown();
+    tasks.close();
   }
 }

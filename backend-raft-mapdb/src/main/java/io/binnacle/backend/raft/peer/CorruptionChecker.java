@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -42,7 +42,7 @@ final class CorruptionChecker {
   private final RaftStatus status;
   private final PeerConnections connections;
   private final Function<String, String> names;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
   private volatile Optional<String> alarm = Optional.empty();
 
   /// @param interval the time between two comparisons; zero for no comparisons
@@ -64,12 +64,12 @@ final class CorruptionChecker {
 
   void start() {
     if (interval.isPositive()) {
-      Thread.ofVirtual().name("raft-hash").start(this::run);
+      tasks.start(Thread.ofVirtual().name("raft-hash"), interval, this::compareIfLeader);
     }
   }
 
   void close() {
-    closed.countDown();
+    tasks.close();
   }
 
   /// Returns a message that names the members whose state differs; empty if there are none, or if
@@ -78,19 +78,13 @@ final class CorruptionChecker {
     return status.isLeader() ? alarm : Optional.empty();
   }
 
-  private void run() {
-    try {
-      while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
-        if (status.isLeader()) {
-          try {
-            compare();
-          } catch (UncheckedIOException e) {
-            // The unreadable value is reported and repaired elsewhere.
-          }
-        }
+  private void compareIfLeader() throws InterruptedException {
+    if (status.isLeader()) {
+      try {
+        compare();
+      } catch (UncheckedIOException e) {
+        // The unreadable value is reported and repaired elsewhere.
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

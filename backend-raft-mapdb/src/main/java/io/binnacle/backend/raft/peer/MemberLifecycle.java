@@ -95,7 +95,7 @@ record MemberLifecycle(
     stateMachine.store().timeline().close(RevisionTimeline.closedException());
     server.close();
     // After a failure, Ratis closes on a thread of its own, and the call above does not wait for
-    // it.
+    // it. Ratis only exposes its state, so there is nothing to block on.
     Deadline deadline = Deadline.usual();
     while (status.isClosing() && !deadline.passed()) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));

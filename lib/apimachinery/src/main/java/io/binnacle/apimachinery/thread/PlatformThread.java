@@ -20,26 +20,14 @@ public final class PlatformThread {
     FutureTask<T> task =
         new FutureTask<>(() -> context.call(() -> ClientThreadLimit.onThisThread(call)));
     Thread thread = builder.start(task);
-    boolean interrupted = false;
     try {
-      while (true) {
-        try {
-          return task.get();
-        } catch (InterruptedException e) {
-          interrupted = true;
-          thread.interrupt();
-        }
-      }
+      return Uninterruptibly.await(task::get, thread::interrupt);
     } catch (ExecutionException e) {
       Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
       if (checked.isInstance(failure)) {
         throw checked.cast(failure);
       }
       throw ThreadFailures.rethrow(failure);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 }

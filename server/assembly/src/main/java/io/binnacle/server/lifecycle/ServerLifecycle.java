@@ -1,6 +1,7 @@
 package io.binnacle.server.lifecycle;
 
 import io.binnacle.apimachinery.thread.ThreadFailures;
+import io.binnacle.apimachinery.thread.Uninterruptibly;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -217,7 +218,8 @@ public final class ServerLifecycle {
     }
     Executor ownThread = task -> Thread.ofPlatform().daemon().name("stop").start(task);
     Future<?> closing = CompletableFuture.runAsync(() -> stop(/* requested= */ true), ownThread);
-    if (awaitDespiteInterrupts(closing)) {
+    Deadline deadline = Deadline.after(stopTimeout);
+    if (Uninterruptibly.await(() -> endsBy(deadline, closing))) {
       return true;
     }
     isAbandoned = true;
@@ -227,26 +229,14 @@ public final class ServerLifecycle {
     return false;
   }
 
-  private boolean awaitDespiteInterrupts(Future<?> closing) {
-    Deadline deadline = Deadline.after(stopTimeout);
-    boolean interrupted = false;
+  private static boolean endsBy(Deadline deadline, Future<?> closing) throws InterruptedException {
     try {
-      while (true) {
-        try {
-          var _ = closing.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
-          return true;
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
+      var _ = closing.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      return true;
     } catch (ExecutionException e) {
       throw ThreadFailures.rethrow(e.getCause() == null ? e : e.getCause());
     } catch (TimeoutException e) {
       return false;
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

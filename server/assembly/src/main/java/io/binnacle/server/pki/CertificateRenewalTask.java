@@ -1,5 +1,6 @@
 package io.binnacle.server.pki;
 
+import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.spi.Meters;
@@ -12,14 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Renews certificates that are about to expire: checks every few seconds until it is closed.
-public final class CertificateRenewalTask implements AutoCloseable {
+public final class CertificateRenewalTask {
   private static final Duration PERIOD = Duration.ofSeconds(3);
 
-  private final Thread thread;
+  private CertificateRenewalTask() {}
 
   /// Starts the task. The metrics of the certificates exist when this returns.
-  public static CertificateRenewalTask start(
-      ServerOptions options, Meters meters, ServerTime time) {
+  public static AutoCloseable start(ServerOptions options, Meters meters, ServerTime time) {
     List<Path> configuredFiles = new ArrayList<>(options.certificates().certificateFiles());
     options.kubelets().certificateFiles().forEach(configuredFiles::add);
     // Clients verify the server's certificates by their own time, even if this server's is ahead.
@@ -28,28 +28,17 @@ public final class CertificateRenewalTask implements AutoCloseable {
     CertificateExpiry expiry =
         new CertificateExpiry(data.resolve("pki"), configuredFiles, system, meters);
     expiry.updateMetrics();
-    return new CertificateRenewalTask(new CertificateRenewal(data, system, expiry), time);
+    CertificateRenewal renewal = new CertificateRenewal(data, system, expiry);
+    BackgroundTasks tasks = new BackgroundTasks();
+    tasks.start("certificates", () -> renew(renewal, time));
+    return tasks;
   }
 
-  private CertificateRenewalTask(CertificateRenewal renewal, ServerTime time) {
-    thread =
-        Thread.ofVirtual()
-            .name("certificates")
-            .start(
-                () -> {
-                  try {
-                    while (true) {
-                      time.rest(PERIOD);
-                      renewal.renewIfDue();
-                    }
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
-  }
-
-  @Override
-  public void close() {
-    thread.interrupt();
+  private static void renew(CertificateRenewal renewal, ServerTime time)
+      throws InterruptedException {
+    while (true) {
+      time.rest(PERIOD);
+      renewal.renewIfDue();
+    }
   }
 }

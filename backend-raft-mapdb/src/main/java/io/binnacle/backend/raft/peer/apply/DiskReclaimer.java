@@ -1,10 +1,9 @@
 package io.binnacle.backend.raft.peer.apply;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.raft.value.OpenValueFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +19,7 @@ final class DiskReclaimer {
   private final LongSupplier dataBytes;
   private final Runnable snapshot;
   private final IdleSnapshotPolicy policy = new IdleSnapshotPolicy();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   /// @param dataBytes returns the size of the data that a snapshot would contain
   /// @param snapshot starts a snapshot
@@ -39,25 +38,22 @@ final class DiskReclaimer {
 
   void start() {
     // Closing a large deleted file can take seconds, for which a virtual thread holds its carrier.
-    Thread.ofPlatform().daemon().name("raft-disk-reclaimer").start(this::run);
+    tasks.start(
+        Thread.ofPlatform().daemon().name("raft-disk-reclaimer"),
+        IdleSnapshotPolicy.INTERVAL,
+        this::tryReclaim);
   }
 
   void close() {
-    closed.countDown();
+    tasks.close();
   }
 
-  private void run() {
+  private void tryReclaim() {
     try {
-      while (!closed.await(IdleSnapshotPolicy.INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
-        try {
-          reclaim();
-        } catch (IOException | UncheckedIOException e) {
-          // Expected while a leader's snapshot replaces the files.
-          LOG.atDebug().setCause(e).log("cannot check the disk usage; retrying later");
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      reclaim();
+    } catch (IOException | UncheckedIOException e) {
+      // Expected while a leader's snapshot replaces the files.
+      LOG.atDebug().setCause(e).log("cannot check the disk usage; retrying later");
     }
   }
 

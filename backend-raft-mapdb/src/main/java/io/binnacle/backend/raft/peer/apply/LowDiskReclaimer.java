@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.apply;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.call.Proposer;
 import io.binnacle.backend.raft.peer.log.FileProblems;
@@ -12,8 +13,6 @@ import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -24,8 +23,8 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe.
 public final class LowDiskReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(LowDiskReclaimer.class);
-  private static final long INTERVAL_MILLIS = 1000;
-  private static final long LOW_INTERVAL_MILLIS = 100;
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration LOW_INTERVAL = Duration.ofMillis(100);
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
   private final RatisStateMachine machine;
@@ -37,11 +36,12 @@ public final class LowDiskReclaimer {
   /// No step is taken that would free less.
   private final long worthwhileBytes;
 
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   // Confined to the reclaimer's thread.
   private Deadline nextWarning = Deadline.after(Duration.ZERO);
   private long attemptedAtBytes = -1;
+  private boolean isLow;
 
   public LowDiskReclaimer(
       RatisStateMachine machine,
@@ -59,30 +59,28 @@ public final class LowDiskReclaimer {
   }
 
   public void start() {
-    Thread.ofPlatform().daemon().name("raft-low-disk").start(this::run);
+    // Not on the DiskReclaimer's thread: a compaction waits for a quorum, and deleted files must
+    // also be closed without one.
+    tasks.start(
+        Thread.ofPlatform().daemon().name("raft-low-disk"),
+        () -> isLow ? LOW_INTERVAL : INTERVAL,
+        this::reclaimIfLow);
   }
 
   public void close() {
-    closed.countDown();
+    tasks.close();
   }
 
-  private void run() {
+  private void reclaimIfLow() {
+    isLow = space.isLow(0);
     try {
-      boolean isLow = false;
-      while (!closed.await(isLow ? LOW_INTERVAL_MILLIS : INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-        isLow = space.isLow(0);
-        try {
-          if (isLow && !machine.isWritingSnapshot() && !machine.isLoadingSnapshot()) {
-            reclaim();
-          }
-        } catch (DamagedSnapshotException e) {
-          problems.readFailed(e.file(), e);
-        } catch (IOException | RuntimeException | StorageException e) {
-          LOG.atDebug().setCause(e).log("cannot free disk space; retrying");
-        }
+      if (isLow && !machine.isWritingSnapshot() && !machine.isLoadingSnapshot()) {
+        reclaim();
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    } catch (DamagedSnapshotException e) {
+      problems.readFailed(e.file(), e);
+    } catch (IOException | RuntimeException | StorageException e) {
+      LOG.atDebug().setCause(e).log("cannot free disk space; retrying");
     }
   }
 

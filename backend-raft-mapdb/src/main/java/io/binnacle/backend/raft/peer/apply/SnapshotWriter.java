@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.apply;
 
+import io.binnacle.apimachinery.thread.Uninterruptibly;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.StorageMonitoring;
@@ -11,12 +12,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,6 @@ final class SnapshotWriter {
   private static final long UNTHROTTLED_FACTOR = 4;
 
   private final RatisSnapshotStorage storage;
-  private final AtomicBoolean busy = new AtomicBoolean();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("raft-snapshot").factory());
@@ -48,6 +47,9 @@ final class SnapshotWriter {
   private record Unfinished(long term, long index, long bytes) {}
 
   private volatile Optional<Unfinished> unfinished = Optional.empty();
+
+  /// Open unless a snapshot is being written.
+  private volatile CountDownLatch idle = new CountDownLatch(0);
 
   /// When to try again, if the last snapshot has failed.
   private volatile Optional<Deadline> retry = Optional.empty();
@@ -137,7 +139,7 @@ final class SnapshotWriter {
   }
 
   boolean isBusy() {
-    return busy.get();
+    return idle.getCount() > 0;
   }
 
   boolean hasFailed() {
@@ -187,10 +189,10 @@ final class SnapshotWriter {
   ///   after a failure
   void begin(long term, long index, StoreStateMachine machine, boolean isUrgent) {
     boolean isClosed = thread.isShutdown();
-    if (busy.get() || (isClosed && !isUrgent) || isCovered(index)) {
+    if (isBusy() || (isClosed && !isUrgent) || isCovered(index)) {
       return;
     }
-    busy.set(true);
+    idle = new CountDownLatch(1);
     beginIndex = index;
     beginBytes = appliedBytes;
     SnapshotContents contents = SnapshotContents.of(machine.currentState());
@@ -244,7 +246,7 @@ final class SnapshotWriter {
       reportFailure(index, e);
     } finally {
       unfinished = Optional.empty();
-      busy.set(false);
+      idle.countDown();
       if (!thread.isShutdown()) {
         whenWritten.run();
       }
@@ -255,8 +257,10 @@ final class SnapshotWriter {
   void awaitIdle() {
     throttle.lift();
     Deadline deadline = Deadline.after(Duration.ofSeconds(CLOSE_TIMEOUT_SECONDS));
-    while (busy.get() && !deadline.passed()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    while (isBusy() && !deadline.passed()) {
+      var _ =
+          Uninterruptibly.await(
+              () -> idle.await(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
     }
   }
 

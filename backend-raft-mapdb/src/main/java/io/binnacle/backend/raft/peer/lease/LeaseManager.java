@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.lease;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /// Renews and expires the store's leases, and reads their remaining times. Only the leader's clock
 /// counts, so the other members ask the leader. Thread-safe.
 public final class LeaseManager {
-  private static final long POLL_MILLIS = 100;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final long RETRY_MILLIS = 20;
   private static final long ANSWER_MILLIS = 2000;
   private static final long NO_TERM = -1;
@@ -35,7 +35,7 @@ public final class LeaseManager {
   private final ReadIndex readIndex;
   private final LeaderCalls leaderCalls;
   private final ProposalBatcher batcher;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   /// Those of the last term in which this member has led.
   private volatile LeaseDeadlines deadlines = new LeaseDeadlines(NO_TERM, Map.of());
@@ -54,11 +54,11 @@ public final class LeaseManager {
   }
 
   public void start() {
-    Thread.ofPlatform().daemon().name("raft-leases").start(this::expire);
+    tasks.start(Thread.ofPlatform().daemon().name("raft-leases"), POLL_INTERVAL, this::endExpired);
   }
 
   public void close() {
-    closed.countDown();
+    tasks.close();
   }
 
   /// Renews every lease for its full TTL, since a new leader does not know the remaining times.
@@ -176,16 +176,6 @@ public final class LeaseManager {
       throw new IOException("the wait was interrupted", e);
     } catch (ExecutionException | TimeoutException e) {
       throw new NoQuorumException("this member cannot confirm that it is still the leader");
-    }
-  }
-
-  private void expire() {
-    try {
-      while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-        endExpired();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

@@ -1,8 +1,8 @@
 package io.binnacle.backend.raft.peer.log;
 
+import io.binnacle.apimachinery.thread.Uninterruptibly;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -206,29 +206,12 @@ public final class LogDirectory {
   /// finished election, which closes the files that they are forcing, but this is not a failure of
   /// the disk.
   private void force() throws IOException {
-    boolean interrupted = false;
     try {
-      while (!forceUnlessInterrupted()) {
-        interrupted = true;
-      }
+      Uninterruptibly.write(() -> disk.force(path));
     } catch (IOException e) {
       whenFailed.accept(
           "the directory " + path + " cannot be synced to disk: " + e.getMessage(), e);
       throw e;
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  private boolean forceUnlessInterrupted() throws IOException {
-    try {
-      disk.force(path);
-      return true;
-    } catch (ClosedByInterruptException e) {
-      Thread.interrupted();
-      return false;
     }
   }
 }

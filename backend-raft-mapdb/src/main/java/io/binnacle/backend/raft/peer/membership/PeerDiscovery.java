@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.membership;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.raft.channel.LocalProcess;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.channel.PeerDirectory;
@@ -7,15 +8,14 @@ import io.binnacle.backend.raft.channel.Refusal;
 import io.binnacle.backend.raft.channel.RefusedByMemberException;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// certificates prove who runs there, and [PeerDirectory] decides whether it is accepted.
 public final class PeerDiscovery {
   private static final Logger LOG = LoggerFactory.getLogger(PeerDiscovery.class);
-  private static final long INTERVAL_SECONDS = 2;
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private final LocalProcess self;
   private final List<String> configured;
@@ -44,7 +44,7 @@ public final class PeerDiscovery {
   /// The last failure that was logged for each configured address.
   private final Map<String, String> failures = new ConcurrentHashMap<>();
 
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   /// @param configured further addresses at which to look for members
   /// @param whenRejected called when another member reports that this one must stop
@@ -86,29 +86,22 @@ public final class PeerDiscovery {
       }
       self.finishMove();
     }
-    Thread.ofVirtual().name("raft-discovery").start(this::search);
+    tasks.start(Thread.ofVirtual().name("raft-discovery"), INTERVAL, this::search);
     return Optional.empty();
   }
 
   public void close() {
-    closed.countDown();
+    tasks.close();
   }
 
   private void search() {
-    try {
-      while (!closed.await(INTERVAL_SECONDS, TimeUnit.SECONDS)) {
-        // A member that the leader cannot reach knows no leader, so the others need not search.
-        if (status.leader().isEmpty()
-            && !status.others().stream().allMatch(connections::isConnected)) {
-          Round round = new Round(whenRejected);
-          round.announceTo(directory.addressesExcept(self.member()));
-          // Another member may have taken over this member's previous address.
-          round.announceTo(members.addresses().values());
-          round.announceTo(configured);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    // A member that the leader cannot reach knows no leader, so the others need not search.
+    if (status.leader().isEmpty() && !status.others().stream().allMatch(connections::isConnected)) {
+      Round round = new Round(whenRejected);
+      round.announceTo(directory.addressesExcept(self.member()));
+      // Another member may have taken over this member's previous address.
+      round.announceTo(members.addresses().values());
+      round.announceTo(configured);
     }
   }
 
@@ -125,7 +118,7 @@ public final class PeerDiscovery {
 
     void announceTo(Collection<String> addresses) {
       for (String address : addresses) {
-        if (closed.getCount() > 0 && visited.add(address) && pending.add(address)) {
+        if (!tasks.isClosed() && visited.add(address) && pending.add(address)) {
           answers.register();
           Thread.ofVirtual().name("raft-announce").start(() -> announce(address));
         }

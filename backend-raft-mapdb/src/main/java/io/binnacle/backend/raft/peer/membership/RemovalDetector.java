@@ -1,11 +1,12 @@
 package io.binnacle.backend.raft.peer.membership;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,13 +21,13 @@ import org.slf4j.LoggerFactory;
 /// calls the other members: they refuse a removed member, with the reason. Thread-safe.
 public final class RemovalDetector {
   private static final Logger LOG = LoggerFactory.getLogger(RemovalDetector.class);
-  private static final long POLL_SECONDS = 1;
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final RaftStatus status;
   private final PeerConnections connections;
   private final Supplier<Collection<String>> members;
   private final Consumer<String> whenStopped;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   /// @param members the ids of all members
   /// @param whenStopped called when the log has stopped by itself
@@ -42,32 +43,25 @@ public final class RemovalDetector {
   }
 
   public void start() {
-    Thread.ofVirtual().name("raft-removal").start(this::detect);
+    tasks.start(Thread.ofVirtual().name("raft-removal"), POLL_INTERVAL, this::detect);
   }
 
   public void close() {
-    closed.countDown();
+    tasks.close();
   }
 
-  private void detect() {
-    try {
-      while (!closed.await(POLL_SECONDS, TimeUnit.SECONDS)) {
-        boolean isRunning = status.isRunning();
-        if (!isRunning || status.leader().isEmpty()) {
-          for (String member : members.get()) {
-            if (!member.equals(status.self())) {
-              call(member);
-            }
-          }
-        }
-        if (!isRunning && closed.getCount() > 0) {
-          whenStopped.accept(
-              "the member's log stopped unexpectedly; see the previous log messages");
-          return;
+  private void detect() throws InterruptedException {
+    boolean isRunning = status.isRunning();
+    if (!isRunning || status.leader().isEmpty()) {
+      for (String member : members.get()) {
+        if (!member.equals(status.self())) {
+          call(member);
         }
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    }
+    if (!isRunning && !tasks.isClosed()) {
+      whenStopped.accept("the member's log stopped unexpectedly; see the previous log messages");
+      tasks.close();
     }
   }
 
@@ -77,7 +71,7 @@ public final class RemovalDetector {
     try {
       connections
           .call(member, ConnectionType.REQUESTS, CallKind.PROGRESS.code(), new byte[0])
-          .get(POLL_SECONDS, TimeUnit.SECONDS);
+          .get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       LOG.atDebug().setCause(e).log("no response from a member while there is no leader");
     }

@@ -1,10 +1,10 @@
 package io.binnacle.backend.raft.peer.status;
 
+import io.binnacle.apimachinery.thread.PeriodicTasks;
 import io.binnacle.spi.storage.StorageException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -34,7 +34,7 @@ public final class LeaderMonitor {
   private final Supplier<Optional<String>> leader;
   private final BooleanSupplier isOnlyVoter;
   private final Supplier<List<String>> unreachable;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PeriodicTasks tasks = new PeriodicTasks();
 
   /// The number of polls since a leader was known. Written by one thread.
   private volatile int pollsWithoutLeader;
@@ -58,24 +58,14 @@ public final class LeaderMonitor {
 
   /// @param slowdown how many times as long as usual elections take
   public void start(double slowdown) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("raft-leader-monitor")
-        .start(() -> watch((long) (slowdown * POLL_MILLIS)));
+    tasks.start(
+        Thread.ofPlatform().daemon().name("raft-leader-monitor"),
+        Duration.ofMillis((long) (slowdown * POLL_MILLIS)),
+        this::poll);
   }
 
   public void close() {
-    closed.countDown();
-  }
-
-  private void watch(long pollMillis) {
-    try {
-      while (!closed.await(pollMillis, TimeUnit.MILLISECONDS)) {
-        poll();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    tasks.close();
   }
 
   /// Called at regular intervals.
