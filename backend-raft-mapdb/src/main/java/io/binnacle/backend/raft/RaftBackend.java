@@ -5,14 +5,12 @@ import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.MemberSettings;
 import io.binnacle.backend.raft.peer.RaftMember;
-import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.mvcc.ClosedLeases;
 import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.spi.ErrorKind;
-import io.binnacle.spi.Meters;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
@@ -27,7 +25,6 @@ import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,22 +57,6 @@ final class RaftBackend implements StorageBackend {
       new AtomicReference<>(Optional.empty());
   private volatile boolean isClosed;
   private volatile Optional<Release> release = Optional.empty();
-
-  RaftBackend(
-      Path directory,
-      HistoryLimits history,
-      Duration hashInterval,
-      LogLimits limits,
-      Optional<PeerNetwork> network,
-      BiConsumer<String, Throwable> whenFailed) {
-    this(
-        directory,
-        history,
-        new MemberSettings(limits, hashInterval),
-        network,
-        whenFailed,
-        new MemberMeters(Meters.none()));
-  }
 
   /// Creates a backend whose store is not open yet.
   ///

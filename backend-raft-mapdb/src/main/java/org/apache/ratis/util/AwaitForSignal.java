@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// Replaces the class of the same name in Ratis, which loses a signal that is sent just before the
 /// wait: the thread that applies committed entries then slept for 100 ms. Ratis creates the object
-/// itself, so a fixed class can only be provided under the same name.
+/// itself, so a fixed class can only be provided under the same name. No Ratis issue is known for
+/// this bug, so check the class at each upgrade of Ratis.
 @NullMarked
 public class AwaitForSignal {
   private final String name;

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -95,8 +94,8 @@ class DamagedOnlySnapshotTest {
   }
 
   private RaftBackend backend() {
-    return new RaftBackend(
-        directory, HistoryLimits.NONE, Duration.ZERO, LIMITS, Optional.empty(), (_, _) -> {});
+    return TestMembers.backend(
+        directory, HistoryLimits.NONE, LIMITS, Optional.empty(), (_, _) -> {});
   }
 
   private List<Path> files(String name) throws IOException {

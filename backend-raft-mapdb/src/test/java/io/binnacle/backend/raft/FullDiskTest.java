@@ -203,10 +203,9 @@ class FullDiskTest {
   }
 
   private RaftBackend backend() {
-    return new RaftBackend(
+    return TestMembers.backend(
         disk().resolve("store"),
         HistoryLimits.NONE,
-        Duration.ZERO,
         SMALL,
         Optional.empty(),
         (reason, cause) -> failed.complete(reason));

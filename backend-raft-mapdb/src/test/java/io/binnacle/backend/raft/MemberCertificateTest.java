@@ -67,10 +67,9 @@ class MemberCertificateTest {
   private void start(String member, CertifiedNetwork network) throws Exception {
     networks.put(member, network);
     RaftBackend backend =
-        new RaftBackend(
+        TestMembers.backend(
             directory.resolve(member),
             HistoryLimits.NONE,
-            Duration.ZERO,
             LogLimits.DEFAULT,
             Optional.of(network),
             (reason, cause) -> {});

@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,10 +27,9 @@ class PurgedHistoryTest {
   @Test
   void noFileHasAReplacedValue() throws Exception {
     RaftBackend store =
-        new RaftBackend(
+        TestMembers.backend(
             directory,
             HistoryLimits.NONE,
-            Duration.ZERO,
             new LogLimits(100, 64 << 10),
             Optional.empty(),
             (reason, cause) -> {});

@@ -6,7 +6,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tck.storage.StorageFixture;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,10 +51,9 @@ final class RaftFixture implements StorageFixture {
 
   private RaftBackend backend(String name) {
     RaftBackend store =
-        new RaftBackend(
+        TestMembers.backend(
             directory.resolve(name),
             HistoryLimits.NONE,
-            Duration.ZERO,
             LIMITS,
             Optional.empty(),
             (reason, cause) -> {

@@ -36,10 +36,9 @@ final class RaftKillTarget {
 
   public static void main(String[] args) throws SpiException, InterruptedException {
     RaftBackend store =
-        new RaftBackend(
+        TestMembers.backend(
             Path.of(args[0]),
             new HistoryLimits(Duration.ofMillis(200), 0),
-            Duration.ZERO,
             LIMITS,
             Optional.empty(),
             (reason, cause) -> {});

@@ -92,10 +92,9 @@ class RaftKillTest {
 
   private long check(Path directory, long before, String when) throws SpiException {
     RaftBackend store =
-        new RaftBackend(
+        TestMembers.backend(
             directory,
             HistoryLimits.NONE,
-            Duration.ZERO,
             RaftKillTarget.LIMITS,
             Optional.empty(),
             (reason, cause) -> {});

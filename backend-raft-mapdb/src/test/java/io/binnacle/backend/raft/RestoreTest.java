@@ -21,7 +21,6 @@ import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +42,8 @@ class RestoreTest {
   @TempDir private Path directory = Path.of("unset");
 
   private RaftBackend backend() {
-    return new RaftBackend(
-        directory, HistoryLimits.NONE, Duration.ZERO, LIMITS, Optional.empty(), (_, _) -> {});
+    return TestMembers.backend(
+        directory, HistoryLimits.NONE, LIMITS, Optional.empty(), (_, _) -> {});
   }
 
   private static StoreRevision state() {

@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -383,13 +382,8 @@ class VerifyTest {
   }
 
   private static RaftBackend backend(Path directory) {
-    return new RaftBackend(
-        directory,
-        HistoryLimits.NONE,
-        Duration.ZERO,
-        SMALL,
-        Optional.empty(),
-        (reason, cause) -> {});
+    return TestMembers.backend(
+        directory, HistoryLimits.NONE, SMALL, Optional.empty(), (reason, cause) -> {});
   }
 
   private static Bytes key(int i) {

@@ -74,8 +74,7 @@ record MemberLifecycle(
     }
     leases.start();
     if (files.startup().rejoin().isPresent()) {
-      // Ends the replacement at once.
-      files.scrubRequests().request();
+      scrubber.endReplacement();
     }
     peers.ifPresent(PeerCommunication::advertise);
     corruption.start();

@@ -12,15 +12,16 @@ import java.time.Duration;
 /// @param scrubInterval the pause between two checks of all files; zero for checks on request only
 public record MemberSettings(
     LogLimits limits, Duration electionTimeout, Duration hashInterval, Duration scrubInterval) {
-  public MemberSettings(LogLimits limits, Duration hashInterval) {
-    this(limits, RaftMember.ELECTION_TIMEOUT, hashInterval, Duration.ZERO);
-  }
 
   /// Returns by how much a longer election timeout than the default stretches the waits that depend
   /// on it.
   double slowdown() {
-    return Math.max(
-        1, (double) electionTimeout.toMillis() / RaftMember.ELECTION_TIMEOUT.toMillis());
+    return Math.max(1, timeScale());
+  }
+
+  /// Returns the ratio of the election timeout to its default.
+  double timeScale() {
+    return (double) electionTimeout.toMillis() / RaftMember.ELECTION_TIMEOUT.toMillis();
   }
 
   /// Returns how long a damaged member waits for the others at its start.

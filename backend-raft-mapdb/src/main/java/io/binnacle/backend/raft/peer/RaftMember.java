@@ -57,7 +57,6 @@ import io.binnacle.backend.raft.peer.status.ReplicationLag;
 import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
 import io.binnacle.backend.raft.peer.transfer.SnapshotChunkWriter;
 import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
-import io.binnacle.spi.Meters;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -106,21 +105,6 @@ public final class RaftMember {
   private final MemberLifecycle lifecycle;
   private final LogProgress progress;
   private volatile boolean isStalled;
-
-  public RaftMember(
-      Path directory,
-      LogLimits limits,
-      Optional<PeerNetwork> network,
-      Duration hashInterval,
-      BiConsumer<String, Throwable> whenFailed)
-      throws IOException, SpiException, InterruptedException {
-    this(
-        directory,
-        new MemberSettings(limits, hashInterval),
-        network,
-        whenFailed,
-        new MemberMeters(Meters.none()));
-  }
 
   /// Repairs the directory if necessary, and creates a member that is not started yet.
   ///
@@ -176,8 +160,7 @@ public final class RaftMember {
             directory,
             identity,
             addresses.knowsOthers(identity.member()),
-            limits,
-            settings.electionTimeout(),
+            settings,
             machine,
             RatisTransportType.parameters(
                 new SilenceableConnections(connections, () -> isStalled),

@@ -1,12 +1,10 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
-import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -26,8 +24,7 @@ final class RatisServerFactory {
       Path directory,
       MemberIdentity identity,
       boolean knowsOthers,
-      LogLimits limits,
-      Duration electionTimeout,
+      MemberSettings settings,
       RatisStateMachine stateMachine,
       Parameters parameters)
       throws IOException {
@@ -37,9 +34,7 @@ final class RatisServerFactory {
         .setServerId(RaftPeerId.valueOf(identity.member()))
         .setGroup(RaftGroup.valueOf(identity.groupId(), initialMembers(identity)))
         .setStateMachine(stateMachine)
-        .setProperties(
-            RatisSettings.of(
-                MemberIdentity.logDirectory(directory), limits, isAlone, electionTimeout))
+        .setProperties(RatisSettings.of(MemberIdentity.logDirectory(directory), settings, isAlone))
         .setParameters(parameters)
         .setOption(exists ? RaftStorage.StartupOption.RECOVER : RaftStorage.StartupOption.FORMAT)
         .build();

@@ -16,28 +16,21 @@ import org.apache.ratis.util.TimeDuration;
 /// The settings of Ratis that this store relies on.
 final class RatisSettings {
   /// Members wait for different times, so that they do not all ask for votes at once.
-  private static final Duration ELECTION_SPREAD = Duration.ofMillis(600);
+  private static final long ELECTION_SPREAD_MILLIS = 600;
 
   private static final SizeInBytes WRITE_BUFFER = SizeInBytes.valueOf("13MB");
   private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf("8MB");
 
   private RatisSettings() {}
 
-  static RaftProperties of(Path directory, LogLimits limits, boolean isAlone) {
-    return of(directory, limits, isAlone, RaftMember.ELECTION_TIMEOUT);
-  }
-
   /// @param isAlone whether the member knows no other members, so that it can be elected at once
-  /// @param electionTimeout the minimum time that a follower waits for the leader before it asks
-  ///   for votes. An idle leader sends heartbeats at half this interval
-  static RaftProperties of(
-      Path directory, LogLimits limits, boolean isAlone, Duration electionTimeout) {
+  static RaftProperties of(Path directory, MemberSettings settings, boolean isAlone) {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     RaftConfigKeys.Rpc.setType(properties, new RatisTransportType());
-    configureElections(properties, isAlone, electionTimeout);
+    configureElections(properties, isAlone, settings);
 
-    configureLog(properties, limits);
+    configureLog(properties, settings.limits());
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     // The state machine itself decides when to take a snapshot and what may be purged, so Ratis
     // should call it often.
@@ -50,9 +43,12 @@ final class RatisSettings {
   }
 
   private static void configureElections(
-      RaftProperties properties, boolean isAlone, Duration electionTimeout) {
+      RaftProperties properties, boolean isAlone, MemberSettings settings) {
+    Duration electionTimeout = settings.electionTimeout();
+    // An idle leader sends heartbeats at half this interval.
     TimeDuration timeoutMin = millis(electionTimeout.toMillis());
-    TimeDuration timeoutMax = timeoutMin.add(scaled(ELECTION_SPREAD, electionTimeout));
+    TimeDuration timeoutMax =
+        timeoutMin.add(millis((long) (ELECTION_SPREAD_MILLIS * settings.timeScale())));
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, timeoutMin);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, timeoutMax);
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
@@ -67,13 +63,7 @@ final class RatisSettings {
     // when they come back, perhaps only this member has the newest entries and can be elected. But
     // a leader also steps down when its machine pauses for longer than this.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-        properties, scaled(Duration.ofSeconds(2), electionTimeout));
-  }
-
-  /// Scales a duration that suits the default election timeout to another one.
-  private static TimeDuration scaled(Duration atDefault, Duration electionTimeout) {
-    return millis(
-        atDefault.toMillis() * electionTimeout.toMillis() / RaftMember.ELECTION_TIMEOUT.toMillis());
+        properties, millis((long) (2000 * settings.timeScale())));
   }
 
   private static void configureLog(RaftProperties properties, LogLimits limits) {

@@ -1,7 +1,12 @@
 package io.binnacle.backend.raft.snapshot;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,5 +54,17 @@ public record SnapshotFile(Path path, long term, long index) implements Comparab
   @Override
   public int compareTo(SnapshotFile other) {
     return ORDER.compare(this, other);
+  }
+
+  /// Returns the snapshots in a directory, the oldest first.
+  static List<SnapshotFile> list(Path directory) throws IOException {
+    List<SnapshotFile> files = new ArrayList<>();
+    try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory)) {
+      for (Path path : paths) {
+        of(path).ifPresent(files::add);
+      }
+    }
+    files.sort(null);
+    return files;
   }
 }

@@ -58,7 +58,9 @@ public final class SnapshotStore {
 
   /// Lists the undamaged snapshots, the newest last.
   public List<SnapshotFile> files() throws IOException {
-    return allFiles().stream().filter(file -> !damaged.contains(file.path())).toList();
+    return SnapshotFile.list(directory).stream()
+        .filter(file -> !damaged.contains(file.path()))
+        .toList();
   }
 
   /// Writes a snapshot, and returns when it is durable and was verified. The state's values are
@@ -115,10 +117,10 @@ public final class SnapshotStore {
     try {
       removeAll(UNFINISHED_SUFFIX, "removing an unfinished snapshot");
       kept.clear();
-      kept.addAll(allFiles());
+      kept.addAll(SnapshotFile.list(directory));
       damaged.clear();
       List<DamagedSnapshotException> failures = new ArrayList<>();
-      for (SnapshotFile file : allFiles().reversed()) {
+      for (SnapshotFile file : SnapshotFile.list(directory).reversed()) {
         try {
           boolean isChecked = checked.filter(file::hasSamePosition).isPresent();
           return Optional.of(load(file, isChecked, throttle, placement(file, valueFiles, older)));
@@ -239,7 +241,8 @@ public final class SnapshotStore {
 
   private void removeAllBut(List<SnapshotFile> undamaged, int count) throws IOException {
     List<SnapshotFile> newest = undamaged.reversed().stream().limit(count).toList();
-    for (SnapshotFile file : Stream.concat(allFiles().stream(), kept.stream()).toList()) {
+    for (SnapshotFile file :
+        Stream.concat(SnapshotFile.list(directory).stream(), kept.stream()).toList()) {
       if (!newest.contains(file) && newest.stream().anyMatch(other -> file.compareTo(other) < 0)) {
         kept.remove(file);
         Files.deleteIfExists(file.path());
@@ -257,17 +260,6 @@ public final class SnapshotStore {
     }
   }
 
-  private List<SnapshotFile> allFiles() throws IOException {
-    List<SnapshotFile> files = new ArrayList<>();
-    try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory)) {
-      for (Path path : paths) {
-        SnapshotFile.of(path).ifPresent(files::add);
-      }
-    }
-    files.sort(null);
-    return files;
-  }
-
   private Path unfinished(SnapshotFile file) {
     return directory.resolve(file.path().getFileName() + UNFINISHED_SUFFIX);
   }
@@ -275,7 +267,7 @@ public final class SnapshotStore {
   /// Forces the snapshots and their names to the disk. Needed after Ratis has put a leader's
   /// snapshot into the directory.
   public void force() throws IOException {
-    for (SnapshotFile file : allFiles()) {
+    for (SnapshotFile file : SnapshotFile.list(directory)) {
       Fsync.force(file.path());
     }
     Fsync.force(directory);

@@ -1,7 +1,6 @@
 package io.binnacle.backend.raft.snapshot;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,16 +44,7 @@ public final class SnapshotVerifier {
 
   /// Returns the snapshots, the newest last.
   private static List<SnapshotFile> files(Path directory) throws IOException {
-    List<SnapshotFile> files = new ArrayList<>();
-    if (Files.isDirectory(directory)) {
-      try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory)) {
-        for (Path path : paths) {
-          SnapshotFile.of(path).ifPresent(files::add);
-        }
-      }
-    }
-    files.sort(null);
-    return files;
+    return Files.isDirectory(directory) ? SnapshotFile.list(directory) : List.of();
   }
 
   private static Optional<String> findDamage(SnapshotFile file, Check check) throws IOException {

@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.backend.raft.TestMembers;
 import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
@@ -9,12 +10,9 @@ import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.files.Fsync;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +38,7 @@ class ClosedGroupTest {
         new RatisStateMachine(
             LogLimits.DEFAULT,
             new LogDirectory(Fsync::force, (reason, _) -> failed.complete(reason)),
-            StorageMonitoring.logOnly(),
+            TestMembers.logOnly(),
             (reason, _) -> failed.complete(reason));
     machine.setListener(
         new RatisStateMachine.Listener() {
@@ -70,12 +68,8 @@ class ClosedGroupTest {
   @Test
   void aMemberAloneHearsThatItsGroupWasClosed() throws Exception {
     RaftMember peer =
-        new RaftMember(
-            directory,
-            LogLimits.DEFAULT,
-            Optional.empty(),
-            Duration.ZERO,
-            (reason, _) -> failed.complete(reason));
+        TestMembers.single(directory, LogLimits.DEFAULT, (reason, _) -> failed.complete(reason));
+
     try {
       peer.start();
       Thread.getAllStackTraces().keySet().stream()

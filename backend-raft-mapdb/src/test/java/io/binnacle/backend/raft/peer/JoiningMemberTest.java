@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.backend.raft.TestMembers;
 import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
@@ -9,7 +10,6 @@ import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.membership.ElectionPause;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
@@ -128,21 +128,16 @@ class JoiningMemberTest {
       MemberIdentity identity = new MemberIdentity(new UUID(1, 2), "b", origin);
       LogDirectory log = new LogDirectory(_ -> {}, (_, _) -> {});
       RatisStateMachine machine =
-          new RatisStateMachine(LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (_, _) -> {});
+          new RatisStateMachine(LogLimits.DEFAULT, log, TestMembers.logOnly(), (_, _) -> {});
       server =
           RatisServerFactory.create(
               directory,
               identity,
               true,
-              LogLimits.DEFAULT,
-              ELECTION_TIMEOUT,
+              TestMembers.settings(LogLimits.DEFAULT, ELECTION_TIMEOUT),
               machine,
               RatisTransportType.parameters(
-                  leader,
-                  new WaitingFollowers(),
-                  machine.transfers(),
-                  log,
-                  StorageMonitoring.logOnly()));
+                  leader, new WaitingFollowers(), machine.transfers(), log, TestMembers.logOnly()));
       division = server.getDivision(identity.groupId());
       status = new RaftStatus(division);
       calls =

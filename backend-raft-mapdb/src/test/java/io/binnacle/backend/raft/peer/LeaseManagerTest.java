@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.backend.raft.TestMembers;
 import io.binnacle.backend.raft.channel.NoPeerConnections;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
@@ -14,7 +15,6 @@ import io.binnacle.backend.raft.peer.lease.LeaseCall;
 import io.binnacle.backend.raft.peer.lease.LeaseManager;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.backend.raft.peer.proposal.ProposalForwarder;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaseManagerTest {
   private final LogDirectory log = new LogDirectory(Fsync::force, (_, _) -> {});
   private final RatisStateMachine machine =
-      new RatisStateMachine(LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (_, _) -> {});
+      new RatisStateMachine(LogLimits.DEFAULT, log, TestMembers.logOnly(), (_, _) -> {});
 
   private final Semaphore terms = new Semaphore(0);
 
@@ -69,15 +69,14 @@ class LeaseManagerTest {
             directory,
             identity,
             /* knowsOthers= */ false,
-            LogLimits.DEFAULT,
-            RaftMember.ELECTION_TIMEOUT,
+            TestMembers.settings(LogLimits.DEFAULT),
             machine,
             RatisTransportType.parameters(
                 connections,
                 new WaitingFollowers(),
                 machine.transfers(),
                 log,
-                StorageMonitoring.logOnly()));
+                TestMembers.logOnly()));
     group = identity.groupId();
     RaftServer.Division division = server.getDivision(identity.groupId());
     RaftStatus status = new RaftStatus(division);

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.backend.raft.TestMembers;
 import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
@@ -10,7 +11,6 @@ import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
 import io.binnacle.backend.raft.peer.replication.RatisTransportType;
 import io.binnacle.backend.raft.peer.replication.WaitingFollowers;
@@ -115,15 +115,15 @@ class LogDirectoryTest {
         .setGroup(RaftGroup.valueOf(GROUP, peers))
         .setStateMachine(
             new RatisStateMachine(
-                LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (why, cause) -> note(why)))
-        .setProperties(RatisSettings.of(directory, LogLimits.DEFAULT, false))
+                LogLimits.DEFAULT, log, TestMembers.logOnly(), (why, cause) -> note(why)))
+        .setProperties(RatisSettings.of(directory, TestMembers.settings(LogLimits.DEFAULT), false))
         .setParameters(
             RatisTransportType.parameters(
                 connections,
                 new WaitingFollowers(),
                 new SnapshotTransferState(),
                 log,
-                StorageMonitoring.logOnly()))
+                TestMembers.logOnly()))
         .setOption(RaftStorage.StartupOption.FORMAT)
         .build();
   }

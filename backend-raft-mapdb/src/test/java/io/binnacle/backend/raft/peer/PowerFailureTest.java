@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.backend.raft.TestMembers;
 import io.binnacle.backend.raft.channel.CallHandler;
 import io.binnacle.backend.raft.channel.NoPeerConnections;
 import io.binnacle.backend.raft.codec.LogEntryCodec;
@@ -13,7 +14,6 @@ import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogRepair;
 import io.binnacle.backend.raft.peer.log.RaftLogVerifier;
-import io.binnacle.backend.raft.peer.log.StorageMonitoring;
 import io.binnacle.backend.raft.peer.replication.RaftCallHandler;
 import io.binnacle.backend.raft.peer.replication.RatisTransportType;
 import io.binnacle.backend.raft.peer.replication.WaitingFollowers;
@@ -170,15 +170,17 @@ class PowerFailureTest {
             .setGroup(RaftGroup.valueOf(GROUP, peers))
             .setStateMachine(
                 new RatisStateMachine(
-                    LogLimits.DEFAULT, log, StorageMonitoring.logOnly(), (why, cause) -> {}))
-            .setProperties(RatisSettings.of(directory.resolve("log"), LogLimits.DEFAULT, false))
+                    LogLimits.DEFAULT, log, TestMembers.logOnly(), (why, cause) -> {}))
+            .setProperties(
+                RatisSettings.of(
+                    directory.resolve("log"), TestMembers.settings(LogLimits.DEFAULT), false))
             .setParameters(
                 RatisTransportType.parameters(
                     new NoPeerConnections(),
                     new WaitingFollowers(),
                     new SnapshotTransferState(),
                     log,
-                    StorageMonitoring.logOnly()))
+                    TestMembers.logOnly()))
             .setOption(option)
             .build();
     server.start();

@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.backend.raft.TestMembers;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,10 @@ class RatisSettingsTest {
   void timeoutsFollowTheElectionTimeout(
       long timeout, long max, long first, long stepDown, long staging) {
     RaftProperties properties =
-        RatisSettings.of(Path.of("unused"), LogLimits.DEFAULT, false, Duration.ofMillis(timeout));
+        RatisSettings.of(
+            Path.of("unused"),
+            TestMembers.settings(LogLimits.DEFAULT, Duration.ofMillis(timeout)),
+            false);
     assertThat(
             List.of(
                 RaftServerConfigKeys.Rpc.timeoutMax(properties),

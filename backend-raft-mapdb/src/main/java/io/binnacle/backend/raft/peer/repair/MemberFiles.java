@@ -59,14 +59,18 @@ public record MemberFiles(
   }
 
   /// Called repeatedly once the member has all data of its cluster.
-  void onCaughtUp(MemberRegistry registry) throws IOException {
+  ///
+  /// @return whether this call has ended a [MemberReplacement]
+  boolean onCaughtUp(MemberRegistry registry) throws IOException {
     // The file has no checksum, so the start may have read a changed address.
     metadata().addresses().save(registry);
     MemberReplacement replacement = new MemberReplacement(directory);
-    if (Files.exists(replacement.formerDirectory())) {
-      replacement.deleteFormerFiles();
-      startup.lost().forEach(damaged::markRepaired);
+    if (!Files.exists(replacement.formerDirectory())) {
+      return false;
     }
+    replacement.deleteFormerFiles();
+    startup.lost().forEach(damaged::markRepaired);
+    return true;
   }
 
   /// Called after Ratis has closed.

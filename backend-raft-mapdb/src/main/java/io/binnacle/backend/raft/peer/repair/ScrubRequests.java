@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// Wakes the [Scrubber]. Requests that arrive before a pass begins share it. Thread-safe.
 public final class ScrubRequests {
   private Optional<CompletableFuture<List<FileCorruption>>> next = Optional.empty();
+  private boolean isWoken;
   private boolean isClosed;
 
   /// Returns the damage that a pass at full speed finds, which begins after this call.
@@ -23,8 +24,14 @@ public final class ScrubRequests {
     return next.orElseThrow();
   }
 
-  public synchronized void request() {
+  synchronized void request() {
     next = next.or(() -> Optional.of(new CompletableFuture<>()));
+    notifyAll();
+  }
+
+  /// Ends the current or the next pause, without requesting a pass.
+  synchronized void wake() {
+    isWoken = true;
     notifyAll();
   }
 
@@ -33,9 +40,10 @@ public final class ScrubRequests {
   /// @throws InterruptedException also when the member closes
   synchronized void pause(Duration duration) throws InterruptedException {
     Deadline end = Deadline.after(duration);
-    while (next.isEmpty() && !isClosed && !end.passed()) {
+    while (next.isEmpty() && !isWoken && !isClosed && !end.passed()) {
       TimeUnit.NANOSECONDS.timedWait(this, end.remaining().toNanos());
     }
+    isWoken = false;
     if (isClosed) {
       throw new InterruptedException("the store is closed");
     }

@@ -47,6 +47,9 @@ public final class Scrubber {
   private final Thread thread =
       Thread.ofPlatform().daemon().name("raft-scrubber").unstarted(this::run);
 
+  /// Confined to the scrubber's thread.
+  private Deadline nextQuickCheck = Deadline.after(Duration.ZERO);
+
   public Scrubber(
       MemberFiles files,
       RatisStateMachine machine,
@@ -70,6 +73,11 @@ public final class Scrubber {
   public void start() throws IOException {
     files.log().afterStart(status.flushIndex());
     thread.start();
+  }
+
+  /// Called when the member has rejoined, so that a quick check deletes its former files at once.
+  public void endReplacement() {
+    files.scrubRequests().wake();
   }
 
   /// Reads all files at full speed, and returns the damage.
@@ -112,8 +120,12 @@ public final class Scrubber {
     FileProblems problems = files.reports().problems();
     boolean hadUnreadableValue = problems.takeUnreadableValue();
     Round round = new Round(request.isPresent());
+    // The steps of a repair follow each other too closely to check before each of them.
+    boolean isCheckDue = !repair.isPending() || request.isPresent() || nextQuickCheck.passed();
     try {
-      round.checkQuickly();
+      if (isCheckDue) {
+        round.checkQuickly();
+      }
       if (request.isPresent() || (schedule.isDue() && !repair.isPending())) {
         schedule.endPass(round.attempt(round::readAll));
       }
@@ -127,7 +139,9 @@ public final class Scrubber {
     }
     round.attempt(repair::advance);
     if (round.failure.isEmpty()) {
-      problems.resolve(files.directory());
+      if (isCheckDue) {
+        problems.resolve(files.directory());
+      }
     } else if (division.getRaftLog().isOpened()) {
       // Otherwise the member has failed, and reports why.
       problems.report(
@@ -145,7 +159,6 @@ public final class Scrubber {
     private final boolean isRequested;
     private final Set<FileCorruption> found = new LinkedHashSet<>();
     private Optional<Exception> failure = Optional.empty();
-    private Deadline nextQuickCheck = Deadline.after(QUICK_CHECK_INTERVAL);
 
     Round(boolean isRequested) {
       this.isRequested = isRequested;
@@ -175,10 +188,7 @@ public final class Scrubber {
       try (FileBuffer buffer = FileBuffer.direct(MemberIdentity.file(files.directory()))) {
         data.readAll(buffer, this::afterRead, this::add);
       }
-      // A leader's snapshot, and a repair at startup, leave only one copy of the data.
-      if (!machine.files().hasSpareCopy() && !space.isLow(/* furtherSnapshots= */ 1)) {
-        machine.snapshot();
-      }
+      restoreSpareCopy();
     }
 
     private void afterRead(long bytes) throws InterruptedException {
@@ -203,6 +213,13 @@ public final class Scrubber {
     }
   }
 
+  /// A leader's snapshot, and a repair at startup, leave only one copy of the data.
+  private void restoreSpareCopy() throws IOException {
+    if (!machine.files().hasSpareCopy() && !space.isLow(/* furtherSnapshots= */ 1)) {
+      machine.snapshot();
+    }
+  }
+
   private Optional<FileCorruption> findLostOpenLog() throws IOException {
     return files
         .log()
@@ -224,7 +241,10 @@ public final class Scrubber {
       found.forEach(files.damaged()::markRepaired);
     }
     if (hasCaughtUp.getAsBoolean()) {
-      files.onCaughtUp(machine.store().registry());
+      boolean hasRejoined = files.onCaughtUp(machine.store().registry());
+      if (hasRejoined) {
+        restoreSpareCopy();
+      }
     }
     files.damaged().refresh();
     return found;

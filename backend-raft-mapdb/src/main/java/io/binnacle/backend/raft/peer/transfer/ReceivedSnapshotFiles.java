@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.transfer;
 
+import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,15 +69,9 @@ public record ReceivedSnapshotFiles(Path group) {
   /// Lists the files whose names have a prefix, in the order of their names. This is also the order
   /// of their creation.
   private static List<Path> children(Path directory, String prefix) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> paths = Files.list(directory)) {
-      return paths
-          .filter(path -> path.getFileName().toString().startsWith(prefix))
-          .sorted()
-          .toList();
-    }
+    return DurableDirectory.list(directory).stream()
+        .filter(path -> path.getFileName().toString().startsWith(prefix))
+        .toList();
   }
 
   /// Lists a directory with everything in it. Contents come before their directory, so that the

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.backend.raft.TestMembers;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
@@ -258,8 +259,7 @@ class LogRepairTest {
   }
 
   private RaftMember start(LogLimits limits) throws Exception {
-    RaftMember peer =
-        new RaftMember(directory, limits, Optional.empty(), Duration.ZERO, (reason, cause) -> {});
+    RaftMember peer = TestMembers.single(directory, limits, (reason, cause) -> {});
     peer.start();
     return peer;
   }
