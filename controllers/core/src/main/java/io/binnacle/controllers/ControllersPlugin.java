@@ -5,16 +5,15 @@ import io.binnacle.controllers.autoscaler.HpaController;
 import io.binnacle.controllers.autoscaler.HpaSettings;
 import io.binnacle.controllers.bootstraptoken.BootstrapSigner;
 import io.binnacle.controllers.bootstraptoken.TokenCleaner;
+import io.binnacle.controllers.certificate.CertificateRequestCleaner;
 import io.binnacle.controllers.certificate.CsrApprovingController;
-import io.binnacle.controllers.certificate.CsrCleanerController;
 import io.binnacle.controllers.certificate.CsrSigningController;
 import io.binnacle.controllers.certificate.KubeletServingApprover;
 import io.binnacle.controllers.certificate.KubeletServingSettings;
-import io.binnacle.controllers.certificate.PodCertificateRequestCleaner;
 import io.binnacle.controllers.certificate.SigningSettings;
 import io.binnacle.controllers.certificateauthority.RootCaPublisher;
 import io.binnacle.controllers.certificateauthority.TrustBundlePublisher;
-import io.binnacle.controllers.clusterrole.ClusterRoleAggregationControllerFactory;
+import io.binnacle.controllers.clusterrole.ClusterRoleAggregationController;
 import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.controllers.cronjob.CronJobController;
 import io.binnacle.controllers.cronjob.CronJobSettings;
@@ -47,6 +46,7 @@ import io.binnacle.controllers.resourceclaim.ResourceClaimController;
 import io.binnacle.controllers.serviceaccount.DefaultAccountController;
 import io.binnacle.controllers.serviceaccount.LegacyTokenCleaner;
 import io.binnacle.controllers.serviceaccount.TokenControllerFactory;
+import io.binnacle.controllers.serviceaccount.TokenSettings;
 import io.binnacle.controllers.statefulset.StatefulSetController;
 import io.binnacle.controllers.storagemigration.StorageVersionMigrator;
 import io.binnacle.controllers.tainteviction.DeviceTaintEvictionController;
@@ -205,7 +205,12 @@ public final class ControllersPlugin implements Plugin {
         BuiltInController.of("serviceaccount-controller", DefaultAccountController::new)
             .withAlias("serviceaccount")
             .withAccount("service-account-controller"),
-        new TokenControllerFactory(),
+        BuiltInController.of(
+                "serviceaccount-token-controller",
+                TokenSettings.class,
+                TokenControllerFactory::create)
+            .withAlias("serviceaccount-token")
+            .withUser("system:kube-controller-manager"),
         BuiltInController.of(
                 "legacy-serviceaccount-token-cleaner-controller",
                 LegacyTokenCleaner.Settings.class,
@@ -225,7 +230,8 @@ public final class ControllersPlugin implements Plugin {
             .withAccount("kube-apiserver-serving-clustertrustbundle-publisher")
             .onlyIfServed(ClusterTrustBundle.TYPE),
         BuiltInController.of(
-                "podcertificaterequest-cleaner-controller", PodCertificateRequestCleaner::new)
+                "podcertificaterequest-cleaner-controller",
+                CertificateRequestCleaner::ofPodRequests)
             .withAccount("podcertificaterequestcleaner")
             .onlyIfServed(PodCertificateRequest.TYPE),
         BuiltInController.of(
@@ -239,7 +245,7 @@ public final class ControllersPlugin implements Plugin {
             .withAlias("csrsigning")
             .withAccount("certificate-controller"),
         BuiltInController.of(
-                "certificatesigningrequest-cleaner-controller", CsrCleanerController::new)
+                "certificatesigningrequest-cleaner-controller", CertificateRequestCleaner::ofCsrs)
             .withAlias("csrcleaner")
             .withAccount("certificate-controller"),
         BuiltInController.of("bootstrap-signer-controller", BootstrapSigner::new)
@@ -250,7 +256,10 @@ public final class ControllersPlugin implements Plugin {
             .withAlias("tokencleaner")
             .withAccount("token-cleaner")
             .disabledByDefault(),
-        new ClusterRoleAggregationControllerFactory(),
+        BuiltInController.of(
+                "clusterrole-aggregation-controller", ClusterRoleAggregationController::new)
+            .withAlias("clusterrole-aggregation")
+            .withOwnFieldManager(),
         // Not in Kubernetes
         BuiltInController.optional(
             "default-storage-class-controller", _ -> new DefaultStorageClassController()),

@@ -7,7 +7,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Delays the reconciliation of changed keys, so that one write covers many changes. Without a
 /// configured period, it does so only while changes arrive faster than a controller should write.
@@ -27,30 +26,25 @@ public final class BatchPeriod {
 
   private final Duration period;
   private final Clock clock;
-  private volatile @Nullable ReconcileQueue queue;
+  private final ReconcileQueue queue;
 
   /// When the recent changes would end if they were one interval apart. Guarded by this.
   private long busyUntil;
 
   /// @param period 0 to delay keys only under load
-  public BatchPeriod(Duration period, Clock clock) {
+  public BatchPeriod(Duration period, Clock clock, ReconcileQueue queue) {
     this.period = period;
     this.clock = clock;
-  }
-
-  /// Must be called before the first change.
-  public void setQueue(ReconcileQueue queue) {
     this.queue = queue;
   }
 
   /// Returns the keys to reconcile immediately, and queues the others for later.
   public Collection<ObjectKey> delay(Collection<ObjectKey> keys) {
-    ReconcileQueue later = queue;
-    if (keys.isEmpty() || later == null || (period.isZero() && !countChange())) {
+    if (keys.isEmpty() || (period.isZero() && !countChange())) {
       return keys;
     }
     for (ObjectKey key : keys) {
-      later.addAfter(key, period.isZero() ? UNDER_LOAD : period);
+      queue.addAfter(key, period.isZero() ? UNDER_LOAD : period);
     }
     return List.of();
   }

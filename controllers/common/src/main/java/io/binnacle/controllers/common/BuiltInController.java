@@ -12,25 +12,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The factory of a built-in controller.
-///
-/// @param aliases older names that `--controllers` also accepts, e.g. `job`
-/// @param program the Kubernetes program that has this controller. Its name is that of the Lease,
-///   so that the real program can take over, and that of the field manager
-/// @param serviceAccount the account in `kube-system` as which the controller acts
-/// @param requirement whether a control plane has what the controller needs
-public record BuiltInController<C extends Record>(
-    String name,
-    Class<C> configType,
-    Creator<C> creator,
-    List<String> aliases,
-    Optional<String> program,
-    String serviceAccount,
-    String eventComponent,
-    boolean isOnByDefault,
-    Predicate<KubernetesFeatures> requirement)
-    implements ControllerFactory<C> {
-  public static final String KUBE_CONTROLLER_MANAGER = "kube-controller-manager";
+/// The factory of a built-in controller. Its plugin configures it by a chain of calls, and must not
+/// change it afterward.
+public final class BuiltInController<C extends Record> implements ControllerFactory<C> {
+  private final String name;
+  private final Class<C> configType;
+  private final Creator<C> creator;
+  private List<String> aliases = List.of();
+  private Optional<String> leaseName = Optional.empty();
+  private String fieldManager;
+  private UserInfo user;
+  private String eventComponent;
+  private boolean isOnByDefault = true;
+  private Predicate<KubernetesFeatures> requirement = _ -> true;
 
   /// There is nothing to configure.
   public record NoSettings() {}
@@ -47,20 +41,20 @@ public record BuiltInController<C extends Record>(
     Controller create(PluginContext context) throws SpiException;
   }
 
+  private BuiltInController(String name, Class<C> configType, Creator<C> creator) {
+    this.name = name;
+    this.configType = configType;
+    this.creator = creator;
+    this.fieldManager = name;
+    this.user = serviceAccount(name);
+    this.eventComponent = name;
+  }
+
   /// Returns a controller of kube-controller-manager. Its service account and the component in its
   /// Events have its name.
   public static <C extends Record> BuiltInController<C> of(
       String name, Class<C> settings, Creator<C> creator) {
-    return new BuiltInController<>(
-        name,
-        settings,
-        creator,
-        List.of(),
-        Optional.of(KUBE_CONTROLLER_MANAGER),
-        name,
-        name,
-        true,
-        _ -> true);
+    return new BuiltInController<>(name, settings, creator).withProgram("kube-controller-manager");
   }
 
   public static BuiltInController<NoSettings> of(String name, PlainCreator creator) {
@@ -70,105 +64,83 @@ public record BuiltInController<C extends Record>(
   /// Returns a controller that Kubernetes lacks. It is disabled by default.
   public static <C extends Record> BuiltInController<C> optional(
       String name, Class<C> settings, Creator<C> creator) {
-    return new BuiltInController<>(
-        name, settings, creator, List.of(), Optional.empty(), name, name, false, _ -> true);
+    return new BuiltInController<>(name, settings, creator).disabledByDefault();
   }
 
   public static BuiltInController<NoSettings> optional(String name, PlainCreator creator) {
     return optional(name, NoSettings.class, (_, context) -> creator.create(context));
   }
 
+  /// Sets an older name that `--controllers` also accepts, e.g. `job`.
   public BuiltInController<C> withAlias(String alias) {
-    return new BuiltInController<>(
-        name,
-        configType,
-        creator,
-        List.of(alias),
-        program,
-        serviceAccount,
-        eventComponent,
-        isOnByDefault,
-        requirement);
+    aliases = List.of(alias);
+    return this;
   }
 
-  public BuiltInController<C> withProgram(String other) {
-    return new BuiltInController<>(
-        name,
-        configType,
-        creator,
-        aliases,
-        Optional.of(other),
-        serviceAccount,
-        eventComponent,
-        isOnByDefault,
-        requirement);
+  /// Sets the Kubernetes program that has this controller. Its name is that of the Lease, so that
+  /// the real program can take over, and that of the field manager.
+  public BuiltInController<C> withProgram(String program) {
+    leaseName = Optional.of(program);
+    fieldManager = program;
+    return this;
   }
 
+  /// For a controller that uses server-side apply under its own name.
+  public BuiltInController<C> withOwnFieldManager() {
+    fieldManager = name;
+    return this;
+  }
+
+  /// Sets the account in `kube-system` as which the controller acts.
   public BuiltInController<C> withAccount(String account) {
-    return new BuiltInController<>(
-        name,
-        configType,
-        creator,
-        aliases,
-        program,
-        account,
-        eventComponent,
-        isOnByDefault,
-        requirement);
+    user = serviceAccount(account);
+    return this;
+  }
+
+  public BuiltInController<C> withUser(String userName) {
+    user = UserInfo.of(userName, UserInfo.ALL_AUTHENTICATED);
+    return this;
   }
 
   public BuiltInController<C> withEventComponent(String component) {
-    return new BuiltInController<>(
-        name,
-        configType,
-        creator,
-        aliases,
-        program,
-        serviceAccount,
-        component,
-        isOnByDefault,
-        requirement);
+    eventComponent = component;
+    return this;
   }
 
   public BuiltInController<C> disabledByDefault() {
-    return new BuiltInController<>(
-        name,
-        configType,
-        creator,
-        aliases,
-        program,
-        serviceAccount,
-        eventComponent,
-        false,
-        requirement);
+    isOnByDefault = false;
+    return this;
   }
 
-  /// Returns a controller that runs only where a built-in resource is served, in any version.
+  /// Runs the controller only where a built-in resource is served, in any version.
   public BuiltInController<C> onlyIfServed(ResourceType<?> type) {
-    return new BuiltInController<>(
-        name,
-        configType,
-        creator,
-        aliases,
-        program,
-        serviceAccount,
-        eventComponent,
-        isOnByDefault,
-        requirement.and(features -> features.servesAnyVersionOf(type.resource())));
+    requirement = requirement.and(features -> features.servesAnyVersionOf(type.resource()));
+    return this;
   }
 
-  /// Returns a controller that runs only where a feature gate is enabled.
   public BuiltInController<C> onlyIfEnabled(FeatureGate gate) {
-    return new BuiltInController<>(
-        name,
-        configType,
-        creator,
-        aliases,
-        program,
-        serviceAccount,
-        eventComponent,
-        isOnByDefault,
-        requirement.and(gate::isEnabledIn));
+    requirement = requirement.and(gate::isEnabledIn);
+    return this;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public Class<C> configType() {
+    return configType;
+  }
+
+  @Override
+  public List<String> aliases() {
+    return aliases;
+  }
+
+  @Override
+  public boolean isOnByDefault() {
+    return isOnByDefault;
   }
 
   @Override
@@ -183,18 +155,27 @@ public record BuiltInController<C extends Record>(
 
   @Override
   public String leaseName() {
-    return program.orElseGet(ControllerFactory.super::leaseName);
+    return leaseName.orElseGet(ControllerFactory.super::leaseName);
   }
 
   @Override
   public String fieldManager() {
-    return program.orElse(name);
+    return fieldManager;
+  }
+
+  @Override
+  public String eventComponent() {
+    return eventComponent;
   }
 
   @Override
   public UserInfo user() {
+    return user;
+  }
+
+  private static UserInfo serviceAccount(String account) {
     return UserInfo.of(
-        "system:serviceaccount:kube-system:" + serviceAccount,
+        "system:serviceaccount:kube-system:" + account,
         "system:serviceaccounts",
         "system:serviceaccounts:kube-system",
         UserInfo.ALL_AUTHENTICATED);

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The keys that get no [Turn] wait here, in order, instead of in the work queue. That queue
 /// therefore stays short, and the other workers are free for the controller's other work.
 public final class ReconcileLimiter {
-  private volatile Optional<ReconcileQueue> queue = Optional.empty();
+  private final ReconcileQueue queue;
 
   /// The keys that have failed ever since their turn. Their retries need no further one: waiting
   /// for it counts as a success in the work queue, and would reset their backoff each time.
@@ -31,12 +31,9 @@ public final class ReconcileLimiter {
   private int freeTurns;
 
   /// @param turns fewer than the controller has workers
-  public ReconcileLimiter(int turns) {
+  public ReconcileLimiter(int turns, ReconcileQueue queue) {
+    this.queue = queue;
     this.freeTurns = turns;
-  }
-
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
   }
 
   /// The reconciliation of one key.
@@ -116,7 +113,7 @@ public final class ReconcileLimiter {
     public void close() {
       if (isHeld) {
         isHeld = false;
-        release().ifPresent(next -> queue.orElseThrow().add(next));
+        release().ifPresent(queue::add);
       }
     }
   }

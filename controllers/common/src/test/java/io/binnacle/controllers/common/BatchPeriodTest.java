@@ -18,9 +18,7 @@ class BatchPeriodTest {
 
   private BatchPeriod batches(Duration period) {
     InstantSource time = () -> now;
-    BatchPeriod batches = new BatchPeriod(period, time.withZone(ZoneOffset.UTC));
-    batches.setQueue(queue);
-    return batches;
+    return new BatchPeriod(period, time.withZone(ZoneOffset.UTC), queue);
   }
 
   @Test

@@ -10,19 +10,13 @@ import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ReconcileLimiterTest {
   private static final int TURNS = 5;
 
   private final RecordingQueue queue = new RecordingQueue();
-  private final ReconcileLimiter limiter = new ReconcileLimiter(TURNS);
-
-  @BeforeEach
-  void setQueue() {
-    limiter.setQueue(queue);
-  }
+  private final ReconcileLimiter limiter = new ReconcileLimiter(TURNS, queue);
 
   private static ObjectKey key(String name) {
     return new ObjectKey("default", name);

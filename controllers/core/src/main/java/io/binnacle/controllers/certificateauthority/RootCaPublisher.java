@@ -1,16 +1,15 @@
 package io.binnacle.controllers.certificateauthority;
 
 import io.binnacle.controllers.common.ApiFailures;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Namespace;
@@ -21,7 +20,7 @@ import java.util.Optional;
 
 /// Creates the ConfigMap `kube-root-ca.crt` in each namespace, and restores it after changes. Pods
 /// mount it together with their token.
-public final class RootCaPublisher implements TypedController {
+public final class RootCaPublisher extends QueueingController {
   private static final String NAME = "kube-root-ca.crt";
   private static final String DESCRIPTION_ANNOTATION = "kubernetes.io/description";
   private static final String DESCRIPTION =
@@ -34,8 +33,6 @@ public final class RootCaPublisher implements TypedController {
 
   /// The content of the ConfigMaps.
   private volatile Map<String, String> data = Map.of();
-
-  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// The settings, named as kube-controller-manager's flags.
   ///
@@ -57,14 +54,10 @@ public final class RootCaPublisher implements TypedController {
   /// Reads the certificates, and publishes them again in all namespaces.
   private Map<String, String> load(RootCaFile file) throws SpiException {
     data = Map.of("ca.crt", file.read());
-    queue.ifPresent(
-        reconcileQueue -> namespaces.list().forEach(found -> reconcileQueue.add(found.key())));
+    if (queue.isConnected()) {
+      namespaces.list().forEach(found -> queue.add(found.key()));
+    }
     return data;
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue newQueue) {
-    queue = Optional.of(newQueue);
   }
 
   @Override

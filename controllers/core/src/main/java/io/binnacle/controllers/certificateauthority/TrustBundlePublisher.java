@@ -1,17 +1,16 @@
 package io.binnacle.controllers.certificateauthority;
 
 import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.certificates.v1.ClusterTrustBundle;
 import io.binnacle.views.certificates.v1.ClusterTrustBundleSpec;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.Optional;
 /// `kubernetes.io/kube-apiserver-serving`. The bundle's name contains a hash of its content. When
 /// the CAs change, the new bundle is created before the old one is deleted, so that pods always
 /// find one.
-public final class TrustBundlePublisher implements TypedController {
+public final class TrustBundlePublisher extends QueueingController {
   private static final String SIGNER = "kubernetes.io/kube-apiserver-serving";
   private static final String NAME_PREFIX = SIGNER.replace('/', ':') + ":";
   private static final int HASH_DIGITS = 24;
@@ -31,7 +30,6 @@ public final class TrustBundlePublisher implements TypedController {
 
   private final TypedInformer<ClusterTrustBundle> bundles;
   private volatile String certificates = "";
-  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// The settings, named as kube-controller-manager's flags.
   ///
@@ -53,14 +51,13 @@ public final class TrustBundlePublisher implements TypedController {
 
   private String load(RootCaFile file) throws SpiException {
     certificates = file.read();
-    queue.ifPresent(reconcileQueue -> reconcileQueue.add(KEY));
+    queue.add(KEY);
     return certificates;
   }
 
   @Override
-  public void setQueue(ReconcileQueue newQueue) {
-    queue = Optional.of(newQueue);
-    newQueue.add(KEY);
+  protected List<ObjectKey> initialKeys() {
+    return List.of(KEY);
   }
 
   @Override

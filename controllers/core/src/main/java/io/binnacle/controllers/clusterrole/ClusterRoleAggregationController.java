@@ -23,7 +23,7 @@ import java.util.Set;
 
 /// Sets the rules of each ClusterRole with an `aggregationRule` to those of the roles that it
 /// selects.
-final class ClusterRoleAggregationController implements TypedController {
+public final class ClusterRoleAggregationController implements TypedController {
   private static final String AGGREGATED = "aggregated";
 
   private static final Indexer<ClusterRole> AGGREGATION =
@@ -32,7 +32,7 @@ final class ClusterRoleAggregationController implements TypedController {
   private final TypedInformer<ClusterRole> roles;
   private final TypedInformer.Index<ClusterRole> aggregatedRoles;
 
-  ClusterRoleAggregationController(PluginContext context) {
+  public ClusterRoleAggregationController(PluginContext context) {
     this.roles = TypedInformer.of(context, ClusterRole.TYPE);
     this.aggregatedRoles = roles.index(AGGREGATION);
   }

@@ -2,18 +2,17 @@ package io.binnacle.controllers.cronjob;
 
 import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.cron.TimeZones;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.batch.v1.CronJob;
 import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import java.text.ParseException;
 import java.time.Clock;
@@ -24,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Creates Jobs by the schedules of CronJobs, and deletes old Jobs.
-public final class CronJobController implements TypedController {
+public final class CronJobController extends QueueingController {
 
   /// Added to delays, so that a reconciliation never runs just before a Job is due.
   private static final Duration MARGIN = Duration.ofMillis(100);
@@ -34,7 +33,6 @@ public final class CronJobController implements TypedController {
   private final ControllerRefManager<CronJob, Job> refManager;
   private final Clock clock;
   private final ZoneId defaultZone;
-  private Optional<ReconcileQueue> queue = Optional.empty();
 
   public CronJobController(CronJobSettings settings, PluginContext context) {
     this.defaultZone = settings.zone();
@@ -42,11 +40,6 @@ public final class CronJobController implements TypedController {
     this.jobs = TypedInformer.of(context, Job.TYPE);
     this.refManager = new ControllerRefManager<>(cronJobs, jobs);
     this.clock = context.clock();
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue reconcileQueue) {
-    queue = Optional.of(reconcileQueue);
   }
 
   @Override
@@ -71,7 +64,7 @@ public final class CronJobController implements TypedController {
       Instant now = clock.instant();
       schedule(after.get())
           .flatMap(schedule -> delayToNext(after.get(), schedule, now))
-          .ifPresent(delay -> queue.ifPresent(keys -> keys.addAfter(after.get().key(), delay)));
+          .ifPresent(delay -> queue.addAfter(after.get().key(), delay));
       return List.of();
     }
     return after.or(() -> before).map(CronJob::key).stream().toList();

@@ -3,10 +3,9 @@ package io.binnacle.controllers.daemonset;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
-import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.PodControl;
-import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.kinds.meta.Selectors;
@@ -14,14 +13,12 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Value;
 import io.binnacle.views.apps.v1.DaemonSet;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -34,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Runs a pod of each DaemonSet on every node that must have one.
-public final class DaemonSetController implements TypedController {
+public final class DaemonSetController extends WorkloadController {
 
   /// The maximum number of pods that one reconciliation creates, and that it deletes.
   private static final int MAX_CHANGES = 250;
@@ -45,10 +42,9 @@ public final class DaemonSetController implements TypedController {
   private final RevisionHistory<DaemonSet> history;
   private final FailedPodBackoff backoff = new FailedPodBackoff();
   private final Clock clock;
-  private final WorkloadPacer pacer;
-  private final RetryLimit retryLimit = new RetryLimit();
 
   public DaemonSetController(PluginContext context) {
+    super(context.clock());
     this.daemonSets = TypedInformer.of(context, DaemonSet.TYPE);
     this.nodes = TypedInformer.of(context, Node.TYPE);
     this.refManager = new ControllerRefManager<>(daemonSets, TypedInformer.of(context, Pod.TYPE));
@@ -60,25 +56,13 @@ public final class DaemonSetController implements TypedController {
             set -> set.spec().template(),
             set -> set.status().collisionCount().orElse(0));
     this.clock = context.clock();
-    this.pacer = new WorkloadPacer(clock);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    retryLimit.setQueue(queue);
-    pacer.setQueue(queue);
-  }
-
-  @Override
-  public int workers() {
-    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(DaemonSet.TYPE),
-        pacer.ofOwned(refManager.trigger(DaemonSetController::selectorOf)),
+        ofOwned(refManager.trigger(DaemonSetController::selectorOf)),
         history.trigger(DaemonSetController::selectorOf),
         Triggers.onChange(Node.TYPE, this::affectedByNode));
   }
@@ -110,12 +94,7 @@ public final class DaemonSetController implements TypedController {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, TypedClient client)
-      throws SpiException, InterruptedException {
-    return pacer.reconcile(key, turn -> reconcile(key, turn, client));
-  }
-
-  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+  protected Result reconcile(ObjectKey key, Turn turn, TypedClient client)
       throws SpiException, InterruptedException {
     Optional<DaemonSet> found =
         daemonSets.get(key).filter(daemonSet -> !daemonSet.isBeingDeleted());
@@ -168,7 +147,7 @@ public final class DaemonSetController implements TypedController {
         Stream.concat(planner.delay().stream(), counts.nextAvailability().stream())
             .min(Duration::compareTo);
     if (failure.isPresent()) {
-      delay.ifPresent(limit -> retryLimit.retryWithin(key, limit));
+      delay.ifPresent(limit -> retryWithin(key, limit));
       throw failure.get();
     }
     return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);

@@ -5,13 +5,12 @@ import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
-import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
@@ -19,7 +18,6 @@ import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
@@ -29,16 +27,16 @@ import java.util.List;
 import java.util.Optional;
 
 /// Rolls out the pod templates of Deployments by ReplicaSets.
-public final class DeploymentController implements TypedController {
+public final class DeploymentController extends WorkloadController {
   private final TypedInformer<Deployment> deployments;
   private final TypedInformer<ReplicaSet> replicaSets;
   private final ControllerRefManager<Deployment, ReplicaSet> refManager;
   private final ControllerRefManager<ReplicaSet, Pod> podRefManager;
   private final KubernetesFeatures features;
   private final Clock clock;
-  private final WorkloadPacer pacer;
 
   public DeploymentController(PluginContext context) {
+    super(context.clock());
     this.deployments = TypedInformer.of(context, Deployment.TYPE);
     this.replicaSets = TypedInformer.of(context, ReplicaSet.TYPE);
     this.refManager = new ControllerRefManager<>(deployments, replicaSets);
@@ -46,24 +44,13 @@ public final class DeploymentController implements TypedController {
         new ControllerRefManager<>(replicaSets, TypedInformer.of(context, Pod.TYPE));
     this.features = context.kubernetesFeatures();
     this.clock = context.clock();
-    this.pacer = new WorkloadPacer(clock);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    pacer.setQueue(queue);
-  }
-
-  @Override
-  public int workers() {
-    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Deployment.TYPE),
-        pacer.ofOwned(refManager.trigger(DeploymentController::selectorOf)),
+        ofOwned(refManager.trigger(DeploymentController::selectorOf)),
         Triggers.onChange(Pod.TYPE, this::affectedByPod));
   }
 
@@ -91,12 +78,7 @@ public final class DeploymentController implements TypedController {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, TypedClient client)
-      throws SpiException, InterruptedException {
-    return pacer.reconcile(key, turn -> reconcile(key, turn, client));
-  }
-
-  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+  protected Result reconcile(ObjectKey key, Turn turn, TypedClient client)
       throws SpiException, InterruptedException {
     Optional<Deployment> found = deployments.get(key);
     if (found.isEmpty()) {

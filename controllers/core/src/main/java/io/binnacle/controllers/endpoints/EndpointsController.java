@@ -3,6 +3,7 @@ package io.binnacle.controllers.endpoints;
 import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.BatchPeriod;
 import io.binnacle.controllers.common.ControllerStartup;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.service.EndpointSubsets;
 import io.binnacle.controllers.common.service.ServicePods;
 import io.binnacle.controllers.common.service.TriggerTimes;
@@ -12,12 +13,10 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.EndpointSubset;
 import io.binnacle.views.core.v1.Endpoints;
@@ -32,7 +31,7 @@ import java.util.Optional;
 
 /// Maintains the Endpoints of Services that select pods. Endpoints are the predecessor of
 /// EndpointSlices.
-public final class EndpointsController implements TypedController {
+public final class EndpointsController extends QueueingController {
   private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
   private static final String MANAGER = "endpoint-controller";
   private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
@@ -47,7 +46,6 @@ public final class EndpointsController implements TypedController {
   private final TypedInformer<Endpoints> endpoints;
   private final ServicePods servicePods;
   private final TriggerTimes triggerTimes = new TriggerTimes();
-  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// The settings, named like the flags of kube-controller-manager.
   ///
@@ -55,17 +53,10 @@ public final class EndpointsController implements TypedController {
   public record Settings(@Default("0s") Duration endpointUpdatesBatchPeriod) {}
 
   public EndpointsController(Settings settings, PluginContext context) {
-    this.batches = new BatchPeriod(settings.endpointUpdatesBatchPeriod(), context.clock());
+    this.batches = new BatchPeriod(settings.endpointUpdatesBatchPeriod(), context.clock(), queue);
     this.services = TypedInformer.of(context, Service.TYPE);
     this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
     this.servicePods = new ServicePods(TypedInformer.of(context, Pod.TYPE), services);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue keys) {
-    queue = Optional.of(keys);
-    batches.setQueue(keys);
-    keys.add(LEFTOVERS);
   }
 
   @Override
@@ -91,7 +82,7 @@ public final class EndpointsController implements TypedController {
         .filter(EndpointsController::isOwn)
         .map(Endpoints::key)
         .filter(key -> services.get(key).isEmpty())
-        .forEach(key -> queue.ifPresent(keys -> keys.add(key)));
+        .forEach(queue::add);
   }
 
   private static boolean isOwn(Endpoints existing) {

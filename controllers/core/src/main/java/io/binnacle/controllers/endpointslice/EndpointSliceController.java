@@ -2,6 +2,7 @@ package io.binnacle.controllers.endpointslice;
 
 import io.binnacle.controllers.common.BatchPeriod;
 import io.binnacle.controllers.common.ControllerStartup;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.common.service.ManagedSlices;
@@ -12,12 +13,10 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -31,7 +30,7 @@ import java.util.Optional;
 
 /// Maintains the EndpointSlices of Services that select pods. They contain the addresses, ports and
 /// conditions of the pods, by which kube-proxy and others send traffic to them.
-public final class EndpointSliceController implements TypedController {
+public final class EndpointSliceController extends QueueingController {
   private final int capacity;
   private final BatchPeriod batches;
   private final ControllerStartup startup = new ControllerStartup();
@@ -47,7 +46,8 @@ public final class EndpointSliceController implements TypedController {
       throws SpiException {
     settings.check();
     this.capacity = settings.maxEndpointsPerSlice();
-    this.batches = new BatchPeriod(settings.endpointsliceUpdatesBatchPeriod(), context.clock());
+    this.batches =
+        new BatchPeriod(settings.endpointsliceUpdatesBatchPeriod(), context.clock(), queue);
     TypedInformer<Pod> pods = TypedInformer.of(context, Pod.TYPE);
     this.services = TypedInformer.of(context, Service.TYPE);
     this.nodes = TypedInformer.of(context, Node.TYPE);
@@ -56,11 +56,6 @@ public final class EndpointSliceController implements TypedController {
         new ManagedSlices(NewSlice.MANAGER, TypedInformer.of(context, EndpointSlice.TYPE));
     this.servicePods = new ServicePods(pods, services);
     this.topologyHints = new TopologyHints(nodes);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    batches.setQueue(queue);
   }
 
   @Override

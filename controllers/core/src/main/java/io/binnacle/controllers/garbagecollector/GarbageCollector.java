@@ -2,21 +2,21 @@ package io.binnacle.controllers.garbagecollector;
 
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.ConcurrentCalls;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.apiextensions.v1.CustomResourceDefinition;
 import io.binnacle.views.apiregistration.v1.APIService;
 import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 ///
 /// The keys that it reconciles are those of [GraphNode#queueKey], and the names of aggregated API
 /// groups, which have no slash.
-public final class GarbageCollector implements Controller, Lifecycle {
+public final class GarbageCollector extends QueueingController implements Lifecycle {
   /// The key whose reconciliation reads the served kinds again.
   private static final ObjectKey SERVED_KINDS = new ObjectKey("", "");
 
@@ -50,12 +50,10 @@ public final class GarbageCollector implements Controller, Lifecycle {
   /// The objects with an owner of a kind that is not served.
   private final Set<ObjectKey> withUnknownOwner = ConcurrentHashMap.newKeySet();
 
-  private Optional<ReconcileQueue> queue = Optional.empty();
-
   public GarbageCollector(PluginContext context) {
     this.graph =
         new OwnerGraph(
-            node -> enqueue(node.queueKey()), node -> withUnknownOwner.contains(node.queueKey()));
+            node -> queue.add(node.queueKey()), node -> withUnknownOwner.contains(node.queueKey()));
     this.kinds =
         new ServedKinds(context::apiResources, context.objects(), REMOVAL_TIMEOUT, graph, absent);
     TypedInformer<APIService> apiServices = TypedInformer.of(context, APIService.TYPE);
@@ -64,17 +62,8 @@ public final class GarbageCollector implements Controller, Lifecycle {
     this.customKinds = new CustomKinds(context::apiResources);
   }
 
-  @Override
-  public void setQueue(ReconcileQueue reconcileQueue) {
-    queue = Optional.of(reconcileQueue);
-  }
-
   private boolean isLocal(String kind) {
     return kinds.find(kind).isPresent();
-  }
-
-  private void enqueue(ObjectKey key) {
-    queue.ifPresent(reconcileQueue -> reconcileQueue.add(key));
   }
 
   @Override
@@ -112,13 +101,13 @@ public final class GarbageCollector implements Controller, Lifecycle {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client)
+  public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     if (key.equals(SERVED_KINDS)) {
       return refreshKinds();
     }
     if (!key.name().contains("/")) {
-      return pollGroup(key.name(), client);
+      return pollGroup(key.name(), client.untyped());
     }
     kinds.awaitSync();
     Optional<GraphNode> node = graph.find(key);
@@ -127,12 +116,12 @@ public final class GarbageCollector implements Controller, Lifecycle {
       return new Result.Done();
     }
     if (node.get().deletion() != Deletion.NONE) {
-      owners.warnOfOtherNamespaces(node.get(), client);
+      owners.warnOfOtherNamespaces(node.get(), client.untyped());
     }
     return switch (node.get().deletion()) {
-      case NONE -> check(node.get(), client);
+      case NONE -> check(node.get(), client.untyped());
       case ORPHANS_DEPENDENTS -> {
-        orphanDependents(node.get(), client);
+        orphanDependents(node.get(), client.untyped());
         yield new Result.Done();
       }
       case DELETES_DEPENDENTS -> {
@@ -140,7 +129,7 @@ public final class GarbageCollector implements Controller, Lifecycle {
         if (graph.isBlocked(node.get().uid())) {
           graph.queueLateDependents(node.get().uid());
         } else {
-          new ObjectWrites(client).removeFinalizer(node.get(), Deletion.FOREGROUND);
+          new ObjectWrites(client.untyped()).removeFinalizer(node.get(), Deletion.FOREGROUND);
         }
         yield new Result.Done();
       }
@@ -169,7 +158,7 @@ public final class GarbageCollector implements Controller, Lifecycle {
   private void retryUnknownOwners() {
     Set<ObjectKey> retried = HashTables.setOf(withUnknownOwner);
     withUnknownOwner.removeAll(retried);
-    retried.forEach(this::enqueue);
+    retried.forEach(queue::add);
   }
 
   /// Deletes an object if none of its owners exists.

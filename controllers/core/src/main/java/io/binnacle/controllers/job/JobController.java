@@ -3,14 +3,12 @@ package io.binnacle.controllers.job;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
-import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
-import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
@@ -18,7 +16,6 @@ import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
@@ -31,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// Its keys are those of Jobs. A key without a name stands for the pods of a namespace that have
 /// the finalizer but no controller.
-public final class JobController implements TypedController {
+public final class JobController extends WorkloadController {
   private static final String CONTROLLER = "kubernetes.io/job-controller";
   private static final Indexer<Pod> TRACKING_JOB =
       new Indexer<>(
@@ -42,40 +39,27 @@ public final class JobController implements TypedController {
   private final ControllerRefManager<Job, Pod> refManager;
   private final KubernetesFeatures features;
   private final Clock clock;
-  private final WorkloadPacer pacer;
-  private final RetryLimit retryLimit = new RetryLimit();
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
 
   /// The backoff of the Job with a uid. A new Job with the same name starts without a backoff.
   private record JobBackoff(String uid, Backoff backoff) {}
 
   public JobController(PluginContext context) {
+    super(context.clock());
     TypedInformer<Pod> pods = TypedInformer.of(context, Pod.TYPE);
     this.jobs = TypedInformer.of(context, Job.TYPE);
     this.trackedPods = pods.index(TRACKING_JOB);
     this.refManager = new ControllerRefManager<>(jobs, pods).withFinalizer(TrackingFinalizer.NAME);
     this.features = context.kubernetesFeatures();
     this.clock = context.clock();
-    this.pacer = new WorkloadPacer(clock);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    retryLimit.setQueue(queue);
-    pacer.setQueue(queue);
-  }
-
-  @Override
-  public int workers() {
-    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Job.TYPE),
-        pacer.ofOwned(refManager.trigger(JobController::selectorOf)),
-        pacer.batched(Triggers.onChange(Pod.TYPE, TrackingFinalizer::jobsAffectedBy)));
+        ofOwned(refManager.trigger(JobController::selectorOf)),
+        batched(Triggers.onChange(Pod.TYPE, TrackingFinalizer::jobsAffectedBy)));
   }
 
   private static LabelSelector selectorOf(Job job) {
@@ -83,12 +67,7 @@ public final class JobController implements TypedController {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, TypedClient client)
-      throws SpiException, InterruptedException {
-    return pacer.reconcile(key, turn -> reconcile(key, turn, client));
-  }
-
-  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+  protected Result reconcile(ObjectKey key, Turn turn, TypedClient client)
       throws SpiException, InterruptedException {
     Optional<Job> found = jobs.get(key);
     Optional<Job> running = found.filter(JobController::needsFinalizers);
@@ -114,7 +93,7 @@ public final class JobController implements TypedController {
     try {
       return reconciliation.run(counted -> backoffs.put(key, new JobBackoff(uid, counted)));
     } catch (SpiException e) {
-      reconciliation.timeToDeadline().ifPresent(limit -> retryLimit.retryWithin(key, limit));
+      reconciliation.timeToDeadline().ifPresent(limit -> retryWithin(key, limit));
       throw e;
     }
   }

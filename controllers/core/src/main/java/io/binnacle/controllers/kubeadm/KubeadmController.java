@@ -1,5 +1,6 @@
 package io.binnacle.controllers.kubeadm;
 
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
@@ -7,22 +8,20 @@ import io.binnacle.files.TextFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// Maintains the ConfigMaps and RBAC objects that `kubeadm join` expects.
-public final class KubeadmController implements Controller, RoleOwner {
+public final class KubeadmController extends QueueingController implements RoleOwner {
   private static final ObjectKey CLUSTER_INFO = new ObjectKey("kube-public", "cluster-info");
 
   /// The bindings that enable the automatic approval of client certificates. Administrators delete
@@ -37,7 +36,6 @@ public final class KubeadmController implements Controller, RoleOwner {
   private final List<Manifest> manifests;
 
   private volatile String caBundle = "";
-  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   private KubeadmController(KubeadmSettings settings, KubernetesVersion version) {
     List<Manifest> all = JoinManifests.of(settings, version);
@@ -64,7 +62,7 @@ public final class KubeadmController implements Controller, RoleOwner {
 
   private String loadCaBundle(Path file) throws SpiException {
     caBundle = TextFile.read(file);
-    queue.ifPresent(keys -> keys.add(CLUSTER_INFO));
+    queue.add(CLUSTER_INFO);
     return caBundle;
   }
 
@@ -74,10 +72,8 @@ public final class KubeadmController implements Controller, RoleOwner {
   }
 
   @Override
-  public void setQueue(ReconcileQueue newQueue) {
-    queue = Optional.of(newQueue);
-    newQueue.add(CLUSTER_INFO);
-    manifests.forEach(manifest -> newQueue.add(manifest.key()));
+  protected List<ObjectKey> initialKeys() {
+    return Stream.concat(Stream.of(CLUSTER_INFO), manifests.stream().map(Manifest::key)).toList();
   }
 
   @Override
@@ -90,20 +86,20 @@ public final class KubeadmController implements Controller, RoleOwner {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
+  public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     if (key.equals(CLUSTER_INFO)) {
-      clusterInfo().apply(client);
+      clusterInfo().apply(client.untyped());
       return new Result.Done();
     }
     // Before all other objects, so that a setup that is interrupted still creates them.
-    if (!isSetUp(client)) {
+    if (!isSetUp(client.untyped())) {
       for (Manifest binding : approvalBindings) {
-        binding.apply(client);
+        binding.apply(client.untyped());
       }
     }
     for (Manifest manifest : manifests) {
       if (manifest.key().equals(key)) {
-        manifest.apply(client);
+        manifest.apply(client.untyped());
       }
     }
     return new Result.Done();

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.nodelifecycle;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.PodsByNode;
@@ -9,13 +10,11 @@ import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -32,7 +31,7 @@ import java.util.Optional;
 ///
 /// Every few seconds a pass over all nodes and their Leases in memory finds the nodes that have
 /// been silent for too long or whose taints are out of date, and only these are reconciled.
-public final class NodeLifecycleController implements TypedController {
+public final class NodeLifecycleController extends QueueingController {
 
   /// The key of the pass over all nodes. No node can have this name.
   private static final ObjectKey ALL_NODES = new ObjectKey("", "(all nodes)");
@@ -60,7 +59,6 @@ public final class NodeLifecycleController implements TypedController {
   private final NodeLeasePoller leases;
   private final ZoneEvictions evictions;
   private final NodeUpdates updates;
-  private Optional<ReconcileQueue> queue = Optional.empty();
 
   public NodeLifecycleController(NodeLifecycleSettings settings, PluginContext context) {
     this.settings = settings;
@@ -77,11 +75,6 @@ public final class NodeLifecycleController implements TypedController {
     this.updates =
         new NodeUpdates(
             settings, heartbeats, leases, evictions, new PodsByNode(pods), context.clock());
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
   }
 
   @Override
@@ -110,7 +103,7 @@ public final class NodeLifecycleController implements TypedController {
       // name.
       before.map(Node::name).ifPresent(heartbeats::forget);
     }
-    queue.ifPresent(keys -> keys.addAfter(ALL_NODES, SOON));
+    queue.addAfter(ALL_NODES, SOON);
     return after.or(() -> before).map(Node::key).stream().toList();
   }
 
@@ -194,14 +187,14 @@ public final class NodeLifecycleController implements TypedController {
         || heartbeats.isAnyOverdue()
         || summaries.stream().anyMatch(this::mayFallSilent)) {
       // Makes the next pass a deadline. An embedded control plane may skip routine passes.
-      queue.ifPresent(keys -> keys.addAfter(ALL_NODES, untilNextPass));
+      queue.addAfter(ALL_NODES, untilNextPass);
     }
     return new Result.Again(untilNextPass);
   }
 
   private void queueIfOutdated(Node node, Instant now) {
     if (updates.isNeeded(node, now)) {
-      queue.ifPresent(keys -> keys.add(node.key()));
+      queue.add(node.key());
     }
   }
 

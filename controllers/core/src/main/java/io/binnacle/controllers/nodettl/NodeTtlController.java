@@ -1,16 +1,15 @@
 package io.binnacle.controllers.nodettl;
 
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Patch;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import java.time.Duration;
@@ -19,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Annotates nodes with the time for which their kubelets may cache Secrets and ConfigMaps.
-public final class NodeTtlController implements TypedController {
+public final class NodeTtlController extends QueueingController {
   private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
 
   /// The key under which the nodes are counted. No node can have this name.
@@ -30,15 +29,9 @@ public final class NodeTtlController implements TypedController {
 
   private final TypedInformer<Node> nodes;
   private volatile KubeletCacheTtl ttl = KubeletCacheTtl.NONE;
-  private Optional<ReconcileQueue> queue = Optional.empty();
 
   public NodeTtlController(PluginContext context) {
     this.nodes = TypedInformer.of(context, Node.TYPE);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
   }
 
   @Override
@@ -48,7 +41,7 @@ public final class NodeTtlController implements TypedController {
 
   private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
     if (before.isEmpty() || after.isEmpty()) {
-      queue.ifPresent(keys -> keys.addAfter(ALL_NODES, SOON));
+      queue.addAfter(ALL_NODES, SOON);
       return List.of();
     }
     return after.filter(node -> !isUpToDate(node)).map(Node::key).stream().toList();
@@ -67,9 +60,7 @@ public final class NodeTtlController implements TypedController {
     if (key.equals(ALL_NODES)) {
       List<Node> all = nodes.list();
       ttl = ttl.next(all.size());
-      all.stream()
-          .filter(node -> !isUpToDate(node))
-          .forEach(node -> queue.ifPresent(keys -> keys.add(node.key())));
+      all.stream().filter(node -> !isUpToDate(node)).forEach(node -> queue.add(node.key()));
       return new Result.Done();
     }
     if (nodes.get(key).filter(node -> !isUpToDate(node)).isPresent()) {

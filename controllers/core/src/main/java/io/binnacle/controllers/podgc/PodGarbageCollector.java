@@ -1,6 +1,7 @@
 package io.binnacle.controllers.podgc;
 
 import io.binnacle.controllers.common.ConcurrentCalls;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.controllers.common.pod.Pods;
@@ -8,12 +9,10 @@ import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -29,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Deletes pods that no kubelet will ever delete: those of nodes that no longer exist or are out of
 /// service, those that were deleted before they had a node, and the oldest ended pods when there
 /// are too many.
-public final class PodGarbageCollector implements TypedController {
+public final class PodGarbageCollector extends QueueingController {
   /// The key under which the ended pods are counted. No node can have this name.
   private static final ObjectKey ENDED_PODS = new ObjectKey("", "(ended pods)");
 
@@ -51,8 +50,6 @@ public final class PodGarbageCollector implements TypedController {
   /// The pods whose nodes are missing, and since when.
   private final Map<ObjectKey, Instant> orphans = new ConcurrentHashMap<>();
 
-  private Optional<ReconcileQueue> queue = Optional.empty();
-
   public PodGarbageCollector(PodGarbageCollectorSettings settings, PluginContext context) {
     this.settings = settings;
     this.pods = TypedInformer.of(context, Pod.TYPE);
@@ -60,11 +57,6 @@ public final class PodGarbageCollector implements TypedController {
     this.podsByNode = new PodsByNode(pods);
     this.endedPods = new EndedPods(pods);
     this.clock = context.clock();
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
   }
 
   @Override
@@ -98,7 +90,7 @@ public final class PodGarbageCollector implements TypedController {
     if (Pods.hasEnded(pod)
         && before.filter(Pods::hasEnded).isEmpty()
         && settings.terminatedPodGcThreshold() > 0) {
-      queue.ifPresent(keys -> keys.addAfter(ENDED_PODS, SOON));
+      queue.addAfter(ENDED_PODS, SOON);
     }
     boolean isNewOnNode =
         !before.map(it -> it.spec().nodeName()).equals(Optional.of(pod.spec().nodeName()));
@@ -119,7 +111,7 @@ public final class PodGarbageCollector implements TypedController {
     if (key.equals(ENDED_PODS)) {
       deleteSurplus(client);
     } else if (key.namespace().isEmpty()) {
-      podsByNode.on(key.name()).forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
+      podsByNode.on(key.name()).forEach(pod -> queue.add(pod.key()));
     } else {
       Optional<Pod> pod = pods.get(key);
       if (pod.isPresent()) {

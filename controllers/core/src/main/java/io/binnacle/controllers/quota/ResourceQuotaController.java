@@ -1,5 +1,6 @@
 package io.binnacle.controllers.quota;
 
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.quota.MeasuredResources.Measured;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.quota.Evaluator;
@@ -7,7 +8,6 @@ import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
@@ -15,7 +15,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.ResourceQuota;
 import io.binnacle.views.resource.v1.DeviceClass;
@@ -28,7 +27,7 @@ import java.util.Optional;
 
 /// Computes the usage in the status of ResourceQuotas. Admission adds what new objects use; this
 /// controller subtracts what is no longer used.
-public final class ResourceQuotaController implements TypedController, Lifecycle {
+public final class ResourceQuotaController extends QueueingController implements Lifecycle {
 
   /// Many objects are often deleted at once: after this delay the usage is computed once for all of
   /// them.
@@ -44,16 +43,10 @@ public final class ResourceQuotaController implements TypedController, Lifecycle
 
   private final TypedInformer<ResourceQuota> quotas;
   private final MeasuredResources resources;
-  private Optional<ReconcileQueue> queue = Optional.empty();
 
   public ResourceQuotaController(PluginContext context) {
     this.quotas = TypedInformer.of(context, ResourceQuota.TYPE);
     this.resources = new MeasuredResources(context, this::replenish);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
   }
 
   @Override
@@ -111,7 +104,7 @@ public final class ResourceQuotaController implements TypedController, Lifecycle
   }
 
   private void computeSoon(ResourceQuota quota) {
-    queue.ifPresent(keys -> keys.addAfter(quota.key(), REPLENISHMENT_DELAY));
+    queue.addAfter(quota.key(), REPLENISHMENT_DELAY);
   }
 
   @Override

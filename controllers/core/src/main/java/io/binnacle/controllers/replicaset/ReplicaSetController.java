@@ -4,16 +4,14 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
-import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.PodControl;
-import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ApiObject;
@@ -38,7 +36,7 @@ import java.util.function.Function;
 /// `spec.replicas` says.
 ///
 /// @param <O> the kind. Both are read as ReplicaSets, since only their selectors differ
-public final class ReplicaSetController<O extends ResourceObject<O>> implements TypedController {
+public final class ReplicaSetController<O extends ResourceObject<O>> extends WorkloadController {
   /// How many pods one reconciliation may create or delete, as upstream's `BurstReplicas`.
   private static final int BURST = 500;
 
@@ -52,8 +50,6 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
   private final ReplicaCounter counter;
   private final boolean reportsTerminating;
   private final Clock clock;
-  private final WorkloadPacer pacer;
-  private final RetryLimit retryLimit = new RetryLimit();
 
   public static TypedController ofReplicaSets(PluginContext context) {
     return new ReplicaSetController<>(
@@ -67,6 +63,7 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
 
   private ReplicaSetController(
       ResourceType<O> type, Function<O, LabelSelector> selectorOf, PluginContext context) {
+    super(context.clock());
     this.owners = TypedInformer.of(context, type);
     this.selectorOf = selectorOf;
     this.refManager = new ControllerRefManager<>(owners, TypedInformer.of(context, Pod.TYPE));
@@ -76,23 +73,11 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
             && FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS.isEnabledIn(
                 context.kubernetesFeatures());
     this.clock = context.clock();
-    this.pacer = new WorkloadPacer(clock);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    retryLimit.setQueue(queue);
-    pacer.setQueue(queue);
-  }
-
-  @Override
-  public int workers() {
-    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    ChangeTrigger.Keys ownersOfPod = pacer.ofOwned(refManager.trigger(selectorOf)).keys();
+    ChangeTrigger.Keys ownersOfPod = ofOwned(refManager.trigger(selectorOf)).keys();
     return List.of(
         Triggers.self(owners.type()),
         Triggers.onChange(
@@ -109,12 +94,7 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
   }
 
   @Override
-  public Result reconcile(ObjectKey key, TypedClient client)
-      throws SpiException, InterruptedException {
-    return pacer.reconcile(key, turn -> reconcile(key, turn, client));
-  }
-
-  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+  protected Result reconcile(ObjectKey key, Turn turn, TypedClient client)
       throws SpiException, InterruptedException {
     Optional<O> stored = owners.get(key);
     if (stored.isEmpty()) {
@@ -158,7 +138,7 @@ public final class ReplicaSetController<O extends ResourceObject<O>> implements 
     }
     Optional<Duration> delay = status.nextAvailability().map(time -> Duration.between(now, time));
     if (failure.isPresent()) {
-      delay.ifPresent(limit -> retryLimit.retryWithin(key, limit));
+      delay.ifPresent(limit -> retryWithin(key, limit));
       throw failure.get();
     }
     return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);

@@ -1,17 +1,16 @@
 package io.binnacle.controllers.serviceaccount;
 
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.ObjectReference;
 import io.binnacle.views.core.v1.Secret;
@@ -23,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Adds a token to each Secret that a user creates for a service account, and deletes the Secret
 /// together with the account.
-final class TokenController implements TypedController {
+final class TokenController extends QueueingController {
 
   /// The account of a token's Secret, with its namespace.
   private static final Indexer<Secret> ACCOUNT =
@@ -37,7 +36,6 @@ final class TokenController implements TypedController {
   private final Map<ObjectKey, Secret> deletedTokens = new ConcurrentHashMap<>();
 
   private volatile Optional<TokenSecret> content = Optional.empty();
-  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// [#setContent] must be called before the controller runs.
   TokenController(PluginContext context) {
@@ -49,16 +47,11 @@ final class TokenController implements TypedController {
   /// Sets what Secrets are filled with, and gives those that exist the current CA bundle.
   void setContent(TokenSecret newContent) {
     content = Optional.of(newContent);
-    queue.ifPresent(
-        reconcileQueue ->
-            secrets.list().stream()
-                .filter(TokenSecret::isToken)
-                .forEach(secret -> reconcileQueue.add(secret.key())));
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue newQueue) {
-    queue = Optional.of(newQueue);
+    if (queue.isConnected()) {
+      secrets.list().stream()
+          .filter(TokenSecret::isToken)
+          .forEach(secret -> queue.add(secret.key()));
+    }
   }
 
   private static List<String> accountOf(Secret secret) {

@@ -1,12 +1,9 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerFactory;
-import io.binnacle.spi.model.UserInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,28 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Creates the controller of tokens. It acts as kube-controller-manager itself, as upstream's does.
-public final class TokenControllerFactory implements ControllerFactory<TokenSettings> {
+/// Creates the [TokenController], and passes it the signing key and the CA whenever they change.
+public final class TokenControllerFactory {
   /// The issuer of tokens in Secrets when the server issues no tokens itself.
   private static final String LEGACY_ISSUER = "kubernetes/serviceaccount";
 
-  @Override
-  public String name() {
-    return "serviceaccount-token-controller";
-  }
+  private TokenControllerFactory() {}
 
-  @Override
-  public List<String> aliases() {
-    return List.of("serviceaccount-token");
-  }
-
-  @Override
-  public Class<TokenSettings> configType() {
-    return TokenSettings.class;
-  }
-
-  @Override
-  public Controller create(TokenSettings settings, PluginContext context) throws SpiException {
+  public static Controller create(TokenSettings settings, PluginContext context)
+      throws SpiException {
     String issuer =
         context.tokenTrust().map(TokenTrust::issuers).orElse(List.of()).stream()
             .findFirst()
@@ -70,20 +54,5 @@ public final class TokenControllerFactory implements ControllerFactory<TokenSett
     } catch (IOException e) {
       throw SpiException.misconfigured("root-ca-file: cannot read " + file + ": " + e.getMessage());
     }
-  }
-
-  @Override
-  public String leaseName() {
-    return BuiltInController.KUBE_CONTROLLER_MANAGER;
-  }
-
-  @Override
-  public String fieldManager() {
-    return BuiltInController.KUBE_CONTROLLER_MANAGER;
-  }
-
-  @Override
-  public UserInfo user() {
-    return UserInfo.of("system:kube-controller-manager", UserInfo.ALL_AUTHENTICATED);
   }
 }

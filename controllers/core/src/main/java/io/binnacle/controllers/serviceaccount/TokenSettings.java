@@ -8,4 +8,5 @@ import java.util.Optional;
 /// @param rootCaFile the CA bundle to include in token Secrets; defaults to the cluster CA
 /// @param serviceAccountPrivateKeyFile the key that signs the tokens; defaults to the server's
 ///   signing key
-record TokenSettings(Optional<Path> rootCaFile, Optional<Path> serviceAccountPrivateKeyFile) {}
+public record TokenSettings(
+    Optional<Path> rootCaFile, Optional<Path> serviceAccountPrivateKeyFile) {}

@@ -3,9 +3,8 @@ package io.binnacle.controllers.statefulset;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
-import io.binnacle.controllers.common.RetryLimit;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
-import io.binnacle.controllers.common.workload.WorkloadPacer;
+import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.kinds.meta.Selectors;
@@ -13,14 +12,12 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.apps.v1.StatefulSet;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
@@ -36,7 +33,7 @@ import java.util.TreeMap;
 
 /// Creates, replaces and deletes the pods of StatefulSets, each of which has an ordinal and volumes
 /// of its own.
-public final class StatefulSetController implements TypedController {
+public final class StatefulSetController extends WorkloadController {
 
   private static final String HASH_LABEL = "controller.kubernetes.io/hash";
 
@@ -46,10 +43,9 @@ public final class StatefulSetController implements TypedController {
   private final RevisionHistory<StatefulSet> history;
   private final KubernetesFeatures features;
   private final Clock clock;
-  private final WorkloadPacer pacer;
-  private final RetryLimit retryLimit = new RetryLimit();
 
   public StatefulSetController(PluginContext context) {
+    super(context.clock());
     this.sets = TypedInformer.of(context, StatefulSet.TYPE);
     this.volumeClaims = TypedInformer.of(context, PersistentVolumeClaim.TYPE);
     this.refManager = new ControllerRefManager<>(sets, TypedInformer.of(context, Pod.TYPE));
@@ -62,25 +58,13 @@ public final class StatefulSetController implements TypedController {
             set -> set.status().collisionCount().orElse(0));
     this.features = context.kubernetesFeatures();
     this.clock = context.clock();
-    this.pacer = new WorkloadPacer(clock);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    retryLimit.setQueue(queue);
-    pacer.setQueue(queue);
-  }
-
-  @Override
-  public int workers() {
-    return WorkloadPacer.WORKERS;
   }
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(StatefulSet.TYPE),
-        pacer.ofOwned(refManager.trigger(StatefulSetController::selectorOf)),
+        ofOwned(refManager.trigger(StatefulSetController::selectorOf)),
         history.trigger(StatefulSetController::selectorOf),
         // A new pod may wait until another pod with its name, or an old claim, is gone.
         Triggers.onDelete(Pod.TYPE, this::blockedBy),
@@ -107,12 +91,7 @@ public final class StatefulSetController implements TypedController {
   }
 
   @Override
-  public Result reconcile(ObjectKey key, TypedClient client)
-      throws SpiException, InterruptedException {
-    return pacer.reconcile(key, turn -> reconcile(key, turn, client));
-  }
-
-  private Result reconcile(ObjectKey key, Turn turn, TypedClient client)
+  protected Result reconcile(ObjectKey key, Turn turn, TypedClient client)
       throws SpiException, InterruptedException {
     Optional<StatefulSet> stored = sets.get(key);
     if (stored.isEmpty()) {
@@ -157,7 +136,7 @@ public final class StatefulSetController implements TypedController {
     deleteUnused(rules, revisions, List.of(current, update.revision()), pods, client);
     Optional<Duration> delay = counts.nextAvailability().map(time -> Duration.between(now, time));
     // In case the changes below fail.
-    delay.ifPresent(limit -> retryLimit.retryWithin(set.key(), limit));
+    delay.ifPresent(limit -> retryWithin(set.key(), limit));
     if (!set.isBeingDeleted()) {
       StatefulPods control =
           new StatefulPods(client, rules, new VolumeClaims(client, rules, volumeClaims));

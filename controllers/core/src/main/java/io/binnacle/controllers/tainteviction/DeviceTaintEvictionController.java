@@ -1,17 +1,16 @@
 package io.binnacle.controllers.tainteviction;
 
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.resource.v1.DeviceTaintRule;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
 /// or tolerates only for a time.
 ///
 /// A key without a namespace is that of a DeviceTaintRule, whose status is updated.
-public final class DeviceTaintEvictionController implements TypedController {
+public final class DeviceTaintEvictionController extends QueueingController {
 
   private static final PodEviction EVICTION =
       new PodEviction(
@@ -51,8 +50,6 @@ public final class DeviceTaintEvictionController implements TypedController {
   /// The pods that will be deleted.
   private final Map<ObjectKey, Plan> planned = new ConcurrentHashMap<>();
 
-  private Optional<ReconcileQueue> queue = Optional.empty();
-
   /// @param rules the keys of the DeviceTaintRules whose status counts the pod as pending
   private record Plan(String uid, List<ObjectKey> rules) {}
 
@@ -65,11 +62,6 @@ public final class DeviceTaintEvictionController implements TypedController {
     this.taints = new DeviceTaints(TypedInformer.of(context, ResourceSlice.TYPE), rules);
     this.clock = context.clock();
     this.ruleStatus = new TaintRuleStatus(pods, claims, taints, clock);
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
   }
 
   @Override
@@ -169,6 +161,6 @@ public final class DeviceTaintEvictionController implements TypedController {
   }
 
   private void updateRules(Plan plan) {
-    plan.rules().forEach(rule -> queue.orElseThrow().add(rule));
+    plan.rules().forEach(queue::add);
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.tainteviction;
 
 import io.binnacle.controllers.common.ControllerStartup;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.controllers.common.pod.PodsByNode;
@@ -9,12 +10,10 @@ import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
@@ -29,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes the pods of a node with a `NoExecute` taint that they do not tolerate, or tolerate only
 /// for a time.
-public final class TaintEvictionController implements TypedController {
+public final class TaintEvictionController extends QueueingController {
   private static final PodEviction EVICTION =
       new PodEviction(
           new Disruption(
@@ -42,7 +41,6 @@ public final class TaintEvictionController implements TypedController {
   private final Clock clock;
   private final ControllerStartup startup = new ControllerStartup();
   private final Map<ObjectKey, Planned> planned = new ConcurrentHashMap<>();
-  private Optional<ReconcileQueue> queue = Optional.empty();
 
   /// A pod that tolerates the taints of its node only until a certain time.
   private record Planned(String uid, Instant due) {}
@@ -52,11 +50,6 @@ public final class TaintEvictionController implements TypedController {
     this.pods = TypedInformer.of(context, Pod.TYPE);
     this.podsByNode = new PodsByNode(pods);
     this.clock = context.clock();
-  }
-
-  @Override
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
   }
 
   @Override
@@ -108,7 +101,7 @@ public final class TaintEvictionController implements TypedController {
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     startup.end();
     if (key.namespace().isEmpty()) {
-      podsByNode.on(key.name()).forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
+      podsByNode.on(key.name()).forEach(pod -> queue.add(pod.key()));
       return new Result.Done();
     }
     Optional<Pod> pod = pods.get(key);

@@ -1,20 +1,19 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.volume.VolumeFields;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
@@ -28,7 +27,7 @@ import java.util.stream.Collectors;
 
 /// Binds claims and volumes to each other. It reconciles claims, whose keys have a namespace, and
 /// volumes, whose keys have none.
-public final class VolumeBinder implements TypedController {
+public final class VolumeBinder extends QueueingController {
   /// The key whose reconciliation queues all unbound claims, in case a trigger has missed one.
   private static final ObjectKey RETRY = new ObjectKey("", "");
 
@@ -42,7 +41,6 @@ public final class VolumeBinder implements TypedController {
   private final PvcBinder binder;
   private final VolumeReclaimer reclaimer;
   private final WaitReports reports = new WaitReports();
-  private Optional<ReconcileQueue> queue = Optional.empty();
 
   /// @param enableDynamicProvisioning whether to provision volumes for PVCs that have no matching
   ///   volume
@@ -61,11 +59,6 @@ public final class VolumeBinder implements TypedController {
   }
 
   @Override
-  public void setQueue(ReconcileQueue reconcileQueue) {
-    queue = Optional.of(reconcileQueue);
-  }
-
-  @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.of(PersistentVolumeClaim.TYPE, this::claimAndVolumes),
@@ -75,7 +68,7 @@ public final class VolumeBinder implements TypedController {
   }
 
   private void scheduleRetry() {
-    queue.ifPresent(keys -> keys.addAfter(RETRY, RETRY_AFTER_CHANGE));
+    queue.addAfter(RETRY, RETRY_AFTER_CHANGE);
   }
 
   private List<ObjectKey> claimAndVolumes(PersistentVolumeClaim claim) {
@@ -159,7 +152,7 @@ public final class VolumeBinder implements TypedController {
 
   private Result retryUnboundClaims() {
     List<ObjectKey> unbound = keysOf(objects.unboundClaims());
-    queue.ifPresent(keys -> unbound.forEach(keys::add));
+    unbound.forEach(queue::add);
     return unbound.isEmpty() ? new Result.Done() : new Result.Again(RETRY_WHEN_QUIET);
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.controllers.common.ControllerStartup;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.ReconcileLimiter;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.node.RealNodes;
@@ -18,7 +19,6 @@ import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.KubeletHost;
-import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -26,7 +26,6 @@ import io.binnacle.views.ResourceObject;
 import io.binnacle.views.ResourceType;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Node;
@@ -46,8 +45,8 @@ import java.util.stream.Stream;
 
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
 /// their pods.
-final class HollowNodesController
-    implements TypedController, BootstrapObjects, KubeletHost, Lifecycle {
+final class HollowNodesController extends QueueingController
+    implements BootstrapObjects, KubeletHost, Lifecycle {
 
   /// The key for finding the nodes that must be created at startup. No node can have this name.
   private static final ObjectKey MISSING_NODES = new ObjectKey("", "(missing nodes)");
@@ -69,10 +68,9 @@ final class HollowNodesController
   private final HollowPods pods;
   private final RequestHandler kubelet;
   private final Clock clock;
-  private final ReconcileLimiter stops = new ReconcileLimiter(STOPPING_WORKERS);
+  private final ReconcileLimiter stops = new ReconcileLimiter(STOPPING_WORKERS, queue);
   private final ControllerStartup startup = new ControllerStartup();
   private volatile Optional<KubeletPorts> ports = Optional.empty();
-  private volatile Optional<ReconcileQueue> queue = Optional.empty();
 
   /// @param pools the addresses of pods on nodes without a range of their own
   HollowNodesController(
@@ -90,9 +88,7 @@ final class HollowNodesController
         new ReferencedObjects(
             each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()),
             HeapPlan.CONTAINER_INPUTS.bytes());
-    Processes processes =
-        new Processes(
-            settings.runCommands(), objects, pod -> queue.ifPresent(keys -> keys.add(pod)));
+    Processes processes = new Processes(settings.runCommands(), objects, queue::add);
     this.cluster = new InformerCluster(nodes, allPods, processes);
     this.hollowNode =
         new HollowNode(
@@ -144,15 +140,13 @@ final class HollowNodesController
   }
 
   @Override
-  public void setQueue(ReconcileQueue queue) {
-    this.queue = Optional.of(queue);
-    stops.setQueue(queue);
-    queue.add(MISSING_NODES);
+  protected List<ObjectKey> initialKeys() {
+    return List.of(MISSING_NODES);
   }
 
   /// Existing nodes stay in the backlog of the queue, where new pods overtake them.
   private Result queueMissingNodes() {
-    ownNodes().stream().filter(key -> nodes.get(key).isEmpty()).forEach(queue.orElseThrow()::add);
+    ownNodes().stream().filter(key -> nodes.get(key).isEmpty()).forEach(queue::add);
     return new Result.Done();
   }
 
@@ -281,7 +275,7 @@ final class HollowNodesController
   private void queueRunningPods(Node node) {
     cluster.podsOn(node.name()).stream()
         .filter(pod -> pod.status().phase().equals(PodPhase.RUNNING))
-        .forEach(pod -> queue.ifPresent(keys -> keys.add(pod.key())));
+        .forEach(pod -> queue.add(pod.key()));
   }
 
   private Result report(Node node, Instant now, TypedClient client) throws SpiException {

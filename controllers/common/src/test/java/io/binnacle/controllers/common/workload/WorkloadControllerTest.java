@@ -2,30 +2,40 @@ package io.binnacle.controllers.common.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.cluster.FakeApi;
+import io.binnacle.controllers.common.ReconcileLimiter;
 import io.binnacle.controllers.common.RecordingQueue;
 import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class WorkloadPacerTest {
+class WorkloadControllerTest {
   private static final ObjectKey WEB = new ObjectKey("default", "web");
 
   @Test
   void ownersAreNotLookedUpBeforeTheFirstReconciliation() throws Exception {
-    WorkloadPacer pacer = new WorkloadPacer(Clock.systemUTC());
-    pacer.setQueue(new RecordingQueue());
+    WorkloadController controller =
+        new WorkloadController(Clock.systemUTC()) {
+          @Override
+          protected Result reconcile(
+              ObjectKey key, ReconcileLimiter.Turn turn, TypedClient client) {
+            return new Result.Done();
+          }
+        };
+    controller.setQueue(new RecordingQueue());
     ChangeTrigger.Keys trigger =
-        pacer.ofOwned(new ChangeTrigger(Pod.TYPE.resource(), (_, _) -> List.of(WEB))).keys();
+        controller.ofOwned(new ChangeTrigger(Pod.TYPE.resource(), (_, _) -> List.of(WEB))).keys();
     Optional<ObjectValue> pod = Optional.of(ObjectValue.empty());
     assertThat(trigger.of(Optional.empty(), pod)).isEmpty();
 
-    var _ = pacer.reconcile(WEB, _ -> new Result.Done());
+    var _ = controller.reconcile(WEB, new FakeApi().client());
     assertThat(trigger.of(Optional.empty(), pod)).containsExactly(WEB);
   }
 }
