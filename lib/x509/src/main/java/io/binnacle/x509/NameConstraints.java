@@ -175,8 +175,9 @@ record NameConstraints(List<Subtree> permitted, List<Subtree> excluded, boolean 
         switch (kind) {
           case DNS, IP -> Optional.of(text);
           case EMAIL ->
-              Optional.of(text.substring(text.lastIndexOf('@') + 1))
-                  .filter(_ -> text.indexOf('@') > 0);
+              text.indexOf('@') > 0
+                  ? Optional.of(text.substring(text.lastIndexOf('@') + 1))
+                  : Optional.empty();
           case URI -> hostOf(text);
         };
     return domain.filter(NameConstraints::isDomain).map(name -> name.toLowerCase(Locale.ROOT));

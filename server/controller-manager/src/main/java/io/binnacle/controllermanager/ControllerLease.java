@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.schema.Times;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -11,8 +12,6 @@ import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
@@ -31,8 +30,6 @@ final class ControllerLease {
       new GroupVersionResource("coordination.k8s.io", "v1", "leases");
   private static final String REQUESTED_AT = "binnacle.io/requested-at";
   private static final String SERVER_PREFIX = "binnacle_";
-  private static final DateTimeFormatter MICRO_TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
   private final String name;
   private final String identity;
@@ -130,8 +127,8 @@ final class ControllerLease {
         ObjectValue.builder()
             .put("holderIdentity", identity)
             .put("leaseDurationSeconds", DURATION.toSeconds())
-            .put("acquireTime", MICRO_TIME.format(now))
-            .put("renewTime", MICRO_TIME.format(now))
+            .put("acquireTime", Times.microTime(now))
+            .put("renewTime", Times.microTime(now))
             .put("leaseTransitions", changesHolder ? transitions + 1 : transitions)
             .build();
     return write(state, spec);
@@ -141,23 +138,22 @@ final class ControllerLease {
   ///
   /// @return false if the Lease has changed since it was read
   boolean renew(State state) throws SpiException {
-    return write(
-        state, specOf(state).with("renewTime", Value.of(MICRO_TIME.format(clock.instant()))));
+    return write(state, specOf(state).with("renewTime", Times.microTime(clock.instant())));
   }
 
   /// Gives the Lease back, so that others need not wait until it expires.
   void release() throws SpiException {
     State state = read();
     if (isOwn(state)) {
-      String now = MICRO_TIME.format(clock.instant());
+      Value now = Times.microTime(clock.instant());
       var _ =
           write(
               state,
               specOf(state)
                   .with("holderIdentity", Value.of(""))
                   .with("leaseDurationSeconds", Value.of(1))
-                  .with("acquireTime", Value.of(now))
-                  .with("renewTime", Value.of(now)));
+                  .with("acquireTime", now)
+                  .with("renewTime", now));
     }
   }
 

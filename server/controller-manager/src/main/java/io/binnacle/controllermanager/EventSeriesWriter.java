@@ -1,6 +1,7 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.schema.Times;
 import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -12,8 +13,6 @@ import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 
@@ -22,8 +21,6 @@ import java.util.Map;
 final class EventSeriesWriter {
   private static final GroupVersionResource EVENTS =
       new GroupVersionResource("events.k8s.io", "v1", "events");
-  private static final DateTimeFormatter MICRO_TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
   /// A series ends after this time without a repetition.
   private static final Duration SERIES_TIMEOUT = Duration.ofMinutes(6);
@@ -90,7 +87,7 @@ final class EventSeriesWriter {
     ObjectValue value =
         ObjectValue.builder()
             .put("count", series.count())
-            .put("lastObservedTime", MICRO_TIME.format(series.observed()))
+            .put("lastObservedTime", Times.microTime(series.observed()))
             .build();
     try {
       var _ =
@@ -112,7 +109,7 @@ final class EventSeriesWriter {
             .put("kind", "Event")
             .put("apiVersion", "events.k8s.io/v1")
             .put("metadata", ObjectValue.of("name", Value.of(key.name())))
-            .put("eventTime", MICRO_TIME.format(time))
+            .put("eventTime", Times.microTime(time))
             .put("reportingController", event.reportingController())
             .put(
                 "reportingInstance",

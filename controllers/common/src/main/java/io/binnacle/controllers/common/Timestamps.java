@@ -1,17 +1,13 @@
 package io.binnacle.controllers.common;
 
+import io.binnacle.apimachinery.schema.Times;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /// The timestamps of the API: `metav1.Time` with seconds, `metav1.MicroTime` with microseconds.
 public final class Timestamps {
-  private static final DateTimeFormatter MICRO =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
   private Timestamps() {}
 
@@ -26,11 +22,11 @@ public final class Timestamps {
 
   /// Returns a `metav1.Time`.
   public static String seconds(Instant time) {
-    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    return Times.time(time).text();
   }
 
   /// Returns a `metav1.MicroTime`.
   public static String micros(Instant time) {
-    return MICRO.format(time);
+    return Times.microTime(time).text();
   }
 }

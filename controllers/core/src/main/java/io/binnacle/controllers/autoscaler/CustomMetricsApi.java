@@ -1,6 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
@@ -42,7 +43,7 @@ record CustomMetricsApi(ControllerClient client, String namespace) {
     try {
       return client.fetchPath(pathIn(VERSION, path), query);
     } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e) || servedVersions().contains(VERSION)) {
+      if (!NOT_FOUND.matches(e) || servedVersions().contains(VERSION)) {
         throw e;
       }
       return client.fetchPath(pathIn(OLD_VERSION, path), query);

@@ -77,8 +77,9 @@ final class StatusDraft {
     HorizontalPodAutoscalerStatus status =
         new HorizontalPodAutoscalerStatus()
             .withObservedGeneration(
-                Optional.of(autoscaler.metadata().generation())
-                    .filter(_ -> FeatureGate.HPA_GENERATION.isEnabledIn(features)))
+                FeatureGate.HPA_GENERATION.isEnabledIn(features)
+                    ? Optional.of(autoscaler.metadata().generation())
+                    : Optional.empty())
             .withLastScaleTime(isScaled ? Optional.of(now) : before.lastScaleTime())
             .withCurrentReplicas(current)
             .withDesiredReplicas(desired.orElse(before.desiredReplicas()))

@@ -1,11 +1,12 @@
 package io.binnacle.controllers.bootstraptoken;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.kinds.token.BootstrapTokenSecret;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
@@ -51,14 +52,8 @@ public final class TokenCleaner implements TypedController {
     if (!token.get().hasExpired(now)) {
       return new Result.Again(Duration.between(now, end.get()));
     }
-    try {
-      client.delete(Secret.of(token.get().secret()));
-    } catch (ApiFailure e) {
-      // A conflict means that there is a new token with that name, which is reconciled by itself.
-      if (e.kind() != ErrorKind.CONFLICT) {
-        throw e;
-      }
-    }
+    // A conflict means that there is a new token with that name, which is reconciled by itself.
+    attempt(() -> client.delete(Secret.of(token.get().secret())), CONFLICT);
     return new Result.Done();
   }
 }

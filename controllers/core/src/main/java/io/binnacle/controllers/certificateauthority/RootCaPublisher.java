@@ -1,11 +1,13 @@
 package io.binnacle.controllers.certificateauthority;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
@@ -100,12 +102,9 @@ public final class RootCaPublisher extends QueueingController {
 
   private void create(String namespace, TypedClient client) throws SpiException {
 
-    try {
-      client.create(namespace, completed(new ConfigMap().withName(NAME)));
-    } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e) && !ApiFailures.isNamespaceTerminating(e)) {
-        throw e;
-      }
-    }
+    attempt(
+        () -> client.create(namespace, completed(new ConfigMap().withName(NAME))),
+        NOT_FOUND,
+        NAMESPACE_TERMINATING);
   }
 }

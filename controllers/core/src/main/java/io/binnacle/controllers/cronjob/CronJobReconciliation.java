@@ -1,8 +1,9 @@
 package io.binnacle.controllers.cronjob;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.cron.TimeZones;
-import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
@@ -220,7 +221,7 @@ final class CronJobReconciliation {
     } catch (ApiFailure e) {
       if (e.status().reason().equals("AlreadyExists")) {
         adoptIfOwn(job);
-      } else if (!ApiFailures.isNamespaceTerminating(e)) {
+      } else if (!NAMESPACE_TERMINATING.matches(e)) {
         recordWarning("FailedCreate", "Error creating job: " + e.getMessage());
         throw e;
       }

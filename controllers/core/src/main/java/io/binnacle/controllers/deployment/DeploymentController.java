@@ -1,7 +1,8 @@
 package io.binnacle.controllers.deployment;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
@@ -103,7 +104,7 @@ public final class DeploymentController extends WorkloadController {
       return next.<Result>map(time -> again(Duration.between(now, time)))
           .orElseGet(Result.Done::new);
     } catch (ApiFailure e) {
-      if (ApiFailures.isNamespaceTerminating(e)) {
+      if (NAMESPACE_TERMINATING.matches(e)) {
         return new Result.Done();
       }
       throw e;

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.controllers.common.ContentHash;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
@@ -46,7 +47,7 @@ record ReplicaSetCreation(
         return new Outcome(withProgress(owner, "True", "NewReplicaSetCreated", message), created);
       } catch (ApiFailure e) {
         if (!e.status().reason().equals("AlreadyExists")) {
-          if (!ApiFailures.isNamespaceTerminating(e)) {
+          if (!NAMESPACE_TERMINATING.matches(e)) {
             reportFailure(owner, replicaSet, String.valueOf(e.getMessage()));
           }
           throw e;

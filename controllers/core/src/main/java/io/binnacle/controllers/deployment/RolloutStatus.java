@@ -40,7 +40,8 @@ record RolloutStatus(ReplicaSets replicaSets, KubernetesFeatures features, Insta
             .withReadyReplicas(replicaSets.total(ReplicaSetStatus::readyReplicas))
             .withAvailableReplicas(available)
             .withUnavailableReplicas(Math.max(0, replicaSets.totalSize() - available))
-            .withTerminatingReplicas(Optional.of(terminating).filter(_ -> isTerminatingKnown));
+            .withTerminatingReplicas(
+                isTerminatingKnown ? Optional.of(terminating) : Optional.empty());
     boolean isAvailable = available >= RolloutLimits.of(deployment).minAvailable();
     Condition condition =
         Conditions.of(

@@ -1,7 +1,8 @@
 package io.binnacle.controllers.discovery;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.KindNames;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
@@ -38,7 +39,7 @@ public record Discovery(ControllerClient client) {
           return found;
         }
       } catch (ApiFailure e) {
-        if (!ApiFailures.isNotFound(e)) {
+        if (!NOT_FOUND.matches(e)) {
           failures.add(e);
         }
       }

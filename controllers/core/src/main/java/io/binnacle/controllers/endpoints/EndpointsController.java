@@ -1,6 +1,7 @@
 package io.binnacle.controllers.endpoints;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.controllers.common.BatchPeriod;
 import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.QueueingController;
@@ -145,7 +146,7 @@ public final class EndpointsController extends QueueingController {
     try {
       var _ = isNew ? client.create(desired) : client.update(desired);
     } catch (ApiFailure e) {
-      if (isNew && ApiFailures.isNamespaceTerminating(e)) {
+      if (isNew && NAMESPACE_TERMINATING.matches(e)) {
         return;
       }
       client.recordEvent(

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerClient;
@@ -181,7 +182,7 @@ final class AggregatedKinds {
                   resource ->
                       resource.address().equals(address) && resource.verbs().contains("get"));
     } catch (ApiFailure e) {
-      if (ApiFailures.isNotFound(e)) {
+      if (NOT_FOUND.matches(e)) {
         return false;
       }
       throw e;

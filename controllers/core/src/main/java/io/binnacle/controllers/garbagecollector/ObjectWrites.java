@@ -1,6 +1,9 @@
 package io.binnacle.controllers.garbagecollector;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -14,7 +17,6 @@ import java.util.Set;
 
 /// Deletes and changes objects, unless they are gone already.
 record ObjectWrites(ControllerClient client) {
-  private static final int CONFLICT = 409;
 
   /// Unblocks the deletion of the owners.
   ///
@@ -68,7 +70,7 @@ record ObjectWrites(ControllerClient client) {
     try {
       return Optional.of(client.patch(node.kind().resource(), node.key(), "", patch));
     } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e)) {
+      if (!NOT_FOUND.matches(e)) {
         throw e;
       }
       return Optional.empty();
@@ -82,7 +84,7 @@ record ObjectWrites(ControllerClient client) {
     try {
       deleteIf(sameObject.withResourceVersion(node.resourceVersion()), node, policy);
     } catch (ApiFailure e) {
-      if (e.status().code() != CONFLICT) {
+      if (!CONFLICT.matches(e)) {
         throw e;
       }
       // The cache may not have received the conflicting change yet.
@@ -103,19 +105,16 @@ record ObjectWrites(ControllerClient client) {
 
   private void deleteIf(Preconditions preconditions, GraphNode node, String policy)
       throws ApiFailure {
-    try {
-      client.delete(
-          node.kind().resource(),
-          node.key(),
-          new DeleteOptions()
-              .withPreconditions(preconditions)
-              .withPropagationPolicy(policy)
-              .json());
-    } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e)) {
-        throw e;
-      }
-    }
+    attempt(
+        () ->
+            client.delete(
+                node.kind().resource(),
+                node.key(),
+                new DeleteOptions()
+                    .withPreconditions(preconditions)
+                    .withPropagationPolicy(policy)
+                    .json()),
+        NOT_FOUND);
   }
 
   void removeFinalizer(GraphNode node, String finalizer) throws SpiException {

@@ -1,8 +1,9 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
@@ -64,12 +65,8 @@ final class TrackingFinalizer {
         preconditions
             .json()
             .with("$deleteFromPrimitiveList/finalizers", ListValue.of(Value.of(NAME)));
-    try {
-      client.patch(pod, "", Patch.strategicMerge(ObjectValue.of("metadata", metadata)));
-    } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e)) {
-        throw e;
-      }
-    }
+    attempt(
+        () -> client.patch(pod, "", Patch.strategicMerge(ObjectValue.of("metadata", metadata))),
+        NOT_FOUND);
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.nodeipam;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
@@ -31,7 +33,6 @@ import org.slf4j.LoggerFactory;
 /// the first.
 public final class NodeIpamController implements TypedController {
   private static final Logger LOG = LoggerFactory.getLogger(NodeIpamController.class);
-  private static final int NOT_FOUND = 404;
 
   /// The lowest status code of errors that the server has caused.
   private static final int SERVER_ERROR = 500;
@@ -144,10 +145,10 @@ public final class NodeIpamController implements TypedController {
     } catch (ApiFailure refusal) {
       if (!wasReserved && refusal.status().code() < SERVER_ERROR) {
         giveBack(ranges);
-      } else if (refusal.status().code() != NOT_FOUND) {
+      } else if (!NOT_FOUND.matches(refusal)) {
         reservations.put(node.key(), new Reservation(node.uid(), ranges));
       }
-      if (refusal.status().code() != NOT_FOUND) {
+      if (!NOT_FOUND.matches(refusal)) {
         record(node, "CIDRAssignmentFailed", client);
         throw refusal;
       }

@@ -1,10 +1,12 @@
 package io.binnacle.controllers.nodelifecycle;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.Pod;
@@ -16,7 +18,6 @@ import java.util.List;
 
 /// Marks the pods of failed nodes as not ready, which their kubelets cannot do.
 record PodReadiness(TypedClient client, Clock clock) {
-  private static final int NOT_FOUND = 404;
 
   /// Sets the condition `Ready` of pods to `False`, if they have it.
   void markNotReady(Collection<Pod> pods) throws SpiException, InterruptedException {
@@ -30,14 +31,9 @@ record PodReadiness(TypedClient client, Clock clock) {
             .withType("Ready")
             .withStatus(Conditions.FALSE)
             .withLastTransitionTime(clock.instant());
-    try {
-      Pods.patchStatus(pod, new PodStatus().withConditions(List.of(notReady)), client);
-    } catch (ApiFailure e) {
-      if (e.status().code() == NOT_FOUND) {
-        return;
-      }
-      throw e;
+    PodStatus status = new PodStatus().withConditions(List.of(notReady));
+    if (attempt(() -> Pods.patchStatus(pod, status, client), NOT_FOUND)) {
+      client.recordEvent(pod, EventType.WARNING, "NodeNotReady", "Node is not ready");
     }
-    client.recordEvent(pod, EventType.WARNING, "NodeNotReady", "Node is not ready");
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.podgc;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.SpiException;
@@ -13,7 +15,6 @@ import java.util.Optional;
 
 /// Deletes pods without waiting for a kubelet.
 record ForcedDeletion(TypedClient client, Clock clock) {
-  private static final int NOT_FOUND = 404;
 
   /// Deletes a pod, if it still exists. If it has not ended, its phase is first set to `Failed`,
   /// since no kubelet will do this and its workload must replace it.
@@ -29,7 +30,7 @@ record ForcedDeletion(TypedClient client, Clock clock) {
       }
       client.delete(pod, new DeleteOptions().withGracePeriodSeconds(0));
     } catch (ApiFailure e) {
-      if (e.status().code() != NOT_FOUND) {
+      if (!NOT_FOUND.matches(e)) {
         throw e;
       }
     }

@@ -32,7 +32,7 @@ record ReplicaStatus(
             .withReadyReplicas(replicas.ready())
             .withAvailableReplicas(replicas.ready() - notYetAvailable.size())
             .withTerminatingReplicas(
-                Optional.of(replicas.terminating()).filter(_ -> reportsTerminating)));
+                reportsTerminating ? Optional.of(replicas.terminating()) : Optional.empty()));
   }
 
   /// As [#withCounts], after the controller has acted on the `spec`.

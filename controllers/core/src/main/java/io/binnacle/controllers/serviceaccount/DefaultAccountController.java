@@ -1,11 +1,12 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.common.ApiFailures;
-import io.binnacle.spi.ErrorKind;
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
@@ -45,13 +46,10 @@ public final class DefaultAccountController implements TypedController {
   public Result reconcile(ObjectKey namespace, TypedClient client) throws SpiException {
     if (isActive(namespace) && accounts.get(namespace.name(), DEFAULT).isEmpty()) {
 
-      try {
-        client.create(namespace.name(), new ServiceAccount().withName(DEFAULT));
-      } catch (ApiFailure e) {
-        if (e.kind() != ErrorKind.CONFLICT && !ApiFailures.isNamespaceTerminating(e)) {
-          throw e;
-        }
-      }
+      attempt(
+          () -> client.create(namespace.name(), new ServiceAccount().withName(DEFAULT)),
+          CONFLICT,
+          NAMESPACE_TERMINATING);
     }
     return new Result.Done();
   }

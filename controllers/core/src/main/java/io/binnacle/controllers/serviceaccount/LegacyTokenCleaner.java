@@ -1,8 +1,9 @@
 package io.binnacle.controllers.serviceaccount;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.spi.Default;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -113,7 +114,7 @@ public final class LegacyTokenCleaner implements TypedController {
         client.patch(secret, "", Patch.merge(change.json()));
       }
     } catch (ApiFailure e) {
-      if (!ApiFailures.isNotFound(e) && e.kind() != ErrorKind.CONFLICT) {
+      if (!NOT_FOUND.matches(e) && !CONFLICT.matches(e)) {
         throw e;
       }
     }

@@ -1,11 +1,12 @@
 package io.binnacle.controllers.serviceaccount;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.controllers.common.QueueingController;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
@@ -95,7 +96,7 @@ final class TokenController extends QueueingController {
         && !accountKey(secret.get()).name().isEmpty()) {
       Optional<ServiceAccount> account = findAccount(secret.get(), client);
       if (account.isEmpty()) {
-        delete(secret.get(), client);
+        attempt(() -> client.delete(secret.get()), CONFLICT);
       } else {
         Secret completed = content.orElseThrow().complete(secret.get(), account.get());
         if (!completed.equals(secret.get())) {
@@ -121,17 +122,6 @@ final class TokenController extends QueueingController {
   private static boolean isAccountOf(Secret secret, ServiceAccount account) {
     String uid = secret.annotation(TokenSecret.ACCOUNT_UID).orElse("");
     return uid.isEmpty() || uid.equals(account.uid());
-  }
-
-  private static void delete(Secret secret, TypedClient client) throws SpiException {
-
-    try {
-      client.delete(secret);
-    } catch (ApiFailure e) {
-      if (e.kind() != ErrorKind.CONFLICT) {
-        throw e;
-      }
-    }
   }
 
   /// Removes a deleted Secret from the `secrets` of its account.

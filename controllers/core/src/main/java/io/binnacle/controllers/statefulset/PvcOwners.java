@@ -38,7 +38,9 @@ record PvcOwners(StatefulSetRules rules, Pod pod, int ordinal) {
     if (isSurplus && rules.deletesClaimsOfSurplusPods()) {
       return Optional.of(pod.asControllerRef());
     }
-    return Optional.of(rules.set().asControllerRef()).filter(_ -> rules.deletesClaimsWithSet());
+    return rules.deletesClaimsWithSet()
+        ? Optional.of(rules.set().asControllerRef())
+        : Optional.empty();
   }
 
   /// Whether something else controls a claim that the StatefulSet should delete.

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.statefulset;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -95,7 +96,7 @@ record StatefulPods(TypedClient client, StatefulSetRules rules, VolumeClaims cla
   private void recordFailure(String action, Pod pod, SpiException failure) {
     // A conflict is not worth an Event: the next attempt sees the other change.
     if (failure.kind() == ErrorKind.CONFLICT
-        || (failure instanceof ApiFailure e && ApiFailures.isNamespaceTerminating(e))) {
+        || (failure instanceof ApiFailure e && NAMESPACE_TERMINATING.matches(e))) {
       return;
     }
     recordFailure(action, pod, String.valueOf(failure.getMessage()));

@@ -1,7 +1,8 @@
 package io.binnacle.controllers.statefulset;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.WorkloadController;
@@ -105,7 +106,7 @@ public final class StatefulSetController extends WorkloadController {
     try {
       return reconcile(set, client);
     } catch (ApiFailure e) {
-      if (ApiFailures.isNamespaceTerminating(e)) {
+      if (NAMESPACE_TERMINATING.matches(e)) {
         return new Result.Done();
       }
       throw e;

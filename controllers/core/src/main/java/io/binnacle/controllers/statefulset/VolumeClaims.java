@@ -1,7 +1,9 @@
 package io.binnacle.controllers.statefulset;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.apimachinery.error.AggregateError;
-import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -91,7 +93,7 @@ record VolumeClaims(
           "Create Claim %s Pod %s in StatefulSet %s success".formatted(name, podName, set));
       return Optional.empty();
     } catch (ApiFailure e) {
-      if (e.kind() == ErrorKind.CONFLICT || ApiFailures.isNamespaceTerminating(e)) {
+      if (CONFLICT.matches(e) || NAMESPACE_TERMINATING.matches(e)) {
         throw e;
       }
       client.recordEvent(

@@ -1,8 +1,11 @@
 package io.binnacle.controllers.storagemigration;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.schema.StorageVersionHash;
-import io.binnacle.controllers.common.ApiFailures;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.discovery.Discovery;
 import io.binnacle.spi.ErrorKind;
@@ -156,13 +159,10 @@ record MigratedResource(ApiResource resource, ControllerClient client) {
     ObjectValue patch =
         ObjectValue.empty()
             .withAt(Value.of(object.resourceVersion()), "metadata", "resourceVersion");
-    try {
-      var _ = client.patch(resource.address(), object.key(), "", Patch.merge(patch));
-    } catch (ApiFailure e) {
-      // Otherwise another client has written or deleted the object since it was listed.
-      if (e.kind() != ErrorKind.CONFLICT && !ApiFailures.isNotFound(e)) {
-        throw e;
-      }
-    }
+    // After these failures, another client has written or deleted the object since it was listed.
+    attempt(
+        () -> client.patch(resource.address(), object.key(), "", Patch.merge(patch)),
+        CONFLICT,
+        NOT_FOUND);
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.tainteviction;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -14,7 +16,6 @@ import java.time.Instant;
 ///
 /// @param eventReason the reason of the Events about it
 record PodEviction(Disruption disruption, String eventReason) {
-  private static final int NOT_FOUND = 404;
 
   /// Deletes a pod, if it still exists.
   ///
@@ -28,7 +29,7 @@ record PodEviction(Disruption disruption, String eventReason) {
         return true;
       }
     } catch (ApiFailure e) {
-      if (e.status().code() != NOT_FOUND) {
+      if (!NOT_FOUND.matches(e)) {
         throw e;
       }
     }

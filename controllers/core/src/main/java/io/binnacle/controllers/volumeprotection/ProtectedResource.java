@@ -1,7 +1,10 @@
 package io.binnacle.controllers.volumeprotection;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.ResourceObject;
 import io.binnacle.views.client.TypedClient;
@@ -12,9 +15,6 @@ record ProtectedResource(String finalizer) {
   static final ProtectedResource VOLUMES = new ProtectedResource("kubernetes.io/pv-protection");
   static final ProtectedResource ATTRIBUTES_CLASSES =
       new ProtectedResource("kubernetes.io/vac-protection");
-
-  private static final int NOT_FOUND = 404;
-  private static final int CONFLICT = 409;
 
   /// Whether an object is being deleted and only waits until it is no longer in use.
   boolean isDeletionCandidate(ApiObject<?> object) {
@@ -38,12 +38,6 @@ record ProtectedResource(String finalizer) {
   /// reconciliation.
   private static <T extends ResourceObject<T>> void save(T object, TypedClient client)
       throws SpiException {
-    try {
-      client.update(object);
-    } catch (ApiFailure e) {
-      if (e.status().code() != CONFLICT && e.status().code() != NOT_FOUND) {
-        throw e;
-      }
-    }
+    attempt(() -> client.update(object), CONFLICT, NOT_FOUND);
   }
 }

@@ -187,8 +187,9 @@ record HollowNode(
     return info.withContainerRuntimeVersion(runtimeOf(version))
         .withKubeletVersion(version)
         .withRunningInUserNamespace(
-            Optional.of(false)
-                .filter(_ -> FeatureGate.KUBELET_IN_USER_NAMESPACE.isEnabledIn(features)));
+            FeatureGate.KUBELET_IN_USER_NAMESPACE.isEnabledIn(features)
+                ? Optional.of(false)
+                : Optional.empty());
   }
 
   private static String runtimeOf(String kubeletVersion) {

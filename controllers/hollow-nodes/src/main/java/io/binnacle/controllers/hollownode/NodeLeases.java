@@ -1,5 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -36,7 +38,6 @@ final class NodeLeases {
   private static final String GROUP_NAMESPACE = "groups of leases";
 
   private static final int GROUP_COUNT = 100;
-  private static final int NOT_FOUND = 404;
 
   private static final Indexer<Node> BY_GROUP = new Indexer<>(Node.TYPE, NodeLeases::groupsOf);
 
@@ -84,7 +85,7 @@ final class NodeLeases {
     for (WriteResult<Lease> result : client.writeAll(due, node -> renew(node, now, client))) {
       // After 404, someone has deleted the Lease: the next attempt creates it.
       if (result instanceof WriteResult.Failed<Lease>(ApiFailure failure)
-          && failure.status().code() != NOT_FOUND) {
+          && !NOT_FOUND.matches(failure)) {
         throw failure;
       }
     }

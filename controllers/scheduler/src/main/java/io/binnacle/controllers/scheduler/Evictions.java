@@ -1,5 +1,7 @@
 package io.binnacle.controllers.scheduler;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.SpiException;
@@ -10,8 +12,6 @@ import java.util.List;
 
 /// Evicts the victims of preemption: pods with a lower priority than one that waits.
 record Evictions(PodStatusWriter statuses, TypedClient client) {
-  /// Another pod has the name by now.
-  private static final int CONFLICT = 409;
 
   /// For whom pods are evicted.
   ///
@@ -53,7 +53,7 @@ record Evictions(PodStatusWriter statuses, TypedClient client) {
         client.untyped().recordEvent(SchedulerEvents.preempted(victim, preemptor));
       }
     } catch (ApiFailure e) {
-      if (e.status().code() != CONFLICT) {
+      if (!CONFLICT.matches(e)) {
         throw e;
       }
     }

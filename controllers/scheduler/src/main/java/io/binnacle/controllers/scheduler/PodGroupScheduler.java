@@ -244,7 +244,7 @@ record PodGroupScheduler(
         preemption.victims().stream().collect(Collectors.partitioningBy(withdraw));
     return new Step.ReportGroup(
         group,
-        Optional.of(message).filter(_ -> request.assigned() < request.minCount()),
+        request.assigned() < request.minCount() ? Optional.of(message) : Optional.empty(),
         reports,
         withdrawn.getOrDefault(false, List.of()),
         withdrawn.getOrDefault(true, List.of()).stream()

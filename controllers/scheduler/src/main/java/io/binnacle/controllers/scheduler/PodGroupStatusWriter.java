@@ -1,5 +1,9 @@
 package io.binnacle.controllers.scheduler;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -10,10 +14,6 @@ import java.util.Optional;
 
 /// Writes the condition `PodGroupInitiallyScheduled`. Once it is `True`, it stays so.
 record PodGroupStatusWriter(Clock clock) {
-  private static final int NOT_FOUND = 404;
-
-  /// The group has changed.
-  private static final int CONFLICT = 409;
 
   private static final int MAX_ATTEMPTS = 5;
   private static final String SCHEDULED = "PodGroupInitiallyScheduled";
@@ -49,14 +49,9 @@ record PodGroupStatusWriter(Clock clock) {
       return true;
     }
     Condition current = condition.withObservedGeneration(group.metadata().generation());
-    try {
-      client.updateStatus(Conditions.with(group, current, clock.instant()));
-      return true;
-    } catch (ApiFailure e) {
-      if (e.status().code() == NOT_FOUND || e.status().code() == CONFLICT) {
-        return false;
-      }
-      throw e;
-    }
+    return attempt(
+        () -> client.updateStatus(Conditions.with(group, current, clock.instant())),
+        NOT_FOUND,
+        CONFLICT);
   }
 }

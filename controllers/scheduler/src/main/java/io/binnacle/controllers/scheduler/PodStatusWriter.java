@@ -1,5 +1,9 @@
 package io.binnacle.controllers.scheduler;
 
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.SpiException;
@@ -19,10 +23,6 @@ import java.util.function.BooleanSupplier;
 
 /// Writes the results of scheduling to the status of pods.
 record PodStatusWriter(Clock clock) {
-  private static final int NOT_FOUND = 404;
-
-  /// The pod has changed, or another pod has the name by now.
-  private static final int CONFLICT = 409;
 
   private static final int MAX_ATTEMPTS = 5;
 
@@ -140,14 +140,9 @@ record PodStatusWriter(Clock clock) {
     Value expected = pod.object().json().at("metadata", precondition).orElseThrow();
     ObjectValue change =
         ObjectValue.of("metadata", ObjectValue.of(precondition, expected)).with("status", status);
-    try {
-      client.patch(pod.object(), "status", Patch.strategicMerge(change));
-      return true;
-    } catch (ApiFailure e) {
-      if (e.status().code() == NOT_FOUND || e.status().code() == CONFLICT) {
-        return false;
-      }
-      throw e;
-    }
+    return attempt(
+        () -> client.patch(pod.object(), "status", Patch.strategicMerge(change)),
+        NOT_FOUND,
+        CONFLICT);
   }
 }

@@ -119,7 +119,9 @@ record CronField(BitSet numbers, boolean isAny) {
       if (first > last) {
         return Optional.of(beginning + " beyond end of range (" + last + ")");
       }
-      return Optional.of("step of range should be a positive number").filter(_ -> step == 0);
+      return step == 0
+          ? Optional.of("step of range should be a positive number")
+          : Optional.empty();
     }
 
     IntStream numbers() {

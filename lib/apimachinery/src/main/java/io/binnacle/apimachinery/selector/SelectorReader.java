@@ -146,10 +146,11 @@ public final class SelectorReader {
                 && values.stream().allMatch(value -> NameRules.labelValue(value).isEmpty());
     Optional<Operator> operator =
         switch (requirement.text("operator").orElse("")) {
-          case "In" -> Optional.of(Operator.IN).filter(_ -> !values.isEmpty());
-          case "NotIn" -> Optional.of(Operator.NOT_IN).filter(_ -> !values.isEmpty());
-          case "Exists" -> Optional.of(Operator.EXISTS).filter(_ -> values.isEmpty());
-          case "DoesNotExist" -> Optional.of(Operator.DOES_NOT_EXIST).filter(_ -> values.isEmpty());
+          case "In" -> values.isEmpty() ? Optional.empty() : Optional.of(Operator.IN);
+          case "NotIn" -> values.isEmpty() ? Optional.empty() : Optional.of(Operator.NOT_IN);
+          case "Exists" -> values.isEmpty() ? Optional.of(Operator.EXISTS) : Optional.empty();
+          case "DoesNotExist" ->
+              values.isEmpty() ? Optional.of(Operator.DOES_NOT_EXIST) : Optional.empty();
           default -> Optional.empty();
         };
     return operator

@@ -14,7 +14,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,7 +170,7 @@ public final class LoopbackClient implements ControllerClient {
         labelSelector.isEmpty()
             ? Query.none()
             : new Query(Map.of("labelSelector", List.of(labelSelector)));
-    return items(read(ApiPath.ofList(resource, namespace), query));
+    return read(ApiPath.ofList(resource, namespace), query).objects("items");
   }
 
   /// Lists up to `limit` objects. Only their metadata is sure to be present.
@@ -179,19 +178,9 @@ public final class LoopbackClient implements ControllerClient {
       throws ApiFailure {
     String path = ApiPath.ofCollection(resource, namespace);
     Query query = new Query(Map.of("limit", List.of(Integer.toString(limit))));
-    return items(
-        ResponseDecoder.decode(
-            exchange("GET", path, query, JSON, RequestBody.none(), METADATA_LIST)));
-  }
-
-  private static List<ObjectValue> items(ObjectValue list) {
-    List<ObjectValue> items = new ArrayList<>();
-    for (Value item : list.items("items")) {
-      if (item instanceof ObjectValue object) {
-        items.add(object);
-      }
-    }
-    return items;
+    return ResponseDecoder.decode(
+            exchange("GET", path, query, JSON, RequestBody.none(), METADATA_LIST))
+        .objects("items");
   }
 
   @Override

@@ -36,8 +36,9 @@ public record CsiVolume(String driver, String handle) {
         switch (plugin.source()) {
           case "awsElasticBlockStore" -> ebsHandle(spec.awsElasticBlockStore().volumeID());
           case "azureDisk" ->
-              Optional.of(spec.azureDisk().diskURI())
-                  .filter(_ -> spec.azureDisk().kind().orElse("Managed").equals("Managed"));
+              spec.azureDisk().kind().orElse("Managed").equals("Managed")
+                  ? Optional.of(spec.azureDisk().diskURI())
+                  : Optional.empty();
           case "azureFile" -> azureFileHandle(spec.azureFile(), volume);
           case "gcePersistentDisk" ->
               gceLocation(volume.labels())

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.common.pod;
 
 import io.binnacle.kinds.meta.Conditions;
-import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodCondition;
@@ -17,7 +17,7 @@ public record Disruption(String reason, String message) {
   private static final String TYPE = "DisruptionTarget";
 
   /// Gives a pod the condition, unless it has it already.
-  public void mark(Pod pod, TypedClient client, Instant now) throws SpiException {
+  public void mark(Pod pod, TypedClient client, Instant now) throws ApiFailure {
     if (!Conditions.has(pod, Conditions.of(TYPE, Conditions.TRUE, reason, message))) {
       Pods.patchStatus(pod, new PodStatus().withConditions(List.of(condition(pod, now))), client);
     }

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.common.pod;
 
 import io.binnacle.kinds.meta.Conditions;
-import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedClient;
@@ -66,8 +66,7 @@ public final class Pods {
   /// Changes the status of a pod; fails if another pod has its name now.
   ///
   /// @param status the fields to change; conditions are merged by their types
-  public static void patchStatus(Pod pod, PodStatus status, TypedClient client)
-      throws SpiException {
+  public static void patchStatus(Pod pod, PodStatus status, TypedClient client) throws ApiFailure {
     Pod change =
         Pod.of(ObjectValue.empty())
             .withMetadata(new ObjectMeta().withUid(pod.uid()))

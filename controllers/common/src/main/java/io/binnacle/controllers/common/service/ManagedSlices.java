@@ -1,9 +1,10 @@
 package io.binnacle.controllers.common.service;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+import static io.binnacle.controllers.common.ExpectedFailure.attempt;
+
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.MapView;
 import io.binnacle.views.client.Indexer;
@@ -77,13 +78,7 @@ public final class ManagedSlices {
   }
 
   private static void create(EndpointSlice slice, TypedClient client) throws SpiException {
-    try {
-      client.create(slice);
-    } catch (ApiFailure e) {
-      if (!ApiFailures.isNamespaceTerminating(e)) {
-        throw e;
-      }
-    }
+    attempt(() -> client.create(slice), NAMESPACE_TERMINATING);
   }
 
   public static void update(List<EndpointSlice> slices, TypedClient client)

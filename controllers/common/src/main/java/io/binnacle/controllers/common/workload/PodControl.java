@@ -1,6 +1,8 @@
 package io.binnacle.controllers.common.workload;
 
-import io.binnacle.controllers.common.ApiFailures;
+import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
+import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
+
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
@@ -37,7 +39,7 @@ public record PodControl(TypedClient client, ResourceObject<?> owner) {
       client.recordEvent(
           owner, EventType.NORMAL, "SuccessfulCreate", "Created pod: " + created.name());
     } catch (ApiFailure e) {
-      if (ApiFailures.isNamespaceTerminating(e)) {
+      if (NAMESPACE_TERMINATING.matches(e)) {
         return;
       }
       client.recordEvent(
@@ -54,7 +56,7 @@ public record PodControl(TypedClient client, ResourceObject<?> owner) {
             owner, EventType.NORMAL, "SuccessfulDelete", "Deleted pod: " + pod.name());
       }
     } catch (ApiFailure e) {
-      if (e.kind() == ErrorKind.CONFLICT) {
+      if (CONFLICT.matches(e)) {
         return; // After a conflict another pod has the name.
       }
       client.recordEvent(

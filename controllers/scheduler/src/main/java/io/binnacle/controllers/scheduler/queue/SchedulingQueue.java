@@ -4,7 +4,6 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,11 +154,6 @@ public final class SchedulingQueue {
   /// Whether there are pods that wait for a change.
   public boolean hasUnschedulable() {
     return !unschedulable.isEmpty();
-  }
-
-  /// Returns the pods that fit on no node until something changes.
-  public Collection<QueuedPod> unschedulable() {
-    return unschedulable.values();
   }
 
   /// Adds a pod again for which no node was found.
