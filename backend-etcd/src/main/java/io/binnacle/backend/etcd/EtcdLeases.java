@@ -1,6 +1,7 @@
 package io.binnacle.backend.etcd;
 
 import io.binnacle.backend.etcd.client.EtcdClient;
+import io.binnacle.mvcc.LeaseTable;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Lease;
 import io.binnacle.spi.storage.Leases;
@@ -39,7 +40,7 @@ final class EtcdLeases implements Leases {
   public Lease keepAlive(long id) throws StorageException {
     Duration ttl =
         LeaseCalls.keepAlive(client, ids.toEtcd(id), Deadline.usual())
-            .orElseThrow(() -> LeaseIds.notFound(id));
+            .orElseThrow(() -> LeaseTable.notFound(id));
     return new Lease(id, ttl, ttl);
   }
 
@@ -50,7 +51,7 @@ final class EtcdLeases implements Leases {
 
   @Override
   public Lease timeToLive(long id) throws StorageException {
-    return find(id).orElseThrow(() -> LeaseIds.notFound(id));
+    return find(id).orElseThrow(() -> LeaseTable.notFound(id));
   }
 
   private Optional<Lease> find(long id) throws StorageException {

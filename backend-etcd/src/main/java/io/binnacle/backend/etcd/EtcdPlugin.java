@@ -2,6 +2,7 @@ package io.binnacle.backend.etcd;
 
 import io.binnacle.backend.etcd.client.Endpoint;
 import io.binnacle.backend.etcd.client.TlsFiles;
+import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
@@ -65,27 +66,14 @@ public final class EtcdPlugin implements Plugin {
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new Factory());
+    return List.of(new BuiltInStore<>("etcd", Config.class, EtcdPlugin::create));
   }
 
-  private static final class Factory implements StorageFactory<Config> {
-    @Override
-    public String name() {
-      return "etcd";
+  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
+    if (config.servers().isEmpty()) {
+      throw SpiException.misconfigured(
+          "the store etcd requires --etcd-servers, such as https://127.0.0.1:2379");
     }
-
-    @Override
-    public Class<Config> configType() {
-      return Config.class;
-    }
-
-    @Override
-    public StorageBackend create(Config config, PluginContext context) throws SpiException {
-      if (config.servers().isEmpty()) {
-        throw SpiException.misconfigured(
-            "the store etcd requires --etcd-servers, such as https://127.0.0.1:2379");
-      }
-      return new EtcdBackend(config, context);
-    }
+    return new EtcdBackend(config, context);
   }
 }

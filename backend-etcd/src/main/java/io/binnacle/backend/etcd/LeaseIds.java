@@ -1,7 +1,7 @@
 package io.binnacle.backend.etcd;
 
+import io.binnacle.mvcc.LeaseTable;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.storage.StorageException.Code;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
@@ -33,7 +33,7 @@ record LeaseIds(long tag) {
   /// @throws StorageException `LEASE_NOT_FOUND` if no lease can have this ID
   long toEtcd(long id) throws StorageException {
     if (id < 1 || id > MAX) {
-      throw notFound(id);
+      throw LeaseTable.notFound(id);
     }
     return tag | id;
   }
@@ -45,9 +45,5 @@ record LeaseIds(long tag) {
 
   boolean owns(long etcdId) {
     return (etcdId & ~MAX) == tag;
-  }
-
-  static StorageException notFound(long id) {
-    return new StorageException(Code.LEASE_NOT_FOUND, "there is no lease " + id);
   }
 }

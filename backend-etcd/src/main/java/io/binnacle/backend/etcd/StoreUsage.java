@@ -1,5 +1,6 @@
 package io.binnacle.backend.etcd;
 
+import io.binnacle.mvcc.LiveDataQuota;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.ChangeListener;
@@ -9,7 +10,6 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.storage.StorageException.Code;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
 import java.time.Duration;
@@ -123,11 +123,6 @@ final class StoreUsage {
 
   /// @throws StorageException `NO_SPACE` if there is a put and the quota is reached
   void checkQuota(List<Change> changes) throws StorageException {
-    long limit = quota;
-    long used = totals.bytes();
-    if (limit > 0 && used >= limit && changes.stream().anyMatch(Change.Put.class::isInstance)) {
-      throw new StorageException(
-          Code.NO_SPACE, "the store holds " + used + " bytes; its quota is " + limit);
-    }
+    LiveDataQuota.check(changes, totals.bytes(), quota);
   }
 }

@@ -23,53 +23,49 @@ import org.slf4j.LoggerFactory;
 
 /// The storage engine of an open store: its tables, journal, writer and leases, which are opened,
 /// started and closed together. Thread-safe.
-final class Engine {
+record Engine(
+    Tables tables,
+    Journal journal,
+    RevisionTimeline timeline,
+    JournalApplier applier,
+    CommitWriter writer,
+    H2Leases leases,
+    LiveDataQuota storageQuota,
+    HistorySize historySize) {
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
   /// The revision of an empty store.
   static final long FIRST_REVISION = 1;
 
-  private final Tables tables;
-  private final Journal journal;
-  private final RevisionTimeline timeline;
-  private final JournalApplier applier;
-  private final CommitWriter writer;
-  private final H2Leases leases;
-  private final LiveDataQuota storageQuota;
-  private final HistorySize historySize;
-
-  private Engine(
+  private static Engine assemble(
       Tables tables,
       Journal journal,
       Recovery recovery,
       LargeValues largeValues,
       BiConsumer<String, Throwable> whenFailed) {
-    this.tables = tables;
-    this.journal = journal;
-    this.timeline =
+    RevisionTimeline timeline =
         new RevisionTimeline(
-            new StoreRevision(recovery.revision(), recovery.state(), List.of()),
-            recovery.compactedRevision(),
+            new StoreRevision(recovery.revision, recovery.state, List.of()),
+            recovery.compactedRevision,
             new TableHistory(tables, largeValues));
-    this.applier =
+    JournalApplier applier =
         new JournalApplier(
             tables,
             journal,
             timeline,
             journal.lastFrame(), // `open` has applied all frames.
-            recovery.compactedRevision(),
-            recovery.cleanedRevision());
-    LiveDataQuota quota = new LiveDataQuota(recovery.state(), recovery.quota());
-    this.storageQuota = quota;
-    this.writer =
+            recovery.compactedRevision,
+            recovery.cleanedRevision);
+    LiveDataQuota storageQuota = new LiveDataQuota(recovery.state, recovery.quota);
+    CommitWriter writer =
         new CommitWriter(
             journal,
             timeline,
             applier,
-            value -> largeValues.offloadNew(value, quota.used()),
+            value -> largeValues.offloadNew(value, storageQuota.used()),
             whenFailed);
-    this.leases = new H2Leases(writer, recovery.leases(), recovery.lastLeaseId(), recovery.state());
-    this.historySize = recovery.historySize();
+    H2Leases leases = new H2Leases(writer, recovery.leases, recovery.lastLeaseId, recovery.state);
+    HistorySize historySize = recovery.historySize;
     writer.whenDurable(
         revisions -> {
           leases.updateAttachedKeys(revisions);
@@ -77,6 +73,8 @@ final class Engine {
           historySize.addChanges(revisions);
           historySize.forgetUpTo(timeline.compactedRevision());
         });
+    return new Engine(
+        tables, journal, timeline, applier, writer, leases, storageQuota, historySize);
   }
 
   /// Opens the store in a directory: reads the tables, then the frames of the journal that are not
@@ -118,14 +116,14 @@ final class Engine {
       Recovery recovery = new Recovery(metadata, tables.leases(), largeValues);
       tables.visitRows(recovery::addStored);
       recovery.checkComplete(tablesFile);
-      if (recovery.foundRowsOfInterruptedApply()) {
+      if (recovery.foundRowsOfInterruptedApply) {
         tables.deleteAbove(metadata.revision());
       }
       if (!openResult.unappliedFrames().isEmpty()) {
         tables.apply(openResult.unappliedFrames());
         openResult.unappliedFrames().forEach(recovery::add);
       }
-      return new Engine(tables, openResult.journal(), recovery, largeValues, whenFailed);
+      return assemble(tables, openResult.journal(), recovery, largeValues, whenFailed);
     } catch (IOException e) {
       tables.abandon();
       throw e;
@@ -157,38 +155,6 @@ final class Engine {
     journal.close();
   }
 
-  Tables tables() {
-    return tables;
-  }
-
-  Journal journal() {
-    return journal;
-  }
-
-  RevisionTimeline timeline() {
-    return timeline;
-  }
-
-  JournalApplier applier() {
-    return applier;
-  }
-
-  CommitWriter writer() {
-    return writer;
-  }
-
-  H2Leases leases() {
-    return leases;
-  }
-
-  LiveDataQuota storageQuota() {
-    return storageQuota;
-  }
-
-  HistorySize historySize() {
-    return historySize;
-  }
-
   /// Throws the reason if the store no longer serves.
   void checkServing() throws StorageException {
     writer.checkServing();
@@ -209,6 +175,8 @@ final class Engine {
     /// The last revision up to which no row is missing.
     private long completeUpTo;
 
+    /// Whether the tables contain rows above their newest revision, which an interrupted apply left
+    /// behind. The journal contains these rows as well.
     private boolean foundRowsOfInterruptedApply;
 
     Recovery(Tables.Metadata metadata, SortedMap<Long, Long> leases, LargeValues largeValues) {
@@ -232,12 +200,6 @@ final class Engine {
         completeUpTo++;
       }
       add(row);
-    }
-
-    /// Returns whether the tables contain rows above their newest revision, which an interrupted
-    /// apply left behind. The journal contains these rows as well.
-    boolean foundRowsOfInterruptedApply() {
-      return foundRowsOfInterruptedApply;
     }
 
     /// Checks that no revision has lost its rows. Only revisions up to `cleanedRevision` may have
@@ -276,38 +238,6 @@ final class Engine {
           case StoreMutation.QuotaSet limit -> quota = limit.bytes();
         }
       }
-    }
-
-    EntryTree state() {
-      return state;
-    }
-
-    HistorySize historySize() {
-      return historySize;
-    }
-
-    long revision() {
-      return revision;
-    }
-
-    long compactedRevision() {
-      return compactedRevision;
-    }
-
-    long cleanedRevision() {
-      return cleanedRevision;
-    }
-
-    long quota() {
-      return quota;
-    }
-
-    long lastLeaseId() {
-      return lastLeaseId;
-    }
-
-    SortedMap<Long, Long> leases() {
-      return leases;
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.backend.h2;
 
+import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
@@ -24,33 +25,16 @@ public final class H2Plugin implements Plugin {
       @Default("0") long compactionBytes) {
 
     HistoryLimits historyLimits() throws SpiException {
-      try {
-        return new HistoryLimits(compactionInterval, compactionRevisions, compactionBytes);
-      } catch (IllegalArgumentException e) {
-        throw SpiException.misconfigured(String.valueOf(e.getMessage()));
-      }
+      return HistoryLimits.configured(compactionInterval, compactionRevisions, compactionBytes);
     }
   }
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new Factory());
+    return List.of(new BuiltInStore<>("h2", Config.class, H2Plugin::create));
   }
 
-  private static final class Factory implements StorageFactory<Config> {
-    @Override
-    public String name() {
-      return "h2";
-    }
-
-    @Override
-    public Class<Config> configType() {
-      return Config.class;
-    }
-
-    @Override
-    public StorageBackend create(Config config, PluginContext context) throws SpiException {
-      return new H2Backend(context.dataDirectory(), config.historyLimits(), context::fail);
-    }
+  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
+    return new H2Backend(context.dataDirectory(), config.historyLimits(), context::fail);
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.MemberSettings;
 import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
@@ -50,40 +51,23 @@ public final class RaftPlugin implements Plugin {
     }
 
     HistoryLimits historyLimits() throws SpiException {
-      try {
-        return new HistoryLimits(compactionInterval, compactionRevisions);
-      } catch (IllegalArgumentException e) {
-        throw SpiException.misconfigured(String.valueOf(e.getMessage()));
-      }
+      return HistoryLimits.configured(compactionInterval, compactionRevisions, 0);
     }
   }
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new Factory());
+    return List.of(new BuiltInStore<>("raft-mapdb", Config.class, RaftPlugin::create));
   }
 
-  private static final class Factory implements StorageFactory<Config> {
-    @Override
-    public String name() {
-      return "raft-mapdb";
-    }
+  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
 
-    @Override
-    public Class<Config> configType() {
-      return Config.class;
-    }
-
-    @Override
-    public StorageBackend create(Config config, PluginContext context) throws SpiException {
-
-      return new RaftBackend(
-          context.dataDirectory(),
-          config.historyLimits(),
-          config.memberSettings(),
-          context.peers(),
-          context::fail,
-          new MemberMeters(context.kubernetesMeters()));
-    }
+    return new RaftBackend(
+        context.dataDirectory(),
+        config.historyLimits(),
+        config.memberSettings(),
+        context.peers(),
+        context::fail,
+        new MemberMeters(context.kubernetesMeters()));
   }
 }

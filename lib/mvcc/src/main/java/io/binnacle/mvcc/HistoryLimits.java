@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.spi.SpiException;
 import java.time.Duration;
 
 /// Limits how much history a store keeps: revisions beyond any limit are compacted.
@@ -27,5 +28,15 @@ public record HistoryLimits(Duration age, long revisions, long bytes) {
   /// Limits without one for the size.
   public HistoryLimits(Duration age, long revisions) {
     this(age, revisions, 0);
+  }
+
+  /// Returns the limits of a store's settings.
+  public static HistoryLimits configured(Duration age, long revisions, long bytes)
+      throws SpiException {
+    try {
+      return new HistoryLimits(age, revisions, bytes);
+    } catch (IllegalArgumentException e) {
+      throw SpiException.misconfigured(String.valueOf(e.getMessage()));
+    }
   }
 }

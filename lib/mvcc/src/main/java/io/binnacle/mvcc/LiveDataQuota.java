@@ -46,13 +46,19 @@ public final class LiveDataQuota {
   ///
   /// @throws StorageException `NO_SPACE` when there is a put and the limit is reached
   public void check(List<Change> changes) throws StorageException {
-    long bytes = limit;
-    if (bytes > 0
-        && used >= bytes
+    check(changes, used, limit);
+  }
+
+  /// The same for a store that counts its data itself.
+  ///
+  /// @param limit zero for none
+  public static void check(List<Change> changes, long used, long limit) throws StorageException {
+    if (limit > 0
+        && used >= limit
         && changes.stream().anyMatch(change -> change instanceof Change.Put)) {
       throw new StorageException(
           StorageException.Code.NO_SPACE,
-          "the store holds " + used + " bytes; its quota is " + bytes);
+          "the store holds " + used + " bytes; its quota is " + limit);
     }
   }
 

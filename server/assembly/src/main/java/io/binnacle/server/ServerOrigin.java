@@ -23,8 +23,10 @@ sealed interface ServerOrigin {
   ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException;
 
   /// Returns the etcd endpoint, not started yet; empty if the server has none.
-  Optional<EtcdEndpointLifecycle> openEtcdEndpoint(ServerOptions options, ServerRuntime runtime)
-      throws SpiException;
+  default Optional<EtcdEndpointLifecycle> openEtcdEndpoint(
+      ServerOptions options, ServerRuntime runtime) throws SpiException {
+    return Optional.empty();
+  }
 
   /// Returns the store, not started yet.
   StorageBackend createStore(ServerOptions options, Extensions extensions) throws SpiException;
@@ -102,12 +104,6 @@ sealed interface ServerOrigin {
     }
 
     @Override
-    public Optional<EtcdEndpointLifecycle> openEtcdEndpoint(
-        ServerOptions options, ServerRuntime runtime) {
-      return Optional.empty();
-    }
-
-    @Override
     public StorageBackend createStore(ServerOptions options, Extensions extensions) {
       return store;
     }
@@ -126,12 +122,6 @@ sealed interface ServerOrigin {
     @Override
     public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) {
       return keys;
-    }
-
-    @Override
-    public Optional<EtcdEndpointLifecycle> openEtcdEndpoint(
-        ServerOptions options, ServerRuntime runtime) {
-      return Optional.empty();
     }
 
     @Override

@@ -22,18 +22,6 @@ public record TablePrinter(List<Column> columns, CellPrinter cellPrinter) {
     return new TablePrinter(columns, cellPrinter.inList(items));
   }
 
-  /// Makes a Table of one object.
-  public ObjectValue table(
-      ObjectValue object, IncludeObject include, boolean withHeaders, Instant now) {
-    ObjectValue metadata =
-        object
-            .text("metadata", "resourceVersion")
-            .filter(version -> !version.isEmpty())
-            .map(version -> ObjectValue.of("resourceVersion", Value.of(version)))
-            .orElse(ObjectValue.empty());
-    return table(metadata, List.of(row(object, include, now)), withHeaders);
-  }
-
   /// Makes a Table of rows.
   ///
   /// @param metadata the metadata of the list: resourceVersion and continue token

@@ -1,5 +1,6 @@
 package io.binnacle.mvcc.memory;
 
+import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
@@ -21,33 +22,16 @@ public final class MemoryPlugin implements Plugin {
       @Default("PT5M") Duration compactionInterval, @Default("0") long compactionBytes) {
 
     HistoryLimits historyLimits() throws SpiException {
-      try {
-        return new HistoryLimits(compactionInterval, 0, compactionBytes);
-      } catch (IllegalArgumentException e) {
-        throw SpiException.misconfigured(String.valueOf(e.getMessage()));
-      }
+      return HistoryLimits.configured(compactionInterval, 0, compactionBytes);
     }
   }
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new Factory());
+    return List.of(new BuiltInStore<>("memory", Config.class, MemoryPlugin::create));
   }
 
-  private static final class Factory implements StorageFactory<Config> {
-    @Override
-    public String name() {
-      return "memory";
-    }
-
-    @Override
-    public Class<Config> configType() {
-      return Config.class;
-    }
-
-    @Override
-    public StorageBackend create(Config config, PluginContext context) throws SpiException {
-      return new MemoryBackend(context.ticker(), config.historyLimits());
-    }
+  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
+    return new MemoryBackend(context.ticker(), config.historyLimits());
   }
 }

@@ -43,7 +43,10 @@ class TableGoldenTest {
         ObjectValue table =
             expected.items("rows").isEmpty()
                 ? printer.table(expected.object("metadata").orElseThrow(), List.of(), true)
-                : printer.table(printed(object), include, true, Instant.EPOCH);
+                : printer.table(
+                    versionOf(object),
+                    List.of(printer.row(printed(object), include, Instant.EPOCH)),
+                    true);
         assertThat(masked(table, expected)).isEqualTo(expected);
         tables++;
       }
@@ -80,5 +83,12 @@ class TableGoldenTest {
       rows.add(row.with("cells", new ListValue(cells)));
     }
     return table.with("rows", new ListValue(rows));
+  }
+
+  private static ObjectValue versionOf(ObjectValue object) {
+    return object
+        .at("metadata", "resourceVersion")
+        .map(version -> ObjectValue.of("resourceVersion", version))
+        .orElse(ObjectValue.empty());
   }
 }
