@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -214,6 +215,8 @@ public final class GrpcCall<Q> {
         closed = true;
         call.close(endStatus, new Metadata());
       }
+    } catch (RejectedExecutionException stopped) {
+      // The call has outlasted the server's event loops, which have closed its connection.
     } finally {
       sending.unlock();
     }
