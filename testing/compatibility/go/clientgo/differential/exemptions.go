@@ -76,7 +76,7 @@ func replicasAndSurge(deployment object) (replicas, surge int) {
 }
 
 // isNoPodsEventAfterPodLeft: Binnacle also updates the budget that a pod leaves, and can do so before the pod's
-// replacement exists.
+// replacement exists. This is deliberate: a budget that still counted the pod would allow one eviction too many.
 func isNoPodsEventAfterPodLeft(o outcome, d difference) bool {
 	return d.isEvent("PodDisruptionBudget", "NoPods") && d.reference == absent && hasPodLeft(o)
 }

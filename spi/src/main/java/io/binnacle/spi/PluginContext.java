@@ -30,6 +30,9 @@ import java.util.random.RandomGenerator;
 
 /// Gives an extension instance access to the server: its directory, metrics, API objects and peers.
 ///
+/// Not every service is available to every extension, or without a running server. Such methods
+/// throw by default, which also keeps contexts that were written for an earlier version compatible.
+///
 /// Thread-safe.
 public interface PluginContext {
 

@@ -9,6 +9,9 @@ import java.time.Duration;
 /// server, without a Lease, and checks for itself whether that server is the leader.
 /// [ServerControllerRunner] runs it on a work queue.
 ///
+/// It is not the SPI's `Controller`, whose informers and client exist only while the server holds a
+/// Lease. Followers need these controllers too, for example for flow control and aggregation.
+///
 /// Different keys are reconciled concurrently, and concurrently with [#resync]. Reconciliations of
 /// one key never overlap, and each sees the effects of the previous one.
 public interface ServerController {

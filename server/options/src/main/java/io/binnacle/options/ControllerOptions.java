@@ -33,7 +33,8 @@ public record ControllerOptions(
 
   /// The controllers that also run if their resource is disabled. Stored objects of such a resource
   /// stay in force and can be deleted with their namespace, so their status and their finalizers
-  /// need these. The others here work on many resources.
+  /// need these. The others here work on many resources. This is a list, and not a method of
+  /// `ControllerFactory`, so that the SPI need not keep a rule for a few built-in controllers.
   public static final Set<String> NEVER_SKIPPED =
       Set.of(
           "resourcequota-controller",

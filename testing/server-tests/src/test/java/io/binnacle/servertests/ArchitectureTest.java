@@ -11,9 +11,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.binnacle.servertests.LibraryRules.fence;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -27,6 +29,10 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.request.RequestPipeline;
+import io.binnacle.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -378,6 +384,19 @@ class ArchitectureTest {
               "io.binnacle.backend.raft.snapshot..",
               "io.binnacle.backend.raft.codec..")
           .because("it is the same function of its entries on every member");
+
+  @ArchTest
+  static void theKernelStaysSmall(JavaClasses unused) throws IOException {
+    int lines = 0;
+    try (Stream<Path> files = Files.walk(Checkout.resolve("kernel/src/main/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        lines += Files.readAllLines(file).size();
+      }
+    }
+    assertThat(lines)
+        .as("lines of the kernel; features belong in server/")
+        .isLessThanOrEqualTo(25_000);
+  }
 
   /// Like `slices().matching`, which compiles its pattern again for every dependency.
   private static SliceAssignment packagesMatching(String pattern) {

@@ -53,6 +53,7 @@ record Evictions(PodStatusWriter statuses, TypedClient client) {
         client.untyped().recordEvent(SchedulerEvents.preempted(victim, preemptor));
       }
     } catch (ApiFailure e) {
+      // After a conflict, another pod has the name.
       if (!CONFLICT.matches(e)) {
         throw e;
       }

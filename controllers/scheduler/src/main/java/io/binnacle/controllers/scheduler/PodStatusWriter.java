@@ -32,7 +32,8 @@ record PodStatusWriter(Clock clock) {
   /// Sets the condition `PodScheduled` to `False`. Does nothing if the status is the same already,
   /// or if the pod has a node by now: another worker may have retried and bound it. For the same
   /// reason, a node that was nominated after `pod` was read is not cleared, and the condition of a
-  /// later attempt is not replaced.
+  /// later attempt is not replaced. Ordering the writes instead would make a pod's next attempt
+  /// wait for this one's status.
   ///
   /// @param reason `Unschedulable` or `SchedulerError`
   /// @param nominatedNode the nominated node; empty for none

@@ -48,7 +48,8 @@ enum KnownDifference {
     }
   },
 
-  /// Binnacle does not set this default of a device's taint between two mutating webhooks.
+  /// Binnacle does not set this default of a device's taint between two mutating webhooks: it needs
+  /// the server's clock, and the defaults that run there depend only on the object.
   TAINT_TIME {
     @Override
     boolean explains(Difference difference, Sequence sequence) {

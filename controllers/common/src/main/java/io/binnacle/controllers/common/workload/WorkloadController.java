@@ -19,7 +19,7 @@ import java.time.Duration;
 /// workloads that have started. So that they do not write a status for each pod, changes are
 /// batched under load.
 public abstract class WorkloadController extends QueueingController {
-  /// Most of them only wait for the store.
+  /// Most workers only wait for the store.
   private static final int WORKERS = 20;
 
   /// As many as kube-controller-manager has workers for a kind.
