@@ -1,7 +1,6 @@
 package io.binnacle.structural;
 
-import io.binnacle.apimachinery.apply.ManagedFields;
-import io.binnacle.apimachinery.apply.ScaleHandler;
+import io.binnacle.apimachinery.apply.ReplicasOwners;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -25,13 +24,13 @@ public final class ScaleSubresource {
   private final String specReplicasPath;
   private final String statusReplicasPath;
   private final Optional<String> labelSelectorPath;
-  private final ScaleHandler fieldManagers;
+  private final ReplicasOwners owners;
 
-  private ScaleSubresource(ObjectValue scale, ScaleHandler fieldManagers) {
+  private ScaleSubresource(ObjectValue scale, ReplicasOwners owners) {
     this.specReplicasPath = scale.text("specReplicasPath").orElse("");
     this.statusReplicasPath = scale.text("statusReplicasPath").orElse("");
     this.labelSelectorPath = scale.text("labelSelectorPath");
-    this.fieldManagers = fieldManagers;
+    this.owners = owners;
   }
 
   /// Returns the subresource of a version; empty if it has none.
@@ -54,7 +53,8 @@ public final class ScaleSubresource {
               .orElse(List.of()));
       scale = name.equals(version) ? declared : scale;
     }
-    return scale.map(s -> new ScaleSubresource(s, ScaleHandler.of(group + version, replicasPaths)));
+    return scale.map(
+        s -> new ScaleSubresource(s, new ReplicasOwners(group + version, replicasPaths)));
   }
 
   /// Returns the Scale of an object.
@@ -77,8 +77,7 @@ public final class ScaleSubresource {
   ///
   /// @throws ApiException if a field has the wrong type
   public ObjectValue showWithFieldManagers(ObjectValue stored) {
-    return ManagedFields.withEntries(
-        scale(stored, NOT_SET), fieldManagers.toSubresource(ManagedFields.entries(stored)));
+    return owners.show(stored, scale(stored, NOT_SET));
   }
 
   /// Returns the object with the number of replicas and the field managers of an updated Scale. The
@@ -93,9 +92,9 @@ public final class ScaleSubresource {
           "the spec replicas field " + FieldError.quote(specReplicasPath) + " cannot be empty");
     }
     try {
-      return ManagedFields.withEntries(
+      return owners.update(
           NestedFields.with(stored, NestedFields.path(specReplicasPath), NumberValue.of(replicas)),
-          fieldManagers.toParent(ManagedFields.entries(stored), ManagedFields.entries(scale)));
+          scale);
     } catch (IllTypedException illTyped) {
       throw internalError(illTyped);
     }

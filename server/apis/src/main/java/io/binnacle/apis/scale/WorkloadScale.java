@@ -1,7 +1,6 @@
 package io.binnacle.apis.scale;
 
-import io.binnacle.apimachinery.apply.ManagedFields;
-import io.binnacle.apimachinery.apply.ScaleHandler;
+import io.binnacle.apimachinery.apply.ReplicasOwners;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.FinalizerRules;
@@ -54,10 +53,7 @@ public record WorkloadScale(KubernetesVersion version, GroupVersionResource reso
 
   @Override
   public ObjectValue showWithFieldManagers(ObjectValue stored) {
-    return ManagedFields.withEntries(
-        show(stored),
-        ScaleHandler.ofWorkload(resource.apiVersion())
-            .toSubresource(ManagedFields.entries(stored)));
+    return ReplicasOwners.inSpec(resource.apiVersion()).show(stored, show(stored));
   }
 
   @Override
@@ -75,10 +71,8 @@ public record WorkloadScale(KubernetesVersion version, GroupVersionResource reso
     }
     checkUid(shown, stored, resource);
     ObjectValue scaled =
-        ManagedFields.withEntries(
-            stored.withAt(NumberValue.of(replicas), "spec", "replicas"),
-            ScaleHandler.ofWorkload(resource.apiVersion())
-                .toParent(ManagedFields.entries(stored), ManagedFields.entries(shown)));
+        ReplicasOwners.inSpec(resource.apiVersion())
+            .update(stored.withAt(NumberValue.of(replicas), "spec", "replicas"), shown);
     return withVersionOf(shown, scaled);
   }
 
