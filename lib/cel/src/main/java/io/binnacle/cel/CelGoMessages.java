@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /// Converts the errors of cel-java, which compiles the expressions, to those of cel-go, which
 /// kube-apiserver returns.
 final class CelGoMessages {
-  /// The errors of cel-java that are left out, since [SyntaxErrors] finds the same ones and reports
-  /// them as cel-go does.
+  /// The errors of cel-java that are left out, since [DiagnosticParser] finds the same ones and
+  /// reports them as cel-go does.
   private static final Pattern SYNTAX_ERROR =
       Pattern.compile(
           "(?s)(mismatched input|extraneous input|no viable alternative|missing .* at"
@@ -47,7 +47,7 @@ final class CelGoMessages {
 
   /// Returns the errors of parsing an expression.
   static List<ErrorListing.LocatedError> syntaxErrors(String text, List<CelIssue> issues) {
-    List<ErrorListing.LocatedError> errors = new ArrayList<>(SyntaxErrors.of(text));
+    List<ErrorListing.LocatedError> errors = new ArrayList<>(DiagnosticParser.errorsOf(text));
     for (CelIssue issue : issues) {
       String message = issue.getMessage();
       if (TOO_DEEP.matcher(message).matches()) {
