@@ -72,7 +72,7 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
                   view ->
                       row(
                           level.spec().name(),
-                          view.queues().all().stream()
+                          view.queues().stream()
                               .filter(queue -> !queue.waiting().isEmpty())
                               .count(),
                           view.waiting() + view.handled() == 0,
@@ -106,21 +106,21 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
               .seats()
               .view(
                   view ->
-                      view.queues().all().stream()
-                          .map(queue -> row(level.spec().name(), queue))
+                      view.queues().stream()
+                          .map(queue -> row(level.spec().name(), queue, view.now()))
                           .toList()));
     }
     return rows;
   }
 
-  private static List<String> row(String level, FairQueue queue) {
+  private static List<String> row(String level, QueueAccount queue, long now) {
     return row(
         level,
         queue.index,
         queue.waiting().size(),
         queue.handled().size(),
-        queue.seatsInUse,
-        seatSeconds(queue.nextTurn()),
+        queue.seatsInUse(),
+        seatSeconds(queue.turn(now)),
         queue.waiting().stream().mapToInt(request -> request.work.seats()).sum(),
         queue.waiting().stream().mapToInt(request -> request.work.maxSeats()).sum(),
         seatSeconds(queue.waitingWork()));
@@ -164,7 +164,7 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
 
   private List<List<String>> requests(String level, LevelSeats.View view, boolean withDetails) {
     List<List<String>> rows = new ArrayList<>();
-    for (FairQueue queue : view.queues().all()) {
+    for (QueueAccount queue : view.queues()) {
       int position = 0;
       for (SeatRequest request : queue.waiting()) {
         rows.add(row(level, view, request, queue.index, position++, withDetails));

@@ -154,6 +154,6 @@ final class PriorityLevel {
         demand.deviation(),
         demand.smoothed(),
         Math.max(required(), demand.smoothed()),
-        seats.view(view -> view.queues().turns()));
+        seats.turns());
   }
 }

@@ -18,18 +18,15 @@ final class SeatRequest {
 
   /// The queue in which the request waits, and to whose account it is handled; null at a level
   /// without queues.
-  final @Nullable FairQueue queue;
+  final @Nullable QueueAccount queue;
 
   final long arrival;
 
-  /// The progress of the level's queues at the arrival.
-  final double arrivalProgress;
+  /// The [FairShares#entitlement] at the arrival.
+  final double arrivalEntitlement;
 
   /// May be reshaped when the request gets its seats.
   WorkEstimate work;
-
-  /// The work with which the queue was charged at the start, in seat-seconds.
-  double expectedWork;
 
   /// When the request stopped waiting.
   long waitEnd;
@@ -49,15 +46,15 @@ final class SeatRequest {
       Flow flow,
       AccessRequest access,
       WorkEstimate work,
-      @Nullable FairQueue queue,
+      @Nullable QueueAccount queue,
       long arrival,
-      double arrivalProgress) {
+      double arrivalEntitlement) {
     this.flow = flow;
     this.access = access;
     this.work = work;
     this.queue = queue;
     this.arrival = arrival;
-    this.arrivalProgress = arrivalProgress;
+    this.arrivalEntitlement = arrivalEntitlement;
   }
 
   boolean isWatch() {
@@ -69,7 +66,8 @@ final class SeatRequest {
   }
 
   /// Sets the final state and wakes the thread that waits for it.
-  void decide(State decision) {
+  void decide(State decision, long now) {
+    waitEnd = now;
     state = decision;
     Thread waiting = waiter;
     if (waiting != null) {

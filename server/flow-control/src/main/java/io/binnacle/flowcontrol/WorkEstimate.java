@@ -22,7 +22,12 @@ record WorkEstimate(int seats, int finalSeats, long finalNanos) {
 
   /// The expected work in seat-seconds.
   double total() {
-    return seats * EXPECTED_SECONDS + finalWork();
+    return after(EXPECTED_SECONDS);
+  }
+
+  /// The work in seat-seconds if the request is handled for so long.
+  double after(double seconds) {
+    return seats * seconds + finalWork();
   }
 
   /// The work of the consequences in seat-seconds.

@@ -262,6 +262,26 @@ final class LevelSeatsTest {
       handled.forEach(level::end);
     }
     assertThat(requests).isEmpty();
-    assertThat(level.<Integer>view(view -> view.queues().all().size())).isEqualTo(2);
+    assertThat(level.<Integer>view(view -> view.queues().size())).isEqualTo(2);
+  }
+
+  @Test
+  void aFullQueueAcceptsRequestsWhileSeatsAreFree() {
+    LevelSeats level = level(2, Optional.of(new Queuing(1, 1, 1)));
+    var _ = begin(level, "a", 1);
+    var _ = begin(level, "a", 2);
+    assertThat(begin(level, "a", 1).state()).isEqualTo(State.WAITING);
+  }
+
+  @Test
+  void waitingRequestsStartWhenTheirLevelLosesItsQueues() {
+    LevelSeats level = level(1, Optional.of(QUEUING));
+    SeatRequest first = begin(level, "a", 1);
+    SeatRequest second = begin(level, "b", 1);
+    level.configure(PriorityLevelSpec.DEFAULT_CATCH_ALL, 1);
+    level.end(first);
+    assertThat(second.state()).isEqualTo(State.HANDLED);
+    level.end(second);
+    assertThat(level.<Integer>view(view -> view.queues().size())).isZero();
   }
 }
