@@ -6,6 +6,7 @@ import static io.binnacle.admission.AdmissionRequests.object;
 
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.admission.imagepolicy.ImagePolicySettings.ImagePolicy;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 /// The admission plugin ImagePolicyWebhook: a webhook decides by an ImageReview whether the images
 /// of a pod may be used. Thread-safe.
 public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle, Checkable {
+  private static final int MAX_CACHED_REVIEWS = 1024;
   private static final String EPHEMERAL_CONTAINERS = "ephemeralcontainers";
   private static final String GROUP = ".image-policy.k8s.io/";
   private static final String AUDIT_PREFIX = "imagepolicywebhook" + GROUP;
@@ -44,8 +46,9 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
         throw new IllegalStateException("the plugin has not been started");
       };
 
-  /// A webhook and its cached answers. Both are replaced when the kubeconfig file changes.
-  private record Webhook(ReviewClient client, ReviewCache cache) {}
+  /// A webhook and the `status` that it returned for each `spec`. Both are replaced when the
+  /// kubeconfig file changes.
+  private record Webhook(ReviewClient client, BoundedCache<ObjectValue, ObjectValue> cache) {}
 
   public static ImagePolicyWebhook of(ImagePolicySettings settings, PluginContext context) {
     return new ImagePolicyWebhook(settings.imagePolicy(), context);
@@ -69,7 +72,11 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
   private Webhook open() throws SpiException {
     return new Webhook(
         context.reviewClient(settings.kubeConfigFile(), settings.firstPause()),
-        new ReviewCache(context.clock()));
+        new BoundedCache<>(MAX_CACHED_REVIEWS, context.clock(), this::ttl));
+  }
+
+  private Duration ttl(ObjectValue status) {
+    return status.flag("allowed") ? settings.approvalsAreCached() : settings.denialsAreCached();
   }
 
   @Override
@@ -93,12 +100,7 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
       } catch (CallFailure e) {
         return withoutAnswer(request, admission, e);
       }
-      current
-          .cache()
-          .put(
-              spec,
-              status,
-              status.flag("allowed") ? settings.approvalsAreCached() : settings.denialsAreCached());
+      current.cache().put(spec, status);
     }
     ObjectValue annotations = status.object("auditAnnotations").orElse(ObjectValue.empty());
     for (String name : annotations.names()) {

@@ -1,8 +1,9 @@
 package io.binnacle.auth.serviceaccount;
 
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.auth.InvalidTokenException;
-import io.binnacle.auth.TokenCache;
+import io.binnacle.auth.TokenCacheKey;
 import io.binnacle.auth.serviceaccount.TokenClaims.Reference;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
@@ -41,6 +42,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
   private static final Duration LEEWAY = Duration.ofMinutes(1);
 
   private static final Duration CACHE_DURATION = Duration.ofSeconds(10);
+  private static final int MAX_CACHED_TOKENS = 4_096;
 
   /// The context for credentials without a request; ignores warnings and annotations.
   private static final AuthenticationContext NO_REQUEST =
@@ -64,7 +66,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
   private final Clock clock;
 
   /// The successful results.
-  private final TokenCache<CachedResult> cachedResults = new TokenCache<>();
+  private final BoundedCache<String, CachedResult> cachedResults;
 
   /// @param trust the issuers, audiences and keys with which the token was verified
   private record CachedResult(AuthenticationResult result, TokenNotes notes, TokenTrust trust) {}
@@ -81,6 +83,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
     this.legacyValidator = legacyValidator;
     this.metrics = metrics;
     this.clock = clock;
+    this.cachedResults = new BoundedCache<>(MAX_CACHED_TOKENS, clock, _ -> CACHE_DURATION);
   }
 
   public static ServiceAccountAuthenticator of(Configuration configuration, PluginContext context)
@@ -115,11 +118,10 @@ public final class ServiceAccountAuthenticator implements Authenticator {
       return AuthenticationResult.noOpinion();
     }
     String token = credentials.bearerToken().get();
-    String key = TokenCache.key(token, credentials.audiences());
-    Instant now = clock.instant();
+    String key = TokenCacheKey.of(token, credentials.audiences());
     TokenTrust trust = tokenVerifier.trust();
     Optional<CachedResult> cached =
-        cachedResults.find(key, now).filter(known -> known.trust().equals(trust));
+        cachedResults.find(key).filter(known -> known.trust().equals(trust));
     if (cached.isPresent()) {
       cached.get().notes().addTo(context);
       return cached.get().result();
@@ -131,8 +133,8 @@ public final class ServiceAccountAuthenticator implements Authenticator {
       }
       TokenNotes notes = new TokenNotes();
       AuthenticationResult result =
-          authenticate(claims.get(), token, credentials.audiences(), now, notes);
-      cachedResults.put(key, new CachedResult(result, notes, trust), now.plus(CACHE_DURATION));
+          authenticate(claims.get(), token, credentials.audiences(), clock.instant(), notes);
+      cachedResults.put(key, new CachedResult(result, notes, trust));
       notes.addTo(context);
       return result;
     } catch (InvalidTokenException invalid) {

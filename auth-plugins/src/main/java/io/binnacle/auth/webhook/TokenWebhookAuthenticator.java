@@ -1,5 +1,7 @@
 package io.binnacle.auth.webhook;
 
+import io.binnacle.apimachinery.cache.BoundedCache;
+import io.binnacle.auth.TokenCacheKey;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Lifecycle;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -29,6 +32,7 @@ import java.util.stream.Collectors;
 /// except errors. Thread-safe.
 public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_CACHED_TOKENS = 4_096;
 
   /// @param configFile a kubeconfig with the webhook's address and credentials
   /// @param version the TokenReview version to send: `v1` or `v1beta1`
@@ -53,7 +57,7 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
       };
 
   /// A webhook and its cached results. Both are replaced when the configuration file changes.
-  private record Webhook(ReviewClient client, TokenReviewCache cache) {}
+  private record Webhook(ReviewClient client, BoundedCache<String, AuthenticationResult> cache) {}
 
   public TokenWebhookAuthenticator(Configuration configuration, PluginContext context) {
     this.configuration = configuration;
@@ -73,7 +77,8 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
             () ->
                 new Webhook(
                     context.reviewClient(configuration.configFile()),
-                    new TokenReviewCache(configuration.cacheTtl(), context.clock())));
+                    new BoundedCache<>(
+                        MAX_CACHED_TOKENS, context.clock(), _ -> configuration.cacheTtl())));
   }
 
   @Override
@@ -87,9 +92,17 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
     Collection<String> audiences =
         credentials.audiences().isEmpty() ? serverAudiences : credentials.audiences();
     Webhook current = webhook.get();
-    return current
-        .cache()
-        .get(token, audiences, () -> review(current.client(), token, audiences, serverAudiences));
+    String key = TokenCacheKey.of(token, audiences);
+    Optional<AuthenticationResult> cached = current.cache().find(key);
+    if (cached.isPresent()) {
+      return cached.get();
+    }
+    AuthenticationResult result = review(current.client(), token, audiences, serverAudiences);
+    // As upstream, errors that the webhook reports are not cached.
+    if (!(result instanceof AuthenticationResult.Rejected)) {
+      current.cache().put(key, result);
+    }
+    return result;
   }
 
   /// @param serverAudiences the API server's audiences, which apply if the webhook returns none

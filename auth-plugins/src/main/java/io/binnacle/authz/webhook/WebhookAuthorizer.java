@@ -1,11 +1,14 @@
 package io.binnacle.authz.webhook;
 
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.AccessRequest.PathAccess;
+import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.authorization.EvaluationException;
@@ -23,6 +26,11 @@ import java.util.function.Supplier;
 /// Authorizes requests by sending SubjectAccessReviews to a webhook. Caches its decisions.
 /// Thread-safe; blocks.
 public final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable {
+  private static final int MAX_CACHED_DECISIONS = 8192;
+
+  /// Longer requests are not cached, since clients choose their length.
+  private static final int MAX_CACHED_LENGTH = 10_000;
+
   private static final int GATEWAY_TIMEOUT = 504;
 
   /// The effect of a failed call.
@@ -57,7 +65,7 @@ public final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable
   private final Path kubeconfig;
   private final PluginContext context;
   private final MatchConditions conditions;
-  private final DecisionCache cache;
+  private final BoundedCache<AccessRequest, Decision> cache;
   private final WebhookMetrics metrics;
   private volatile Supplier<Optional<ReviewClient>> client = Optional::empty;
 
@@ -68,9 +76,7 @@ public final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable
     this.kubeconfig = kubeconfig;
     this.context = context;
     this.conditions = MatchConditions.compile(configuration.matchConditions(), context);
-    this.cache =
-        new DecisionCache(
-            context.clock(), configuration.authorizedTtl(), configuration.unauthorizedTtl());
+    this.cache = new BoundedCache<>(MAX_CACHED_DECISIONS, context.clock(), this::ttl);
     this.metrics = new WebhookMetrics(context.kubernetesMeters(), configuration.name());
   }
 
@@ -136,8 +142,31 @@ public final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable
   }
 
   private Decision remember(AccessRequest request, Decision decision) {
-    cache.put(request, decision);
+    if (ttl(decision).isPositive() && length(request) < MAX_CACHED_LENGTH) {
+      cache.put(request, decision);
+    }
     return decision;
+  }
+
+  private Duration ttl(Decision decision) {
+    return decision instanceof Decision.Allow
+        ? configuration.authorizedTtl()
+        : configuration.unauthorizedTtl();
+  }
+
+  private static int length(AccessRequest request) {
+    return request.verb().length()
+        + switch (request) {
+          case PathAccess access -> access.path().length();
+          case ResourceAccess access ->
+              access.namespace().length()
+                  + access.group().length()
+                  + access.version().length()
+                  + access.resource().length()
+                  + access.subresource().length()
+                  + access.name().length()
+                  + access.selectors().toString().length();
+        };
   }
 
   private boolean matches(AccessRequest request) throws EvaluationException {

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -15,7 +15,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,8 +39,8 @@ public final class Impersonation {
   private final List<ImpersonationMode> modes;
 
   /// The mode that last allowed each requester to impersonate, by the requester's name.
-  private final Map<String, ImpersonationMode> lastModes =
-      Collections.synchronizedMap(new LruMap<>(MAX_REMEMBERED_REQUESTERS));
+  private final BoundedCache<String, ImpersonationMode> lastModes =
+      new BoundedCache<>(MAX_REMEMBERED_REQUESTERS);
 
   /// @param allowsConstrained if false, only the verb `impersonate` permits an impersonation
   public Impersonation(
@@ -114,7 +113,7 @@ public final class Impersonation {
   /// users of the original mode do not pay for the others each time.
   private List<ImpersonationMode> modesFor(UserInfo requester) {
     List<ImpersonationMode> ordered = new ArrayList<>(modes);
-    ImpersonationMode last = lastModes.get(requester.name());
+    ImpersonationMode last = lastModes.find(requester.name()).orElse(null);
     if (last != null) {
       ordered.remove(last);
       ordered.addFirst(last);

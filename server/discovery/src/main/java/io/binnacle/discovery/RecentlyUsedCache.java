@@ -7,6 +7,9 @@ import java.util.function.Supplier;
 
 /// A cache whose values are created on first use, and dropped when they were not used between two
 /// calls of [#dropUnused]. Thread-safe.
+///
+/// Unlike a `BoundedCache`, it creates a large document once for all clients that request it at the
+/// same time, and frees it even if no further request arrives.
 final class RecentlyUsedCache<T> {
   private final Map<String, Entry<T>> values = new ConcurrentHashMap<>();
 

@@ -189,6 +189,7 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "java..",
               "jdk.management",
+              "com.github.benmanes.caffeine..",
               "org.jspecify..",
               "io.binnacle.spi..",
               "io.binnacle.apimachinery..")

@@ -118,6 +118,13 @@ final class LibraryRules {
           "com.google.common.jimfs..");
 
   @ArchTest
+  static final ArchRule caffeineStaysInTheCaches =
+      fence(
+          "io.binnacle.apimachinery.cache..",
+          "by default it uses the common pool, and loading it would delay the start; see BoundedCache",
+          "com.github.benmanes.caffeine..");
+
+  @ArchTest
   static final ArchRule joseStaysWithTheTokens =
       noClasses()
           .that()

@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 
 /// Gives callers with equal keys the same immutable value, such as the servers of a process that
 /// compile the same schema. A value is released when no caller refers to it. Thread-safe.
+///
+/// Does not use Caffeine, because loading it would delay the start of every server.
 public final class WeakValueCache<K, V> {
   private final Map<K, Entry<K, V>> entries = new ConcurrentHashMap<>();
   private final ReferenceQueue<V> released = new ReferenceQueue<>();

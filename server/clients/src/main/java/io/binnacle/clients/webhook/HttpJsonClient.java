@@ -1,7 +1,7 @@
 package io.binnacle.clients.webhook;
 
 import io.binnacle.apimachinery.address.GoUrl;
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.clients.http.CompleteResponse;
 import io.binnacle.clients.http.HttpProxies;
@@ -21,9 +21,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,9 +42,8 @@ public final class HttpJsonClient implements JsonClient {
   private final TlsClient tls;
   private final HttpProxies proxies;
 
-  /// The clients of the most recently called servers, by scheme and authority.
-  private final Map<String, PersistentClient> clients =
-      Collections.synchronizedMap(new LruMap<>(MAX_CLIENTS));
+  /// The clients of the most often called servers, by scheme and authority.
+  private final BoundedCache<String, PersistentClient> clients = new BoundedCache<>(MAX_CLIENTS);
 
   private HttpJsonClient(ClientTlsSettings settings, TlsClient tls, HttpProxies proxies) {
     this.settings = settings;
@@ -135,7 +132,7 @@ public final class HttpJsonClient implements JsonClient {
     String origin = url.scheme() + "://" + url.host();
     WebhookClientConfig.Server server =
         WebhookClientConfig.of(ObjectValue.of("url", Value.of(url.toString()))).server();
-    return clients.computeIfAbsent(origin, _ -> client(url.scheme().equals("https"), server));
+    return clients.get(origin, _ -> client(url.scheme().equals("https"), server));
   }
 
   private static GoUrl parse(String method, String url) throws WebhookException {

@@ -1,6 +1,6 @@
 package io.binnacle.clients.webhook;
 
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.clients.http.CertificateObserver;
@@ -23,9 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Calls webhooks as kube-apiserver does, except that redirects are not followed: a webhook could
@@ -56,9 +54,8 @@ public final class WebhookClient {
   private final HttpProxies proxies;
   private final boolean balancesCalls;
 
-  /// The clients of the most recently called servers.
-  private final Map<Server, ServerClient> clients =
-      Collections.synchronizedMap(new LruMap<>(MAX_CLIENTS));
+  /// The clients of the most often called servers.
+  private final BoundedCache<Server, ServerClient> clients = new BoundedCache<>(MAX_CLIENTS);
 
   /// The connections to a server of webhooks, and the credentials for it.
   private record ServerClient(PersistentClient client, WebhookUser user) {}
@@ -162,9 +159,9 @@ public final class WebhookClient {
   }
 
   private ServerClient clientFor(Server server) throws WebhookException {
-    ServerClient existing = clients.get(server);
-    if (existing != null) {
-      return existing;
+    Optional<ServerClient> existing = clients.find(server);
+    if (existing.isPresent()) {
+      return existing.get();
     }
     WebhookUser user = users.find(server.hostAndPort());
     // A Service is reported by its name, not by the address of an endpoint.

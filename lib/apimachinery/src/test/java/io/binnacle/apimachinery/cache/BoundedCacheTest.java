@@ -1,0 +1,49 @@
+package io.binnacle.apimachinery.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BoundedCacheTest {
+  private Instant now = Instant.EPOCH;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2026-01-01T00:00:00Z", "2262-04-11T23:47:10Z", "9000-01-01T00:00:00Z"})
+  void eachValueExpiresByTheClockEvenIfItIsRead(Instant start) {
+    now = start;
+    var cache = new BoundedCache<String, Long>(10, () -> now, Duration::ofSeconds);
+    cache.put("uncached", 0L);
+    cache.put("short", 10L);
+    cache.put("long", 20L);
+    assertThat(cache.find("uncached")).isEmpty();
+    now = start.plusMillis(9_999);
+    assertThat(cache.find("short")).contains(10L);
+    now = start.plusSeconds(10);
+    assertThat(cache.find("short")).isEmpty();
+    assertThat(cache.find("long")).contains(20L);
+  }
+
+  @Test
+  void aNewValueReplacesTheLifetimeOfTheOldOne() {
+    var cache = new BoundedCache<String, Long>(10, () -> now, Duration::ofMillis);
+    cache.put("a", 900L);
+    cache.put("a", 100L);
+    now = now.plusMillis(100);
+    assertThat(cache.find("a")).isEmpty();
+  }
+
+  @Test
+  void theCallerEvictsSurplusEntries() {
+    var cache = new BoundedCache<Integer, Integer>(10);
+    assertThat(cache.find(0)).isEmpty();
+    IntStream.range(0, 100).forEach(key -> cache.put(key, key));
+    assertThat(IntStream.range(0, 100).filter(key -> cache.find(key).isPresent()))
+        .hasSize(10)
+        .contains(99);
+  }
+}
