@@ -1,6 +1,7 @@
 package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.webhook.WebhookIndex.Match;
+import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -14,8 +15,9 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /// The admission plugin ValidatingAdmissionWebhook: calls the webhooks of
 /// ValidatingWebhookConfigurations concurrently. If several deny the request, the client gets the
@@ -85,11 +87,10 @@ public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Li
     if (context.remainingTime().isZero()) {
       return Optional.of(WebhookErrors.timeout());
     }
-    List<Supplier<Outcome>> calls = new ArrayList<>();
-    for (WebhookInvocation invocation : invocations) {
-      calls.add(() -> context.withinRequest(() -> webhooks.call(invocation, context)));
+    List<Outcome> outcomes = callConcurrently(invocations, context);
+    if (outcomes.size() < invocations.size()) {
+      return Optional.of(WebhookErrors.timeout());
     }
-    List<Outcome> outcomes = ConcurrentCalls.run(calls);
     List<Status> refusals = new ArrayList<>();
     for (int i = 0; i < outcomes.size(); i++) {
       Webhook webhook = invocations.get(i).webhook();
@@ -100,5 +101,22 @@ public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Li
       }
     }
     return refusals.stream().findFirst();
+  }
+
+  /// Returns the outcomes in order, without those of calls that an interrupt has prevented.
+  private List<Outcome> callConcurrently(
+      List<WebhookInvocation> invocations, AdmissionContext context) {
+    Map<Integer, Outcome> outcomes = new ConcurrentSkipListMap<>();
+    int count = invocations.size();
+    try {
+      ParallelLoop.run(
+          "webhook-call",
+          count,
+          count,
+          i -> outcomes.put(i, webhooks.call(invocations.get(i), context)));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return List.copyOf(outcomes.values());
   }
 }

@@ -98,7 +98,7 @@ final class InformerReplay {
 
   private void forEachIndex(int count, IntConsumer body) {
     try {
-      ParallelLoop.run("informer-start", count, threads, body);
+      ParallelLoop.run("informer-start", count, threads, body::accept);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while passing objects to controllers", e);

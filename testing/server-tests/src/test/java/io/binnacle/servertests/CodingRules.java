@@ -172,7 +172,6 @@ final class CodingRules {
                   .and(
                       DescribedPredicate.not(
                           simpleName("LargeStackThread")
-                              .or(simpleName("ConcurrentCalls"))
                               .or(simpleName("ConnectionBudget"))
                               .or(simpleName("Http1DisconnectMonitor"))
                               .or(simpleName("JarResource"))

@@ -11,10 +11,12 @@ final class FirstFailure {
     first.compareAndSet(null, failure);
   }
 
-  void throwIfAny() {
+  /// @param <X> the checked exception that the threads can throw
+  @SuppressWarnings("unchecked") // The cast is erased, so any failure is thrown as it is.
+  <X extends Throwable> void throwIfAny() throws X {
     Throwable failure = first.get();
     if (failure != null) {
-      throw ThreadFailures.rethrow(failure);
+      throw (X) failure;
     }
   }
 }

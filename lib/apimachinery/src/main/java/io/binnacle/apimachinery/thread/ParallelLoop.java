@@ -3,18 +3,23 @@ package io.binnacle.apimachinery.thread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntConsumer;
 
 /// A loop whose iterations run on a bounded number of virtual threads. A thread takes the next
 /// index as soon as it is free, so a slow iteration delays no other. The iterations have the
 /// caller's [RequestContext].
-public final class ParallelLoop {
+public final class ParallelLoop<X extends Exception> {
   private final int count;
-  private final IntConsumer body;
+  private final Body<X> body;
   private final AtomicInteger next = new AtomicInteger();
   private final FirstFailure failure = new FirstFailure();
 
-  private ParallelLoop(int count, IntConsumer body) {
+  /// One iteration.
+  @FunctionalInterface
+  public interface Body<X extends Exception> {
+    void run(int index) throws X, InterruptedException;
+  }
+
+  private ParallelLoop(int count, Body<X> body) {
     this.count = count;
     this.body = body;
   }
@@ -25,18 +30,18 @@ public final class ParallelLoop {
   ///
   /// @param name the name of the threads
   /// @param limit how many calls may overlap
-  public static void run(String name, int count, int limit, IntConsumer body)
-      throws InterruptedException {
+  public static <X extends Exception> void run(String name, int count, int limit, Body<X> body)
+      throws X, InterruptedException {
     if (count <= 1 || limit == 1) {
       for (int index = 0; index < count; index++) {
-        body.accept(index);
+        body.run(index);
       }
     } else {
-      new ParallelLoop(count, body).runOnThreads(name, Math.min(count, limit));
+      new ParallelLoop<>(count, body).runOnThreads(name, Math.min(count, limit));
     }
   }
 
-  private void runOnThreads(String name, int threadCount) throws InterruptedException {
+  private void runOnThreads(String name, int threadCount) throws X, InterruptedException {
     List<Thread> threads = new ArrayList<>(threadCount);
     RequestContext context = RequestContext.current();
     try {
@@ -52,13 +57,13 @@ public final class ParallelLoop {
       threads.forEach(ParallelLoop::joinDespiteInterrupts);
       throw e;
     }
-    failure.throwIfAny();
+    failure.<X>throwIfAny();
   }
 
   private void takeIndexes() {
     try {
       for (int index = next.getAndIncrement(); index < count; index = next.getAndIncrement()) {
-        body.accept(index);
+        body.run(index);
       }
     } catch (Throwable thrown) {
       failure.record(thrown);

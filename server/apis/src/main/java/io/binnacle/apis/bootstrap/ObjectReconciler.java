@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.FailureSource;
+import io.binnacle.apimachinery.thread.ParallelLoop;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -46,30 +47,11 @@ public final class ObjectReconciler {
 
   private final ResourceCatalog catalog;
   private final Function<RawRequest, Response> pipeline;
-  private final ParallelSteps parallel;
-
-  /// Creates or updates one object.
-  @FunctionalInterface
-  public interface Step {
-    void run() throws SpiException, InterruptedException;
-  }
-
-  /// Runs several steps in parallel.
-  @FunctionalInterface
-  public interface ParallelSteps {
-
-    /// Returns when all have ended.
-    ///
-    /// @throws SpiException the exception of a step that failed
-    void run(List<Step> steps) throws SpiException, InterruptedException;
-  }
 
   /// @param pipeline handles requests as a user who may read and write the objects
-  public ObjectReconciler(
-      ResourceCatalog catalog, Function<RawRequest, Response> pipeline, ParallelSteps parallel) {
+  public ObjectReconciler(ResourceCatalog catalog, Function<RawRequest, Response> pipeline) {
     this.catalog = catalog;
     this.pipeline = pipeline;
-    this.parallel = parallel;
   }
 
   /// Creates or updates the objects. Waits while the store is unavailable, and for other servers
@@ -102,16 +84,16 @@ public final class ObjectReconciler {
     boolean areNew =
         objects.size() > 1
             && send("GET", path(objects.getFirst()), RequestBody.none()).status() == 404;
-    List<Step> steps = new ArrayList<>();
-    for (ObjectValue object : objects) {
-      steps.add(
-          () -> {
-            if (!areNew || create(object).status() / 100 != 2) {
-              reconcile(object, source);
-            }
-          });
-    }
-    parallel.run(steps);
+    ParallelLoop.run(
+        "bootstrap",
+        objects.size(),
+        objects.size(),
+        index -> {
+          ObjectValue object = objects.get(index);
+          if (!areNew || create(object).status() / 100 != 2) {
+            reconcile(object, source);
+          }
+        });
   }
 
   private void reconcile(ObjectValue object, BootstrapObjects source)

@@ -16,10 +16,10 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ObjectReconcilerTest {
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
 
-  private final List<String> requests = new ArrayList<>();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
 
   private static ObjectValue namespace(String name) {
     return ObjectValue.of("apiVersion", Value.of("v1"))
@@ -38,15 +38,7 @@ class ObjectReconcilerTest {
   private static void reconcile(Function<RawRequest, Response> api, String... names)
       throws Exception {
     BootstrapObjects wanted = () -> Stream.of(names).map(ObjectReconcilerTest::namespace).toList();
-    new ObjectReconciler(
-            BuiltInApis.catalog(),
-            api,
-            steps -> {
-              for (ObjectReconciler.Step step : steps) {
-                step.run();
-              }
-            })
-        .reconcile(wanted);
+    new ObjectReconciler(BuiltInApis.catalog(), api).reconcile(wanted);
   }
 
   /// Reconciles with an API in which nothing exists and every creation fails.
@@ -56,7 +48,7 @@ class ObjectReconcilerTest {
 
   /// Reconciles the namespaces `a`, `b` and `c` with an API that has some of them.
   private void reconcileWith(String... existing) throws Exception {
-    Set<String> names = new HashSet<>(List.of(existing));
+    Set<String> names = new ConcurrentSkipListSet<>(List.of(existing));
     reconcile(request -> answer(request, names), "a", "b", "c");
     assertThat(names).containsExactlyInAnyOrder("a", "b", "c");
   }
@@ -90,19 +82,27 @@ class ObjectReconcilerTest {
   @Test
   void aNewClusterIsAskedForOneObjectOfAKind() throws Exception {
     reconcileWith();
-    assertThat(requests).containsExactly("GET a", "POST a", "POST b", "POST c");
+    assertThat(requests)
+        .startsWith("GET a")
+        .containsExactlyInAnyOrder("GET a", "POST a", "POST b", "POST c");
   }
 
   @Test
   void anObjectThatExistsAfterAllIsRead() throws Exception {
     reconcileWith("b");
-    assertThat(requests).containsExactly("GET a", "POST a", "POST b", "GET b", "POST c");
+    assertThat(requests)
+        .startsWith("GET a")
+        .containsExactlyInAnyOrder("GET a", "POST a", "POST b", "GET b", "POST c")
+        .containsSubsequence("POST b", "GET b");
   }
 
   @Test
   void aRestartCreatesOnlyWhatIsMissing() throws Exception {
     reconcileWith("a", "c");
-    assertThat(requests).containsExactly("GET a", "GET a", "GET b", "POST b", "GET c");
+    assertThat(requests)
+        .startsWith("GET a")
+        .containsExactlyInAnyOrder("GET a", "GET a", "GET b", "POST b", "GET c")
+        .containsSubsequence("GET b", "POST b");
   }
 
   @Test

@@ -49,8 +49,7 @@ class ServiceCidrControllerTest {
             EngineFixture.CATALOG,
             request -> {
               throw new AssertionError("the default ServiceCIDR is there: " + request.path());
-            },
-            _ -> {}),
+            }),
         () -> true,
         clock);
   }

@@ -76,7 +76,7 @@ public final class ServerBootstrap {
   }
 
   private ObjectReconciler newReconciler(Function<RawRequest, Response> pipeline) {
-    return new ObjectReconciler(api.builtIn(), pipeline, new ConcurrentSteps());
+    return new ObjectReconciler(api.builtIn(), pipeline);
   }
 
   private ObjectReconciler fencedReconciler(WriteFence fence) {

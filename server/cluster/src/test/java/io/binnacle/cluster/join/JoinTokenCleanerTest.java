@@ -27,14 +27,7 @@ class JoinTokenCleanerTest {
   private boolean leads = true;
   private final JoinTokenCleaner tokens =
       new JoinTokenCleaner(
-          new ObjectReconciler(
-              BuiltInApis.catalog(),
-              this::answer,
-              steps -> {
-                for (ObjectReconciler.Step step : steps) {
-                  step.run();
-                }
-              }),
+          new ObjectReconciler(BuiltInApis.catalog(), this::answer),
           secrets,
           () -> leads,
           Clock.fixed(NOW, ZoneOffset.UTC),
