@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.clients.http.Destination;
+import io.binnacle.clients.webhook.ServiceEndpoint;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -13,7 +14,6 @@ import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.tls.OutboundTls;
@@ -21,7 +21,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -41,9 +40,6 @@ public record ProxyBackends(
     RandomGenerator random) {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
   private static final GroupVersionResource ENDPOINTS = GroupVersionResource.core("endpoints");
-  private static final GroupVersionResource SLICES =
-      new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
-  private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
   /// The parts of a name `SCHEME:NAME:PORT`; empty where not given.
   private record BackendName(String scheme, String name, String port) {
@@ -110,13 +106,10 @@ public record ProxyBackends(
   private static Destination workloadAt(BackendName backend, String host, String port) {
     String portOrDefault = port.isEmpty() ? backend.usesHttps() ? "443" : "80" : port;
     if (!portOrDefault.matches("\\d{1,5}") || Integer.parseInt(portOrDefault) > 65_535) {
-      throw new ApiException(
-          Status.failure(
-              503,
-              "ServiceUnavailable",
-              "error trying to reach service: dial tcp: lookup tcp/"
-                  + portOrDefault
-                  + ": unknown port"));
+      throw unavailable(
+          "error trying to reach service: dial tcp: lookup tcp/"
+              + portOrDefault
+              + ": unknown port");
     }
     return new Destination(
         backend.usesHttps(), host, Integer.parseInt(portOrDefault), OutboundTls.Backend.WORKLOAD);
@@ -135,7 +128,7 @@ public record ProxyBackends(
     }
     List<ObjectValue> subsets = steps.readObject(target, ENDPOINTS, key).objects("subsets");
     if (subsets.isEmpty()) {
-      throw unavailable("no endpoints available for service " + FieldError.quote(backend.name()));
+      throw noEndpoints(backend.name());
     }
     for (ObjectValue subset : shuffled(subsets)) {
       Optional<Destination> found = endpoint(target, backend, portName, subset);
@@ -143,50 +136,29 @@ public record ProxyBackends(
         return found.get();
       }
     }
-    throw unavailable(
-        "no endpoints available for service " + FieldError.quote(target.key().name()));
+    throw noEndpoints(target.key().name());
   }
 
   /// Chooses a ready endpoint from the EndpointSlices of a service.
   private Destination fromSlices(RequestTarget target, BackendName backend, String portName) {
     List<ObjectValue> slices =
-        shuffled(
-            steps.listObjects(target, SLICES).stream()
-                .filter(slice -> slice.labels().hasTextAt(backend.name(), SERVICE_NAME))
-                .map(ObjectVersion::value)
-                .toList());
-    slices.sort(
-        Comparator.comparing(slice -> !slice.hasTextAt(primaryFamily.toString(), "addressType")));
-    for (ObjectValue slice : slices) {
-      Optional<Long> port =
-          slice.objects("ports").stream()
-              .filter(candidate -> candidate.hasTextAt(portName, "name"))
-              .flatMap(candidate -> candidate.integer("port").stream())
-              .findFirst();
-      if (port.isEmpty()) {
-        continue;
-      }
-      for (ObjectValue endpoint : shuffled(slice.objects("endpoints"))) {
-        boolean isReady = !endpoint.at("conditions", "ready").equals(Optional.of(BoolValue.FALSE));
-        String ip = endpoint.texts("addresses").stream().findFirst().orElse("");
-        if (isReady && isAddressOfPod(target, endpoint, ip)) {
-          return workloadAt(backend, ip, port.get().toString());
-        }
-      }
-    }
-    throw unavailable("no endpoints available for service " + FieldError.quote(backend.name()));
+        steps.listObjects(target, ServiceEndpoint.SLICES).stream()
+            .filter(slice -> slice.labels().hasTextAt(backend.name(), ServiceEndpoint.SERVICE_NAME))
+            .map(ObjectVersion::value)
+            .toList();
+    return ServiceEndpoint.candidates(slices, portName, primaryFamily.toString(), random)
+        .filter(endpoint -> isAddressOfPod(target, endpoint.source(), endpoint.address()))
+        .findFirst()
+        .map(endpoint -> workloadAt(backend, endpoint.address(), Integer.toString(endpoint.port())))
+        .orElseThrow(() -> noEndpoints(backend.name()));
   }
 
   /// Returns the name of the service port with the requested number.
   private static String portName(ObjectValue service, BackendName backend) {
     long number = Long.parseLong(backend.port());
-    for (ObjectValue port : service.objects("spec", "ports")) {
-      if (port.integer("port").orElse(0L) == number) {
-        return port.text("name").orElse("");
-      }
-    }
-    throw unavailable(
-        "no service port " + number + " found for service " + FieldError.quote(backend.name()));
+    String missing =
+        "no service port " + number + " found for service " + FieldError.quote(backend.name());
+    return ServiceEndpoint.portName(service, number).orElseThrow(() -> unavailable(missing));
   }
 
   private Optional<Destination> endpoint(
@@ -265,6 +237,10 @@ public record ProxyBackends(
 
   private static ApiException notAllowed() {
     return ApiErrors.badRequest("address not allowed");
+  }
+
+  private static ApiException noEndpoints(String service) {
+    return unavailable("no endpoints available for service " + FieldError.quote(service));
   }
 
   private static ApiException unavailable(String message) {
