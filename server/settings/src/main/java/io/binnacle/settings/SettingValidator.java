@@ -8,14 +8,11 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Validates the value of a setting by its type.
 final class SettingValidator {
   private static final Set<String> LEVELS = Set.of("error", "warn", "info", "debug", "trace");
-  private static final Pattern IPV4_RANGE =
-      Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})/(\\d{1,2})");
 
   private SettingValidator() {}
 
@@ -130,19 +127,9 @@ final class SettingValidator {
 
   /// Whether a text is an IPv4 range with 2 to 20 host bits.
   private static boolean isIpv4Range(String text) {
-    var match = IPV4_RANGE.matcher(text);
-    if (!match.matches()) {
-      return false;
-    }
-    long address = 0;
-    for (int i = 1; i <= 4; i++) {
-      int octet = Integer.parseInt(match.group(i));
-      if (octet > 255) {
-        return false;
-      }
-      address = (address << 8) | octet;
-    }
-    int length = Integer.parseInt(match.group(5));
-    return length >= 12 && length <= 30 && (address & ((1L << (32 - length)) - 1)) == 0;
+    return Cidr.parseIpv4(text)
+        .filter(range -> range.prefixLength() >= 12 && range.prefixLength() <= 30)
+        .filter(range -> !range.hasHostBits())
+        .isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.tls;
 
+import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
@@ -51,7 +51,6 @@ public final class CertificateAuthority {
   static final Duration LEAF_LIFE = Duration.ofDays(365);
 
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
-  private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
 
   private final CertificateAndKey identity;
   private final Clock clock;
@@ -178,7 +177,7 @@ public final class CertificateAuthority {
             .map(
                 nameOrAddress ->
                     new GeneralName(
-                        IP_ADDRESS.matcher(nameOrAddress).matches()
+                        HostName.isNumeric(nameOrAddress)
                             ? GeneralName.iPAddress
                             : GeneralName.dNSName,
                         nameOrAddress))

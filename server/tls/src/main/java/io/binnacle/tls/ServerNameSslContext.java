@@ -1,5 +1,6 @@
 package io.binnacle.tls;
 
+import io.binnacle.apimachinery.address.HostName;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class ServerNameSslContext extends SSLContext {
   /// @param name a host name or an address
   /// @throws IllegalArgumentException if it is neither
   public static SSLContext of(SSLContext context, String name) {
-    boolean address = name.indexOf(':') >= 0 || name.matches("[0-9.]+");
+    boolean address = HostName.isNumeric(name);
     return new ServerNameSslContext(
         context, name, address ? List.of() : List.of(new SNIHostName(name)));
   }

@@ -28,6 +28,11 @@ public record Cidr(IpAddress address, int writtenPrefixLength, boolean hasLeadin
         .map(address -> new Cidr(address, prefix, hasLeadingZeros));
   }
 
+  /// Parses the CIDR notation of IPv4 only, without addresses that are mapped into IPv6.
+  public static Optional<Cidr> parseIpv4(String text) {
+    return parse(text).filter(cidr -> cidr.address.isIpv4() && !cidr.isIpv4Mapped());
+  }
+
   public boolean isIpv4Mapped() {
     return address.form() == IpAddress.Form.MAPPED;
   }

@@ -24,8 +24,9 @@ public final class HostName {
 
   /// Whether a text is an IP address or a valid host name.
   public static boolean isValid(String host) {
-    boolean numeric = NUMBERS.matcher(host).matches() || host.indexOf(':') >= 0;
-    return numeric ? isAddress(host) : host.length() <= MAX_LENGTH && NAME.matcher(host).matches();
+    return isNumeric(host)
+        ? isAddress(host)
+        : host.length() <= MAX_LENGTH && NAME.matcher(host).matches();
   }
 
   /// Whether a certificate can contain a text: an IP address without a zone, or a host name, whose
@@ -33,9 +34,12 @@ public final class HostName {
   public static boolean isValidInCertificate(String host) {
     boolean isWildcard = host.startsWith("*.") && host.length() > 2;
     String name = isWildcard ? host.substring(2) : host;
-    return host.indexOf('%') < 0
-        && isValid(name)
-        && !(isWildcard && (name.indexOf(':') >= 0 || NUMBERS.matcher(name).matches()));
+    return host.indexOf('%') < 0 && isValid(name) && !(isWildcard && isNumeric(name));
+  }
+
+  /// Whether a host is meant as an IP address, valid or not, and so is no DNS name.
+  public static boolean isNumeric(String host) {
+    return NUMBERS.matcher(host).matches() || host.indexOf(':') >= 0;
   }
 
   private static boolean isAddress(String host) {

@@ -1,5 +1,6 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -85,7 +86,7 @@ public record ProxyBackends(
     ObjectValue pod =
         steps.readObject(target, PODS, new ObjectKey(target.key().namespace(), backend.name()));
     String address = addresses(pod).stream().findFirst().orElse("");
-    if (!isIpAddress(address)) {
+    if (IpAddress.parse(address).isEmpty()) {
       throw notAllowed();
     }
     requireAllowed(address);
@@ -206,10 +207,6 @@ public record ProxyBackends(
     List<T> copy = new ArrayList<>(items);
     Collections.shuffle(copy, Random.from(random));
     return copy;
-  }
-
-  private static boolean isIpAddress(String address) {
-    return address.matches("[0-9.]+") || address.indexOf(':') >= 0;
   }
 
   /// Refuses loopback, link-local, multicast and broadcast addresses, through which clients could

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.tls;
 
+import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.x509.AnyClientTrustManager;
@@ -71,7 +72,7 @@ public final class ServingTls {
   private static X509Certificate certificate(String address, KeyPair pair, Instant now)
       throws GeneralSecurityException, OperatorCreationException, IOException {
     X500Name name = new X500Name("CN=hollow-nodes");
-    boolean isAddress = address.matches("[0-9.]+|.*:.*");
+    boolean isAddress = HostName.isNumeric(address);
     X509v3CertificateBuilder builder =
         new JcaX509v3CertificateBuilder(
                 name,
