@@ -454,6 +454,10 @@ final class ValueValidator {
     if (value == NullValue.NULL || allowed == NullValue.NULL) {
       return false;
     }
+    if (value instanceof IntegerNumber given && allowed instanceof IntegerNumber integer) {
+      // A double cannot distinguish the integers above 2^53.
+      return given.number() == integer.number();
+    }
     if (value instanceof NumberValue given && allowed instanceof NumberValue number) {
       return number instanceof IntegerNumber integer
           ? (long) given.asDouble() == integer.number()

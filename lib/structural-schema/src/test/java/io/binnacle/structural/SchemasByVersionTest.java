@@ -77,4 +77,21 @@ class SchemasByVersionTest {
   private static ObjectValue parse(String yaml) throws Exception {
     return (ObjectValue) YamlReader.parse(yaml).value();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "9007199254740993, 9007199254740993, true",
+    "9007199254740992, 9007199254740993, false",
+    "9007199254740993, 9007199254740992, false"
+  })
+  void anEnumComparesAllBitsOfIntegers(long allowed, long value, boolean isValid) throws Exception {
+    StructuralSchema schema =
+        StructuralSchema.of(
+            KubernetesRelease.of("1.36").version(),
+            parse(
+                "{type: object, properties: {a: {type: integer, enum: [%s]}}}".formatted(allowed)),
+            /* preserveUnknownFields= */ false);
+
+    assertThat(schema.validate(parse("a: " + value)).isEmpty()).isEqualTo(isValid);
+  }
 }
