@@ -2,6 +2,9 @@ package io.binnacle.backend.postgres;
 
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -88,7 +91,10 @@ record StoreDirectory(Path path) {
   private void write(Path file, String text) throws SpiException {
     Path temporary = path.resolve(file.getFileName() + ".new");
     try {
-      Files.createDirectories(path);
+      if (!Files.isDirectory(path)) {
+        Files.createDirectories(path);
+        forceNames(path.resolve(".."));
+      }
       Files.writeString(
           temporary,
           text + "\n",
@@ -97,8 +103,21 @@ record StoreDirectory(Path path) {
           StandardOpenOption.SYNC,
           LinkOption.NOFOLLOW_LINKS);
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      forceNames(path);
     } catch (IOException e) {
       throw SpiException.misconfigured(file + ": cannot be written: " + e);
+    }
+  }
+
+  /// Without this, a power failure can undo a rename, and with it the mark that detects rollbacks.
+  private static void forceNames(Path directory) throws IOException {
+    // Windows cannot open a directory as a file, nor can file systems in memory.
+    FileSystem system = directory.getFileSystem();
+    if (system.equals(FileSystems.getDefault())
+        && system.supportedFileAttributeViews().contains("posix")) {
+      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        channel.force(true);
+      }
     }
   }
 }

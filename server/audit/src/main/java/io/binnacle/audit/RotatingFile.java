@@ -1,7 +1,9 @@
 package io.binnacle.audit;
 
 import io.binnacle.audit.AuditOptions.Rotation;
+import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
+import io.binnacle.files.Fsync;
 import io.binnacle.files.OutputPath;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +11,6 @@ import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -223,7 +224,9 @@ final class RotatingFile implements LogBackend.LineWriter {
         OutputStream out = new GZIPOutputStream(Files.newOutputStream(unfinished))) {
       in.transferTo(out);
     }
-    Files.move(unfinished, compressed, StandardCopyOption.REPLACE_EXISTING);
+    // The copy must be on the disk before the original is deleted.
+    Fsync.force(unfinished);
+    DurableDirectory.move(unfinished, compressed);
     Files.delete(path);
   }
 

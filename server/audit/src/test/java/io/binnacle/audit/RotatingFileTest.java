@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.audit.AuditOptions.Rotation;
+import io.binnacle.testing.ForcedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -112,5 +113,18 @@ class RotatingFileTest {
     assertThatThrownBy(() -> file.write(new byte[] {'c'})).hasMessage("the server is stopping");
     assertThat(names()).containsExactly("audit.log");
     assertThat(folder.resolve("logs").resolve("audit.log")).hasContent("ab");
+  }
+
+  @Test
+  void aCompressedFileIsForcedToTheDisk() throws Exception {
+    Path logs = folder.resolve("logs");
+    String name = "audit-2026-03-04T05-06-07.008.log.gz";
+    try (ForcedFiles forced = new ForcedFiles();
+        RotatingFile file = open(new Rotation(1, 0, 1, true))) {
+      file.write(HALF_A_MEGABYTE);
+      file.write(HALF_A_MEGABYTE);
+      awaitNames(name, "audit.log");
+      assertThat(forced.in(logs)).containsSubsequence(logs.resolve(name + ".tmp"), logs);
+    }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.spi.SpiException;
+import io.binnacle.testing.ForcedFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,16 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import jdk.jfr.Recording;
-import jdk.jfr.consumer.RecordedEvent;
-import jdk.jfr.consumer.RecordingFile;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -55,19 +52,11 @@ class PkiTest {
   /// A power failure soon after the first start once left empty keys.
   @Test
   void everyFileIsForcedToTheDiskBeforeItGetsItsName() throws Exception {
-    Path events = data.resolve("forced.jfr");
-    try (Recording recording = new Recording()) {
-      recording.enable("jdk.FileForce").withoutThreshold().withoutStackTrace();
-      recording.start();
+    List<String> forced;
+    try (ForcedFiles recording = new ForcedFiles()) {
       var _ = open(NOW, NAMES);
-      recording.dump(events);
+      forced = recording.in(directory).stream().map(Path::toString).toList();
     }
-    List<String> forced =
-        RecordingFile.readAllEvents(events).stream()
-            .sorted(Comparator.comparing(RecordedEvent::getStartTime))
-            .map(event -> event.getString("path"))
-            .filter(path -> path != null && path.startsWith(directory.toString()))
-            .toList();
     try (Stream<Path> files = Files.list(directory)) {
       assertThat(files.toList())
           .isNotEmpty()
