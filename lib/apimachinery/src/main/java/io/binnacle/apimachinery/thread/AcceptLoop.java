@@ -87,6 +87,11 @@ public final class AcceptLoop implements AutoCloseable {
     }
   }
 
+  /// Waits until another thread has closed the socket.
+  public void awaitEnd() {
+    ended.join();
+  }
+
   /// Closes the socket, and returns when its port is free. Connections stay open.
   @Override
   public void close() {

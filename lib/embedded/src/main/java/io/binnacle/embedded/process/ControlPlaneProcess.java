@@ -57,6 +57,7 @@ public final class ControlPlaneProcess {
         startThread("call", () -> answer(connection));
       } catch (IOException e) {
         System.err.println("binnacle: cannot accept a connection: " + e);
+        // Exiting fails the calls of the parent process, which would otherwise wait.
         Runtime.getRuntime().halt(1);
       }
     }

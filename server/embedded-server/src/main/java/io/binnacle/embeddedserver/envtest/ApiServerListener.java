@@ -1,11 +1,10 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.apimachinery.thread.AcceptLoop;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,18 +47,25 @@ final class ApiServerListener implements AutoCloseable {
   }
 
   /// Runs a server for each process that connects, until the socket is closed.
-  void serve(Path jarFolder) throws IOException {
+  void serve(Path jarFolder) {
     try (SharedMemoryStore objects = new SharedMemoryStore()) {
-      while (true) {
-        SocketChannel client = channel.accept();
-        Thread.ofPlatform()
-            .daemon()
-            .name("kube-apiserver")
-            .start(() -> run(new ServerConnection(client, jarFolder), objects));
-      }
-    } catch (ClosedChannelException closed) {
-      // The shutdown hook has closed the socket.
+      acceptEach(
+          client ->
+              Thread.ofPlatform()
+                  .daemon()
+                  .name("kube-apiserver")
+                  .start(() -> run(new ServerConnection(client, jarFolder), objects)));
     }
+  }
+
+  /// Passes on each connection, until the socket is closed.
+  void acceptEach(AcceptLoop.Handler handler) {
+    AcceptLoop.start(
+            "kube-apiserver-accept",
+            channel,
+            handler,
+            failure -> System.err.println("etcd: cannot accept a connection; retrying: " + failure))
+        .awaitEnd();
   }
 
   private static void run(ServerConnection connection, SharedMemoryStore objects) {
