@@ -45,7 +45,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
       <scope>test</scope>
     </dependency>
@@ -108,6 +108,13 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>files</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>json</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -196,6 +196,23 @@ class ArchitectureTest {
           .because("the server and the plugins share it");
 
   @ArchTest
+  static final ArchRule theJsonBindingNeedsNoServer =
+      classes()
+          .that()
+          .resideInAPackage("io.binnacle.json..")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "java..",
+              "org.jspecify..",
+              "tools.jackson..",
+              "com.fasterxml.jackson.annotation..",
+              "io.binnacle.spi..",
+              "io.binnacle.apimachinery..",
+              "io.binnacle.json..")
+          .because("the server and the commands share it");
+
+  @ArchTest
   static final ArchRule theKernelKnowsNoPluginAndNoFeature =
       classes()
           .that()
@@ -361,6 +378,7 @@ class ArchitectureTest {
                               "io.binnacle.spi..",
                               "io.binnacle.apimachinery..",
                               "io.binnacle.connections..",
+                              "io.binnacle.json..",
                               "io.binnacle.x509..",
                               "io.binnacle.etcd.."))))
           .because("it serves every store, with an API server or without");

@@ -2,10 +2,6 @@ package io.binnacle.apimachinery.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -17,6 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.json.JsonFactory;
 
 /// Reads JSON with Jackson, as a reference for [JsonReader] that shares no code with it.
 public final class JacksonReader {
@@ -40,7 +43,7 @@ public final class JacksonReader {
                   .maxNameLength(Integer.MAX_VALUE)
                   .maxNumberLength(Integer.MAX_VALUE)
                   .build())
-          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
           .build();
 
   private JacksonReader() {}
@@ -52,13 +55,13 @@ public final class JacksonReader {
     if (MALFORMED_ESCAPE.matcher(text.replace("\\\\", "-")).find()) {
       return Optional.empty();
     }
-    try (JsonParser parser = JACKSON.createParser(text)) {
+    try (JsonParser parser = JACKSON.createParser(ObjectReadContext.empty(), text)) {
       if (parser.nextToken() == null) {
         return Optional.empty();
       }
       Value value = readValue(parser);
       return parser.nextToken() == null ? Optional.of(value) : Optional.empty();
-    } catch (IOException rejected) {
+    } catch (IOException | JacksonException rejected) {
       return Optional.empty();
     }
   }
@@ -96,7 +99,7 @@ public final class JacksonReader {
         }
         yield new ListValue(items);
       }
-      case VALUE_STRING -> Value.of(parser.getText());
+      case VALUE_STRING -> Value.of(parser.getString());
       case VALUE_TRUE, VALUE_FALSE -> Value.of(parser.getBooleanValue());
       case VALUE_NULL -> NullValue.NULL;
       default -> readNumber(parser);
@@ -104,7 +107,7 @@ public final class JacksonReader {
   }
 
   private static Value readNumber(JsonParser parser) throws IOException {
-    String text = parser.getText();
+    String text = parser.getString();
     if (text.chars().filter(Character::isDigit).count() > MAX_DIGITS) {
       throw new IOException("too many digits");
     }

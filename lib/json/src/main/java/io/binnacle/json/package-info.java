@@ -1,0 +1,5 @@
+/// Binds Binnacle's own JSON to records, with Jackson.
+@NullMarked
+package io.binnacle.json;
+
+import org.jspecify.annotations.NullMarked;
