@@ -14,13 +14,13 @@ import io.binnacle.dashboard.objects.VisibleNamespaces;
 import io.binnacle.dashboard.pods.PodReport;
 import io.binnacle.dashboard.pods.RelatedPods;
 import io.binnacle.dashboard.problems.Problems;
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Query;
-import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.request.PathHandler;
@@ -28,7 +28,6 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,14 +81,14 @@ public final class Dashboard {
     return new TableView(views, next, () -> store.get().writes(), catalog, summaries, clock);
   }
 
-  private Route api(String name, BiFunction<UserObjects, Query, ObjectValue> view) {
+  private Route api(String name, BiFunction<UserObjects, Query, Record> view) {
     return Route.get(
         API + name,
         call -> {
           UserObjects objects = objectsOf(call.user().get());
-          ObjectValue result = view.apply(objects, call.request().query());
+          Record result = view.apply(objects, call.request().query());
           objects.annotateAuditEvent();
-          return Response.json(result);
+          return JsonResponse.of(result);
         });
   }
 
@@ -107,31 +106,31 @@ public final class Dashboard {
         summaries);
   }
 
-  private ObjectValue search(UserObjects objects, Query query) {
+  private ObjectSearch.Result search(UserObjects objects, Query query) {
     return ObjectSearch.find(
         objects, QueryParameters.text(query, "text"), segment(query, "namespace"), clock.instant());
   }
 
-  private ObjectValue problems(UserObjects objects, Query query) {
+  private Problems.Overview problems(UserObjects objects, Query query) {
     return Problems.find(objects, segment(query, "namespace"), clock.instant());
   }
 
-  private ObjectValue graph(UserObjects objects, Query query) {
+  private ObjectGraph.Graph graph(UserObjects objects, Query query) {
     ResourceDefinition resource = objects.resource(segment(query, "resource"));
     return ObjectGraph.of(objects, resource, key(resource, query), clock.instant());
   }
 
-  private ObjectValue pods(UserObjects objects, Query query) {
+  private PodReport pods(UserObjects objects, Query query) {
     ResourceDefinition resource = objects.resource(segment(query, "resource"));
     RelatedPods pods = RelatedPods.of(objects, resource, key(resource, query));
     return PodReport.of(objects, pods, clock.instant());
   }
 
-  private ObjectValue remaining(UserObjects objects, Query query) {
+  private RemainingObjects remaining(UserObjects objects, Query query) {
     return RemainingObjects.of(objects, segment(query, "namespace"), clock.instant());
   }
 
-  private ObjectValue chain(UserObjects objects, Query query) {
+  private Record chain(UserObjects objects, Query query) {
     ResourceDefinition resource = objects.resource(segment(query, "resource"));
     return chains.read(
         store.get().changes(),

@@ -1,10 +1,10 @@
 package io.binnacle.dashboard;
 
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,18 +17,15 @@ import java.util.function.Supplier;
 ///   machine's host name, every user may know them
 public record IdentityHandler(Optional<String> clusterName, Supplier<String> serverAddress) {
 
+  record Identity(String cluster, String server, String user) {}
+
   public PathHandler routes() {
     return new Router(List.of(Route.get(DashboardFiles.ROOT + "/api/identity", this::identity)));
   }
 
   private Response identity(Route.Call call) {
     String address = serverAddress.get();
-    return Response.json(
-        ObjectValue.builder()
-            .put("cluster", clusterName.orElse(address))
-            .put("server", address)
-            .put("user", userName(call))
-            .build());
+    return JsonResponse.of(new Identity(clusterName.orElse(address), address, userName(call)));
   }
 
   /// The pipeline has accepted the impersonation. `call.user()` would reject a constrained one,

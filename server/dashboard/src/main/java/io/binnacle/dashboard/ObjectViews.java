@@ -10,6 +10,7 @@ import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.ObjectStatus;
 import io.binnacle.dashboard.history.RevisionHistory;
 import io.binnacle.dashboard.history.SecretValues;
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
 import io.binnacle.kernel.audit.AuditTrail;
@@ -54,6 +55,8 @@ record ObjectViews(
   private static final String PARAMETER = "binnacleView";
   private static final int NOT_FOUND = 404;
 
+  record Details(ObjectValue object, String yaml, Health health) {}
+
   @Override
   public Response dispatch(OperationRequest request) {
     Optional<String> view = request.query().first(PARAMETER);
@@ -96,12 +99,7 @@ record ObjectViews(
     ObjectValue shown = hides ? SecretValues.hide(object) : object;
     Health health =
         ObjectStatus.of(request.resource().qualifiedResource(), object).at(clock.instant());
-    return Response.json(
-            ObjectValue.builder()
-                .put("object", shown)
-                .put("yaml", YamlWriter.text(shown))
-                .put("health", health.toJson())
-                .build())
+    return JsonResponse.of(new Details(shown, YamlWriter.text(shown), health))
         .withAuditObject(content.auditObject());
   }
 
@@ -140,7 +138,7 @@ record ObjectViews(
         key.namespace().isEmpty() || mayListInAllNamespaces(request)
             ? 0
             : open.changes().namespaceStart(key.namespace(), last, request.deadline());
-    ObjectValue history =
+    RevisionHistory.Report history =
         RevisionHistory.read(
             open.changes(),
             resource,
@@ -148,10 +146,10 @@ record ObjectViews(
             new RevisionHistory.Range(Math.max(after, start), last),
             showsSecrets(request),
             request.deadline());
-    if (missing.isPresent() && after == 0 && history.items("revisions").isEmpty()) {
+    if (missing.isPresent() && after == 0 && history.revisions().isEmpty()) {
       throw missing.get();
     }
-    return Response.json(history);
+    return JsonResponse.of(history);
   }
 
   private boolean mayListInAllNamespaces(OperationRequest request) {

@@ -1,6 +1,6 @@
 package io.binnacle.dashboard.health;
 
-import io.binnacle.spi.value.ObjectValue;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /// The state of an object in a few words.
@@ -29,6 +29,7 @@ public record Health(Level level, String reason, String message, long restarts) 
     WARNING,
     ERROR;
 
+    @JsonValue
     public String id() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -60,14 +61,5 @@ public record Health(Level level, String reason, String message, long restarts) 
 
   Health withRestarts(long count) {
     return new Health(level, reason, message, count);
-  }
-
-  public ObjectValue toJson() {
-    return ObjectValue.builder()
-        .put("level", level.id())
-        .put("reason", reason)
-        .put("message", message)
-        .put("restarts", restarts)
-        .build();
   }
 }

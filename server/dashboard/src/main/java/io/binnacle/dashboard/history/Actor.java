@@ -1,7 +1,6 @@
 package io.binnacle.dashboard.history;
 
 import io.binnacle.dashboard.health.Excerpt;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 
 /// Who made a change.
@@ -20,11 +19,5 @@ record Actor(String name, Optional<String> evidence) {
 
   static Actor inferred(String name, String evidence) {
     return new Actor(name, Optional.of(evidence));
-  }
-
-  ObjectValue toJson() {
-    ObjectValue.Builder json = ObjectValue.builder().put("name", name);
-    evidence.ifPresent(text -> json.put("evidence", text));
-    return json.build();
   }
 }

@@ -9,7 +9,6 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.ObjectValue;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +48,8 @@ public final class ChainView {
   public record Request(
       ResourceDefinition resource, ObjectKey key, long first, String knownVersion) {}
 
+  record Unchanged(String version) {}
+
   /// Everything that the steps depend on. Resources are given by the prefixes of their keys.
   private record Identity(
       String rootKey,
@@ -67,7 +68,7 @@ public final class ChainView {
   /// client has them already, it returns only their `version`.
   ///
   /// @throws ApiException 403 if the user may not watch the object's own resource
-  public ObjectValue read(
+  public Record read(
       RetainedChanges changes, UserObjects objects, Request request, long last, Instant now) {
     String namespace = request.key().namespace();
     objects.require("watch", request.resource(), new ObjectKey(namespace, ""));
@@ -104,8 +105,8 @@ public final class ChainView {
       slot.chain = new SoftReference<>(chain);
       chain.resourcesRead().forEach(objects::audit);
       return chain.version().equals(request.knownVersion())
-          ? ObjectValue.builder().put("version", chain.version()).build()
-          : chain.toJson(changes);
+          ? new Unchanged(chain.version())
+          : chain.report(changes);
     } finally {
       slot.lock.unlock();
     }

@@ -1,11 +1,13 @@
 package io.binnacle.dashboard.history;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.dashboard.objects.ObjectLink;
 import io.binnacle.dashboard.objects.ObjectSummary;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
@@ -14,9 +16,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The changes of an object and its dependents from a revision on: what a change has set off. The
 /// links are owner references, so an independent change of a dependent is included too.
@@ -53,20 +54,20 @@ final class ChangeChain {
     }
   }
 
-  private record Step(
-      long revision,
-      ObjectValue change,
-      ObjectValue object,
+  record Step(
+      RevisionReport change,
+      ObjectLink object,
       int depth,
-      Optional<DeletionActors.Request> deletion) {
-    Value toJson() {
-      return ObjectValue.builder()
-          .put("change", deletion.map(request -> request.addActorTo(change)).orElse(change))
-          .put("object", object)
-          .put("depth", depth)
-          .build();
+      @JsonIgnore Optional<DeletionActors.Request> deletion) {
+    Step withKnownActor() {
+      return new Step(change.attributedTo(deletion), object, depth, Optional.empty());
     }
   }
+
+  /// @param next the revision at which a full chain continues
+  /// @param lostStart the revision up to which its steps are compacted
+  record Report(
+      String version, List<Step> steps, OptionalLong next, Optional<LostStart> lostStart) {}
 
   private final Scope scope;
   private final long first;
@@ -123,7 +124,7 @@ final class ChangeChain {
             (revision, event) -> add(revision, event, changes, now));
     if (start > position) {
       horizon = start;
-      steps.removeIf(step -> step.revision() <= start);
+      steps.removeIf(step -> step.change().revision() <= start);
     }
     position = Math.max(start, last);
   }
@@ -168,14 +169,13 @@ final class ChangeChain {
             SecretValues.isSecret(object.resource().address()));
     Step step =
         new Step(
-            change.number(),
-            change.toJson(time, detail),
-            object.toJson(time.orElse(now)),
+            change.report(time, detail),
+            object.linkWithHealth(time.orElse(now)),
             depth,
             deletions.add(change));
     steps.add(step);
     depths.put(object.uid(), depth);
-    responseBytes += JsonWriter.write(step.toJson()).length;
+    responseBytes += Json.write(step.withKnownActor()).length;
   }
 
   private void noteChange(long revision, Location source) {
@@ -213,25 +213,19 @@ final class ChangeChain {
     return resourcesRead.values();
   }
 
-  /// Returns a text that changes whenever the result of [#toJson] does.
+  /// Returns a text that changes whenever the result of [#report] does.
   String version() {
     return horizon + "-" + lastChange + "-" + next + "-" + steps.size();
   }
 
-  /// Returns the `steps`, in `next` the revision at which a full chain continues, and in
-  /// `lostStart` the revision up to which its steps are compacted.
-  ObjectValue toJson(RetainedChanges changes) {
+  Report report(RetainedChanges changes) {
     RequestMemory.current().reserve(RESPONSE_COPIES * responseBytes);
-    ObjectValue.Builder json =
-        ObjectValue.builder()
-            .put("version", version())
-            .put("steps", new ListValue(steps.stream().map(Step::toJson).toList()));
-    if (next > 0) {
-      json.put("next", next);
-    }
-    if (horizon >= first) {
-      json.put("lostStart", changes.horizon(horizon).with("reason", Value.of("compaction")));
-    }
-    return json.build();
+    return new Report(
+        version(),
+        steps.stream().map(Step::withKnownActor).toList(),
+        next > 0 ? OptionalLong.of(next) : OptionalLong.empty(),
+        horizon >= first
+            ? Optional.of(new LostStart(horizon, changes.timeOf(horizon), "compaction"))
+            : Optional.empty());
   }
 }

@@ -45,12 +45,8 @@ final class DeletionActors {
       this.actor = actor;
     }
 
-    /// Returns the JSON of a revision with the actor, if that is known by now.
-    ObjectValue addActorTo(ObjectValue revision) {
-      return actor
-          .filter(_ -> !revision.has("actor"))
-          .map(known -> revision.with("actor", known.toJson()))
-          .orElse(revision);
+    Optional<Actor> actor() {
+      return actor;
     }
   }
 

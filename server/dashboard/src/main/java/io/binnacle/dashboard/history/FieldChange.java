@@ -89,12 +89,14 @@ record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> afte
     return Excerpt.of(text.toString(), maxLength);
   }
 
-  /// Returns the change with its values as YAML, each cut to a length.
-  ObjectValue toJson(int maxLength) {
-    ObjectValue.Builder json = ObjectValue.builder().put("path", pathText(maxLength));
-    before.ifPresent(value -> json.put("before", yaml(value, maxLength)));
-    after.ifPresent(value -> json.put("after", yaml(value, maxLength)));
-    return json.build();
+  /// A change with its values as YAML, each cut to a length.
+  record Shown(String path, Optional<String> before, Optional<String> after) {}
+
+  Shown shown(int maxLength) {
+    return new Shown(
+        pathText(maxLength),
+        before.map(value -> yaml(value, maxLength)),
+        after.map(value -> yaml(value, maxLength)));
   }
 
   private static String yaml(Value value, int maxLength) {

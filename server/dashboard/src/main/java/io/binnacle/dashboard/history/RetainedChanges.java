@@ -20,7 +20,6 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -127,13 +126,6 @@ public final class RetainedChanges {
       throws StorageException {
     ReadOptions read = new ReadOptions(consistency, OptionalLong.empty(), deadline);
     return storage.store().list(range, new ListOptions(read, 0, /* keysOnly= */ true));
-  }
-
-  /// Describes where the retained history ends.
-  ObjectValue horizon(long revision) {
-    ObjectValue.Builder horizon = ObjectValue.builder().put("revision", revision);
-    times.of(revision).ifPresent(time -> horizon.put("time", time.toString()));
-    return horizon.build();
   }
 
   /// One subscription.

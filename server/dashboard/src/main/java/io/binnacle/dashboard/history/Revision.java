@@ -2,14 +2,13 @@ package io.binnacle.dashboard.history;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.dashboard.history.RevisionReport.Write;
+import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,7 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   /// After this many bytes of a revision's diff, the other changes are only counted.
   private static final int MAX_DIFF_BYTES = 64 << 10;
 
-  /// A diff is kept as a value, and copied while the response is encoded.
+  /// A diff is kept as text, and copied while the response is encoded.
   private static final long DIFF_COPIES = 6;
 
   /// How much of a diff is returned.
@@ -46,7 +45,7 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   }
 
   /// @param received when this server received the revision, if that is known
-  ObjectValue toJson(Optional<Instant> received, Detail detail) {
+  RevisionReport report(Optional<Instant> received, Detail detail) {
     ObjectValue old = before.orElse(ObjectValue.empty());
     ObjectDiff diff =
         after
@@ -59,31 +58,27 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
             .flatMap(current -> ChangeAuthor.find(old, current, changes));
     boolean isStatusUpdate = isStatusUpdate(author, diff);
     boolean showsValues = !detail.hidesSecretValues() && !isCoreKind("Secret");
-    ObjectValue.Builder json =
-        ObjectValue.builder()
-            .put("revision", number)
-            .put("type", before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "modified")
-            .put("isStatusUpdate", isStatusUpdate)
-            .put("isCause", !isStatusUpdate && !isBinding() && !isTerminating(old))
-            .put("description", ChangeDescription.of(this, changes, showsValues));
-    actor(author, isStatusUpdate && diff.count() > 0)
-        .ifPresent(actor -> json.put("actor", actor.toJson()));
-    received
-        .map(Instant::toString)
-        .or(() -> author.flatMap(entry -> entry.text("time")))
-        .ifPresent(time -> json.put("time", time));
-    for (String name : List.of("manager", "operation", "subresource")) {
-      author.flatMap(entry -> entry.text(name)).ifPresent(text -> json.put(name, text));
-    }
-    if (isBinding()) {
-      json.put("manager", old.text("spec", "schedulerName").orElse(""))
-          .put("operation", "Create")
-          .put("subresource", "binding");
-    }
-    List<Value> shown = shown(changes, detail);
-    return json.put("changes", new ListValue(shown))
-        .put("omittedChanges", diff.count() - shown.size())
-        .build();
+    List<FieldChange.Shown> shown = shown(changes, detail);
+    return new RevisionReport(
+        number,
+        before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "modified",
+        isStatusUpdate,
+        /* isCause= */ !isStatusUpdate && !isBinding() && !isTerminating(old),
+        ChangeDescription.of(this, changes, showsValues),
+        actor(author, isStatusUpdate && diff.count() > 0),
+        received.map(Instant::toString).or(() -> author.flatMap(entry -> entry.text("time"))),
+        isBinding() ? bindingOf(old) : writeOf(author.orElse(ObjectValue.empty())),
+        shown,
+        diff.count() - shown.size());
+  }
+
+  private static Write writeOf(ObjectValue author) {
+    return new Write(author.text("manager"), author.text("operation"), author.text("subresource"));
+  }
+
+  private static Write bindingOf(ObjectValue pod) {
+    String scheduler = pod.text("spec", "schedulerName").orElse("");
+    return new Write(Optional.of(scheduler), Optional.of("Create"), Optional.of("binding"));
   }
 
   /// Returns empty for a deletion, whose actor [DeletionActors] infers from other changes.
@@ -103,15 +98,15 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
                     .map(name -> Actor.inferred(name, "no other manager writes this status")));
   }
 
-  private static List<Value> shown(List<FieldChange> changes, Detail detail) {
-    List<Value> shown = new ArrayList<>();
+  private static List<FieldChange.Shown> shown(List<FieldChange> changes, Detail detail) {
+    List<FieldChange.Shown> shown = new ArrayList<>();
     int bytes = 0;
     for (FieldChange change : changes) {
       if (shown.size() == detail.changes() || bytes > MAX_DIFF_BYTES) {
         break;
       }
-      shown.add(change.toJson(detail.valueLength()));
-      bytes += JsonWriter.write(shown.getLast()).length;
+      shown.add(change.shown(detail.valueLength()));
+      bytes += Json.write(shown.getLast()).length;
     }
     RequestMemory.current().reserve(DIFF_COPIES * bytes);
     return shown;

@@ -14,9 +14,8 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -46,15 +45,23 @@ public final class RevisionHistory {
   /// The revisions after one, up to and including another.
   public record Range(long after, long last) {}
 
+  /// @param horizon the revision after which none is missing
+  /// @param omittedStatusUpdates how many are missing before the horizon
+  /// @param revision the end of the range, after which the next request can continue
+  /// @param lostStart unless the first revision is the creation, where and why the history ends
+  public record Report(
+      List<RevisionReport> revisions,
+      Horizon horizon,
+      long omittedStatusUpdates,
+      long revision,
+      Optional<LostStart> lostStart) {}
+
+  record Horizon(long revision, Optional<Instant> time) {}
+
   private RevisionHistory() {}
 
   /// Returns the revisions in a range, the oldest first. The caller has authorized the read.
-  ///
-  /// - `horizon`: the revision after which none is missing
-  /// - `omittedStatusUpdates`: how many are missing before the horizon
-  /// - `lostStart`: unless the first revision is the creation, where and why the history ends
-  /// - `revision`: the end of the range, after which the next request can continue
-  public static ObjectValue read(
+  public static Report read(
       RetainedChanges changes,
       ServedResource resource,
       ObjectKey key,
@@ -77,17 +84,17 @@ public final class RevisionHistory {
             .filter(change -> change.revision() > start)
             .sorted(Comparator.comparingLong(Change::revision))
             .toList();
-    ObjectValue.Builder json =
-        ObjectValue.builder()
-            .put("revisions", toJson(kept, changes, resource.storageConversion(), detail))
-            .put("horizon", changes.horizon(horizon))
-            .put("omittedStatusUpdates", horizon > start ? history.statusUpdates.dropped() : 0)
-            .put("revision", range.last());
+    Optional<LostStart> lostStart = Optional.empty();
     if (start > range.after() && (kept.isEmpty() || !isCreation(kept.getFirst().event()))) {
       String reason = start > first ? "limit" : "compaction";
-      json.put("lostStart", changes.horizon(start).with("reason", Value.of(reason)));
+      lostStart = Optional.of(new LostStart(start, changes.timeOf(start), reason));
     }
-    return json.build();
+    return new Report(
+        reports(kept, changes, resource.storageConversion(), detail),
+        new Horizon(horizon, changes.timeOf(horizon)),
+        horizon > start ? history.statusUpdates.dropped() : 0,
+        range.last(),
+        lostStart);
   }
 
   private boolean add(long revision, Event event) {
@@ -115,22 +122,21 @@ public final class RevisionHistory {
     return WITHOUT_STATUS.filter(entry.value().unsafeArray());
   }
 
-  private static ListValue toJson(
+  private static List<RevisionReport> reports(
       List<Change> kept,
       RetainedChanges changes,
       StorageConversion conversion,
       Revision.Detail detail) {
     DeletionActors deletions = new DeletionActors(/* infersGarbageCollection= */ false);
-    List<Value> revisions = new ArrayList<>();
+    List<RevisionReport> revisions = new ArrayList<>();
     for (List<Change> batch : HeapSize.batches(kept, Change::heapSize)) {
       ObjectMemory.reserveToRead(batch.stream().mapToLong(Change::heapSize).sum());
       for (Revision revision : served(batch, conversion)) {
-        ObjectValue json = revision.toJson(changes.timeOf(revision.number()), detail);
-        revisions.add(
-            deletions.add(revision).map(request -> request.addActorTo(json)).orElse(json));
+        RevisionReport report = revision.report(changes.timeOf(revision.number()), detail);
+        revisions.add(report.attributedTo(deletions.add(revision)));
       }
     }
-    return new ListValue(revisions);
+    return revisions;
   }
 
   /// Converts the versions together, so that a conversion webhook is called once for a batch.

@@ -1,9 +1,6 @@
 package io.binnacle.dashboard.lists;
 
 import io.binnacle.dashboard.health.Health;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +12,10 @@ final class HealthCounts {
   static final int MAX_REASONS = 100;
 
   private final Map<Health.Level, Counts> byLevel = new EnumMap<>(Health.Level.class);
+
+  record LevelCount(Health.Level level, int count, List<ReasonCount> reasons) {}
+
+  record ReasonCount(String reason, int count) {}
 
   private static final class Counts {
     private final Map<String, Integer> byReason = new HashMap<>();
@@ -41,28 +42,16 @@ final class HealthCounts {
     return byLevel.isEmpty();
   }
 
-  ListValue toJson() {
-    return new ListValue(
-        byLevel.entrySet().stream()
-            .<Value>map(
-                level ->
-                    ObjectValue.builder()
-                        .put("level", level.getKey().id())
-                        .put("count", level.getValue().all)
-                        .put("reasons", new ListValue(reasons(level.getValue())))
-                        .build())
-            .toList());
+  List<LevelCount> toList() {
+    return byLevel.entrySet().stream()
+        .map(each -> new LevelCount(each.getKey(), each.getValue().all, reasons(each.getValue())))
+        .toList();
   }
 
-  private static List<Value> reasons(Counts counts) {
+  private static List<ReasonCount> reasons(Counts counts) {
     return counts.byReason.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
-        .<Value>map(
-            reason ->
-                ObjectValue.builder()
-                    .put("reason", reason.getKey())
-                    .put("count", reason.getValue())
-                    .build())
+        .map(reason -> new ReasonCount(reason.getKey(), reason.getValue()))
         .toList();
   }
 }

@@ -2,7 +2,6 @@ package io.binnacle.dashboard.lists;
 
 import io.binnacle.apimachinery.table.Column;
 import io.binnacle.dashboard.health.Excerpt;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -102,13 +101,14 @@ record ListColumn(String id, Column definition, Role role, boolean isWide, int p
     return Excerpt.of(name, MAX_NAME_LENGTH).toLowerCase(Locale.ROOT).replace(' ', '-');
   }
 
-  ObjectValue toJson() {
-    return ObjectValue.builder()
-        .put("id", id)
-        .put("name", Excerpt.of(definition.name(), MAX_NAME_LENGTH))
-        .put("description", Excerpt.of(definition.description(), MAX_DESCRIPTION_LENGTH))
-        .put("isWide", isWide)
-        .put("role", role.name().toLowerCase(Locale.ROOT))
-        .build();
+  record Heading(String id, String name, String description, boolean isWide, String role) {}
+
+  Heading heading() {
+    return new Heading(
+        id,
+        Excerpt.of(definition.name(), MAX_NAME_LENGTH),
+        Excerpt.of(definition.description(), MAX_DESCRIPTION_LENGTH),
+        isWide,
+        role.name().toLowerCase(Locale.ROOT));
   }
 }

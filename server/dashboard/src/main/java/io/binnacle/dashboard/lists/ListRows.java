@@ -1,8 +1,8 @@
 package io.binnacle.dashboard.lists;
 
+import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.table.TablePrinter;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.Health;
@@ -34,8 +34,7 @@ final class ListRows {
   /// Identifies a cached function. The printer changes with the resource's CRD.
   private record Computation(TablePrinter printer, String name) {}
 
-  /// @param subject the object that an Event is about
-  private record Printed(List<TableCell> cells, Optional<ObjectValue> subject) {}
+  private record Printed(List<TableCell> cells, Optional<ListRow.Subject> subject) {}
 
   ListRows(ServedResource resource, SummaryCache summaries, ObjectResultCache cache, Instant now) {
     this.resource = resource;
@@ -106,23 +105,21 @@ final class ListRows {
     return (object, _) -> keys.apply(object).at(now);
   }
 
-  /// Returns a function from an object and its health to its row in JSON.
-  BiFunction<ObjectVersion, Health, ObjectValue> json(List<ListColumn> columns) {
+  /// Returns a function from an object and its health to its row.
+  BiFunction<ObjectVersion, Health, ListRow> rows(
+      List<ListColumn> columns, boolean includesObjects) {
     Function<ObjectVersion, Printed> printedRows = cached("cells", this::print);
     return (object, health) -> {
       Printed printed = printedRows.apply(object);
-      List<String> cells =
-          columns.stream().map(column -> text(column, object, health, printed)).toList();
-      ObjectValue.Builder row =
-          ObjectValue.builder()
-              .put("namespace", object.key().namespace())
-              .put("name", object.key().name())
-              .put("cells", TextLists.of(cells));
-      if (HealthCounts.hasState(health)) {
-        row.put("health", health.toJson());
-      }
-      printed.subject().ifPresent(subject -> row.put("subject", subject));
-      return row.build();
+      return new ListRow(
+          object.key().namespace(),
+          object.key().name(),
+          columns.stream().map(column -> text(column, object, health, printed)).toList(),
+          Optional.of(health).filter(HealthCounts::hasState),
+          printed.subject(),
+          includesObjects
+              ? Optional.of(ManagedFields.withoutEntries(parse(object)))
+              : Optional.empty());
     };
   }
 
@@ -139,21 +136,22 @@ final class ListRows {
         areEvents() ? Optional.of(subjectOf(object)) : Optional.empty());
   }
 
-  private static ObjectValue subjectOf(ObjectValue event) {
+  private static ListRow.Subject subjectOf(ObjectValue event) {
     String reference = event.has("regarding") ? "regarding" : "involvedObject";
-    ObjectValue.Builder subject = ObjectValue.builder();
-    for (String field : List.of("apiVersion", "kind", "namespace", "name")) {
-      subject.put(
-          field, Excerpt.of(event.text(reference, field).orElse(""), MAX_SUBJECT_FIELD_LENGTH));
-    }
-    return subject.build();
+    Function<String, String> field =
+        name -> Excerpt.of(event.text(reference, name).orElse(""), MAX_SUBJECT_FIELD_LENGTH);
+    return new ListRow.Subject(
+        field.apply("apiVersion"),
+        field.apply("kind"),
+        field.apply("namespace"),
+        field.apply("name"));
   }
 
   private <T> Function<ObjectVersion, T> cached(String name, Function<ObjectValue, T> function) {
     return cache.cached(new Computation(printer, name), object -> function.apply(parse(object)));
   }
 
-  static ObjectValue parse(ObjectVersion object) {
+  private static ObjectValue parse(ObjectVersion object) {
     ObjectMemory.reserveToRead(object.stored(), object::heapSize);
     return object.value();
   }

@@ -9,7 +9,6 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +56,7 @@ record TableCell(String text, Optional<Instant> since, String afterAge) {
             switch (printed) {
               case TextValue value -> value.text();
               case NullValue _ -> "";
-              default -> new String(JsonWriter.write(printed), StandardCharsets.UTF_8);
+              default -> JsonWriter.text(printed);
             });
     if (cell.text.indexOf('\0') < 0) {
       return cell;

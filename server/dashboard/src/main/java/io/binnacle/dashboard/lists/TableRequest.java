@@ -1,7 +1,5 @@
 package io.binnacle.dashboard.lists;
 
-import io.binnacle.apimachinery.apply.ManagedFields;
-import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.objects.ObjectResultCache;
@@ -12,9 +10,6 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceSnapshot;
 import io.binnacle.kernel.registry.UnreadableObject;
 import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +23,7 @@ final class TableRequest {
   /// A [Match] with its sort key and health, whose texts belong to the caches.
   private static final int BYTES_PER_MATCH = 128;
 
-  /// A row as a value and as JSON.
+  /// A row as a record and as JSON.
   private static final int ROW_COPIES = 2;
 
   /// Longer ones would make the keys of the cache large.
@@ -42,6 +37,18 @@ final class TableRequest {
   private final List<ListColumn> columns;
   private final Optional<ListColumn> sortColumn;
   private final boolean isDescending;
+
+  /// @param found the objects that match the selectors and the search
+  /// @param total those of them that have the requested health
+  record Table(
+      List<ListColumn.Heading> columns,
+      String sort,
+      boolean isDescending,
+      int found,
+      List<HealthCounts.LevelCount> states,
+      int total,
+      int offset,
+      List<ListRow> rows) {}
 
   private record Match(ObjectVersion object, Health health, SortKey key) {}
 
@@ -65,7 +72,7 @@ final class TableRequest {
   }
 
   /// @throws ApiException as the list would: for an invalid selector, or an undecryptable object
-  ObjectValue read(ResourceSnapshot snapshot) {
+  Table read(ResourceSnapshot snapshot) {
     String namespace = target.key().namespace();
     SelectionPredicate selection = SelectionPredicate.of(target, options);
     Optional<UnreadableObject> unreadable =
@@ -101,16 +108,15 @@ final class TableRequest {
         columns.stream()
             .filter(column -> !column.equals(ListColumn.HEALTH) || !states.isEmpty())
             .toList();
-    return ObjectValue.builder()
-        .put("columns", new ListValue(shown.stream().<Value>map(ListColumn::toJson).toList()))
-        .put("sort", sortColumn.map(ListColumn::id).orElse(""))
-        .put("isDescending", isDescending)
-        .put("found", found)
-        .put("states", states.toJson())
-        .put("total", total)
-        .put("offset", query.offset())
-        .put("rows", toJson(first.from(query.offset()), shown))
-        .build();
+    return new Table(
+        shown.stream().map(ListColumn::heading).toList(),
+        sortColumn.map(ListColumn::id).orElse(""),
+        isDescending,
+        found,
+        states.toList(),
+        total,
+        query.offset(),
+        rowsOf(first.from(query.offset()), shown));
   }
 
   /// A field selector may have to parse each object, while keys and labels are in memory. The key
@@ -137,18 +143,15 @@ final class TableRequest {
         : byKey;
   }
 
-  private ListValue toJson(List<Match> matches, List<ListColumn> shown) {
+  private List<ListRow> rowsOf(List<Match> matches, List<ListColumn> shown) {
     RequestMemory memory = RequestMemory.current();
-    BiFunction<ObjectVersion, Health, ObjectValue> rowOf = rows.json(shown);
-    List<Value> json = new ArrayList<>();
+    BiFunction<ObjectVersion, Health, ListRow> rowOf = rows.rows(shown, query.includesObjects());
+    List<ListRow> result = new ArrayList<>();
     for (Match match : matches) {
-      ObjectValue row = rowOf.apply(match.object(), match.health());
-      if (query.includesObjects()) {
-        row = row.with("object", ManagedFields.withoutEntries(ListRows.parse(match.object())));
-      }
-      memory.reserve(ROW_COPIES * HeapSize.of(row, memory.limit()));
-      json.add(row);
+      ListRow row = rowOf.apply(match.object(), match.health());
+      memory.reserve(ROW_COPIES * row.heapSize(memory.limit()));
+      result.add(row);
     }
-    return new ListValue(json);
+    return result;
   }
 }

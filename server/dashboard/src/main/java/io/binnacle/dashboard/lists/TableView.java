@@ -3,6 +3,7 @@ package io.binnacle.dashboard.lists;
 import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.dashboard.objects.ReadYourWrites;
 import io.binnacle.dashboard.objects.SummaryCache;
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.AuditObject;
@@ -85,7 +86,7 @@ public final class TableView implements OperationDispatcher {
             new ObjectView.WholeObject(resource));
     ResourceSnapshot snapshot = writes.get().snapshot(resource.definition(), request.deadline());
     ListRows rows = new ListRows(resource, summaries, cache, clock.instant());
-    return Response.json(new TableRequest(target, rows, cache).read(snapshot))
+    return JsonResponse.of(new TableRequest(target, rows, cache).read(snapshot))
         .withAuditObject(AuditObject.BODY);
   }
 }

@@ -2,10 +2,6 @@ package io.binnacle.dashboard.objects;
 
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// The owners and dependents of an object, and the nodes of the Pods among them. For a Node, its
 /// Pods count as dependents.
@@ -24,25 +21,30 @@ public final class ObjectGraph {
 
   private final UserObjects objects;
   private final Instant now;
-  private final Map<String, ObjectValue> vertices = new LinkedHashMap<>();
-  private final List<Value> edges = new ArrayList<>();
+  private final Map<String, Vertex> vertices = new LinkedHashMap<>();
+  private final List<Edge> edges = new ArrayList<>();
 
   /// The IDs of Pods, by the names of their nodes.
   private final Map<String, List<String>> placements = new LinkedHashMap<>();
 
   private int lastColumn;
 
+  public record Graph(List<Vertex> vertices, List<Edge> edges) {}
+
+  /// @param column 0 for the object itself, and negative for its owners
+  /// @param object has no health if it is missing, or if the user may not read it
+  record Vertex(String id, int column, ObjectLink object, OptionalInt omittedDependents) {}
+
+  /// Leads from left to right.
+  record Edge(String from, String to) {}
+
   private ObjectGraph(UserObjects objects, Instant now) {
     this.objects = objects;
     this.now = now;
   }
 
-  /// Returns the vertices, each with a column that is 0 for the object itself and negative for its
-  /// owners, and the edges, from left to right. A vertex has no health if its object is missing, or
-  /// if the user may not read it.
-  ///
   /// @throws ApiException 403 or 404 as for a `get` of the object
-  public static ObjectValue of(
+  public static Graph of(
       UserObjects objects, ResourceDefinition resource, ObjectKey key, Instant now) {
     ObjectSummary root = objects.getOrThrow(resource, key);
     ObjectGraph graph = new ObjectGraph(objects, now);
@@ -55,10 +57,7 @@ public final class ObjectGraph {
       graph.addDependents(root, dependents.of(root.uid()), dependents, 1);
       graph.addNodes();
     }
-    return ObjectValue.builder()
-        .put("vertices", new ListValue(List.copyOf(graph.vertices.values())))
-        .put("edges", new ListValue(graph.edges))
-        .build();
+    return new Graph(List.copyOf(graph.vertices.values()), graph.edges);
   }
 
   private void addOwners(ObjectSummary dependent, int column) {
@@ -83,7 +82,7 @@ public final class ObjectGraph {
         addOwners(owner.get(), column - 1);
       } else {
         String name = resource.map(each -> each.address().qualifiedResource()).orElse("");
-        add(reference.uid(), ObjectSummary.reference(name, reference.kind().kind(), key), column);
+        add(reference.uid(), ObjectLink.of(name, reference.kind().kind(), key), column);
       }
     }
   }
@@ -105,10 +104,9 @@ public final class ObjectGraph {
         addDependents(dependent, all.of(dependent.uid()), all, column + 1);
       }
     }
+    OptionalInt omitted = OptionalInt.of(direct.size() - shown.size());
     vertices.computeIfPresent(
-        owner.uid(),
-        (_, vertex) ->
-            vertex.with("omittedDependents", NumberValue.of(direct.size() - shown.size())));
+        owner.uid(), (id, vertex) -> new Vertex(id, vertex.column(), vertex.object(), omitted));
   }
 
   private void addNodes() {
@@ -122,29 +120,27 @@ public final class ObjectGraph {
               id,
               objects
                   .get(nodes, key)
-                  .map(node -> node.toJson(now))
-                  .orElseGet(() -> ObjectSummary.reference("nodes", "Node", key)),
+                  .map(node -> node.linkWithHealth(now))
+                  .orElseGet(() -> ObjectLink.of("nodes", "Node", key)),
               column);
           pods.forEach(pod -> connect(pod, id));
         });
   }
 
   private void add(ObjectSummary object, int column) {
-    add(object.uid(), object.toJson(now), column);
+    add(object.uid(), object.linkWithHealth(now), column);
     object
         .node()
         .ifPresent(
             node -> placements.computeIfAbsent(node, _ -> new ArrayList<>()).add(object.uid()));
   }
 
-  private void add(String id, ObjectValue object, int column) {
-    vertices.put(
-        id,
-        ObjectValue.builder().put("id", id).put("column", column).put("object", object).build());
+  private void add(String id, ObjectLink object, int column) {
+    vertices.put(id, new Vertex(id, column, object, OptionalInt.empty()));
     lastColumn = Math.max(lastColumn, column);
   }
 
   private void connect(String from, String to) {
-    edges.add(ObjectValue.builder().put("from", from).put("to", to).build());
+    edges.add(new Edge(from, to));
   }
 }

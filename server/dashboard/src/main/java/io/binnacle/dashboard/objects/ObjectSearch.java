@@ -5,9 +5,6 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,6 +48,9 @@ public final class ObjectSearch {
   /// Searched only if the query has their kind.
   private static final Set<String> NOISE =
       Set.of("events", "events.events.k8s.io", "leases.coordination.k8s.io");
+
+  /// @param isPartial whether namespaces were left out
+  public record Result(List<ObjectLink> items, int matches, boolean isPartial) {}
 
   /// @param generatedRank the position in [#GENERATED], or -1
   /// @param preferredRank the position in [#PREFERRED], or its size
@@ -100,17 +100,20 @@ public final class ObjectSearch {
   }
 
   /// Returns the best matches among the objects that the user may list, and the number of all.
-  /// `isPartial` is whether namespaces were left out.
   ///
   /// @param text see [SearchQuery]
   /// @param selectedNamespace is preferred among equal matches; may be empty
-  public static ObjectValue find(
+  public static Result find(
       UserObjects objects, String text, String selectedNamespace, Instant now) {
     ObjectSearch search = new ObjectSearch(objects, SearchQuery.parse(text), selectedNamespace);
     if (!search.query.isEmpty()) {
       search.run();
     }
-    return search.toJson(now);
+    List<ObjectLink> items =
+        search.best.stream()
+            .map(hit -> objects.summary(hit.kind().resource(), hit.object()).linkWithHealth(now))
+            .toList();
+    return new Result(items, search.matches, search.isPartial);
   }
 
   private void run() {
@@ -182,17 +185,5 @@ public final class ObjectSearch {
       best.removeLast();
       best.add(hit);
     }
-  }
-
-  private ObjectValue toJson(Instant now) {
-    List<Value> items =
-        best.stream()
-            .<Value>map(hit -> objects.summary(hit.kind().resource(), hit.object()).toJson(now))
-            .toList();
-    return ObjectValue.builder()
-        .put("items", new ListValue(items))
-        .put("matches", matches)
-        .put("isPartial", isPartial)
-        .build();
   }
 }

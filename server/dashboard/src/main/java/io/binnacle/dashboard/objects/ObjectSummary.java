@@ -106,22 +106,16 @@ public record ObjectSummary(
     return owners.stream().mapToLong(owner -> BYTES_PER_OWNER + 2L * owner.length()).sum();
   }
 
-  /// Returns what a link to the object needs, and its health.
-  public ObjectValue toJson(Instant now) {
-    return reference().with("health", status.at(now).toJson());
+  /// Returns a name such as `deployments.apps`.
+  public String resourceName() {
+    return resource.address().qualifiedResource();
   }
 
-  /// Returns what a link to the object needs.
-  public ObjectValue reference() {
-    return reference(resource.address().qualifiedResource(), resource.kind().kind(), key);
+  public ObjectLink link() {
+    return ObjectLink.of(resourceName(), resource.kind().kind(), key);
   }
 
-  static ObjectValue reference(String resource, String kind, ObjectKey key) {
-    return ObjectValue.builder()
-        .put("resource", resource)
-        .put("kind", kind)
-        .put("namespace", key.namespace())
-        .put("name", key.name())
-        .build();
+  public ObjectLink linkWithHealth(Instant now) {
+    return link().with(status.at(now));
   }
 }

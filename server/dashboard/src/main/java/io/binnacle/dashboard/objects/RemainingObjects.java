@@ -3,28 +3,23 @@ package io.binnacle.dashboard.objects;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The objects in a namespace, for which its deletion waits.
-public final class RemainingObjects {
+public record RemainingObjects(int total, List<ObjectLink> items) {
   /// So that many Pods do not hide the one object of another kind that blocks them.
   private static final int MAX_PER_RESOURCE = 3;
 
   private static final int MAX_ITEMS = 20;
 
-  private RemainingObjects() {}
-
   /// Returns the first objects that the user may list, and the number of all those.
-  public static ObjectValue of(UserObjects objects, String namespace, Instant now) {
+  public static RemainingObjects of(UserObjects objects, String namespace, Instant now) {
     if (namespace.isEmpty()) {
       throw ApiErrors.badRequest("specify a namespace");
     }
-    List<Value> items = new ArrayList<>();
+    List<ObjectLink> items = new ArrayList<>();
     int total = 0;
     for (ResourceDefinition resource : objects.resources()) {
       if (resource.namespaced()) {
@@ -32,11 +27,11 @@ public final class RemainingObjects {
         for (ObjectVersion object : objects.versions(resource, namespace)) {
           total++;
           if (items.size() < limit) {
-            items.add(objects.summary(resource, object).toJson(now));
+            items.add(objects.summary(resource, object).linkWithHealth(now));
           }
         }
       }
     }
-    return ObjectValue.builder().put("total", total).put("items", new ListValue(items)).build();
+    return new RemainingObjects(total, items);
   }
 }

@@ -1,26 +1,24 @@
 package io.binnacle.dashboard.objects;
 
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Finds the namespaces that the namespace picker offers to a user.
-public final class VisibleNamespaces {
+/// The namespaces that the namespace picker offers to a user.
+///
+/// @param all whether the user may list the Pods of all namespaces
+public record VisibleNamespaces(boolean all, List<String> names) {
   /// A webhook authorizer may need a request for each namespace.
   static final Duration SEARCH_TIME = Duration.ofSeconds(3);
 
-  private VisibleNamespaces() {}
-
   /// Returns all namespaces if the user may list them, and otherwise those in which the user may
-  /// list Pods. `all` is whether the user may list the Pods of all namespaces.
-  public static ObjectValue of(UserObjects objects) {
+  /// list Pods.
+  public static VisibleNamespaces of(UserObjects objects) {
     ResourceDefinition namespaces = objects.resource("namespaces");
     ResourceDefinition pods = objects.resource("pods");
     List<String> names =
@@ -28,10 +26,7 @@ public final class VisibleNamespaces {
             ? select(objects, _ -> true)
             : withListablePods(objects);
     objects.audit(namespaces);
-    return ObjectValue.builder()
-        .put("all", objects.may("list", pods, ObjectStore.ALL_NAMESPACES))
-        .put("names", TextLists.of(names))
-        .build();
+    return new VisibleNamespaces(objects.may("list", pods, ObjectStore.ALL_NAMESPACES), names);
   }
 
   private static List<String> withListablePods(UserObjects objects) {

@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.pods;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.spi.model.ObjectKey;
@@ -14,7 +15,12 @@ import java.util.stream.Stream;
 ///
 /// @param isPrevious whether the run before the current one has failed
 record FailingContainer(
-    ObjectKey pod, String name, Failure failure, boolean isPrevious, long restarts) {
+    String namespace,
+    String pod,
+    String container,
+    @JsonIgnore Failure failure,
+    boolean isPrevious,
+    long restarts) {
   /// Validation does not limit the names in a Pod's status.
   private static final int MAX_NAME_LENGTH = 63;
 
@@ -25,6 +31,11 @@ record FailingContainer(
   enum Failure {
     EXITED,
     NOT_READY
+  }
+
+  private FailingContainer(
+      ObjectKey pod, String container, Failure failure, boolean isPrevious, long restarts) {
+    this(pod.namespace(), pod.name(), container, failure, isPrevious, restarts);
   }
 
   /// Returns nothing if no container has run, as with an image that cannot be pulled.
@@ -60,15 +71,5 @@ record FailingContainer(
         .flatMap(HumanDuration::parseTimestamp)
         .filter(start -> now.isAfter(start.plus(RECENT_START)))
         .isPresent();
-  }
-
-  ObjectValue toJson() {
-    return ObjectValue.builder()
-        .put("namespace", pod.namespace())
-        .put("pod", pod.name())
-        .put("container", name)
-        .put("isPrevious", isPrevious)
-        .put("restarts", restarts)
-        .build();
   }
 }

@@ -4,9 +4,7 @@ import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,17 +41,11 @@ final class PodImages {
 
   private record Template(String owner, String revision) {}
 
-  private record Image(String container, String image) {
-    Value toJson(int pods) {
-      return ObjectValue.builder()
-          .put("container", container)
-          .put("image", image)
-          .put("pods", pods)
-          .build();
-    }
-  }
+  private record Image(String container, String image) {}
 
-  static ListValue of(UserObjects objects, List<ObjectSummary> pods) {
+  record Count(String container, String image, int pods) {}
+
+  static List<Count> of(UserObjects objects, List<ObjectSummary> pods) {
     Map<Image, Integer> counts = new LinkedHashMap<>();
     for (List<ObjectSummary> alike : byTemplate(pods).values()) {
       for (Image image : images(objects.read(alike.getFirst(), IMAGES))) {
@@ -62,8 +54,9 @@ final class PodImages {
         }
       }
     }
-    return new ListValue(
-        counts.entrySet().stream().map(each -> each.getKey().toJson(each.getValue())).toList());
+    return counts.entrySet().stream()
+        .map(each -> new Count(each.getKey().container(), each.getKey().image(), each.getValue()))
+        .toList();
   }
 
   private static Map<Template, List<ObjectSummary>> byTemplate(List<ObjectSummary> pods) {

@@ -2,14 +2,12 @@ package io.binnacle.dashboard.pods;
 
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.apimachinery.memory.RequestMemory;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.dashboard.health.Health;
+import io.binnacle.dashboard.objects.ObjectLink;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
+import io.binnacle.dashboard.problems.ProblemReport;
 import io.binnacle.dashboard.problems.Problems;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +18,14 @@ import java.util.Set;
 
 /// What the page of an object shows about its [RelatedPods]: each cause of failure once, the worst
 /// Pods, their images, and a container whose log may explain a failure.
-public final class PodReport {
+public record PodReport(
+    int total,
+    long unhealthy,
+    List<ProblemReport> causes,
+    List<Row> rows,
+    List<PodImages.Count> images,
+    List<String> forbidden,
+    Optional<FailingContainer> failing) {
   /// The others are only counted.
   private static final int MAX_PODS = 50;
 
@@ -42,13 +47,13 @@ public final class PodReport {
   private static final Comparator<ObjectSummary> NEWEST_FIRST =
       Comparator.comparingLong(ObjectSummary::createdSecond).reversed();
 
-  private PodReport() {}
+  record Row(ObjectLink pod, String node, Instant created) {}
 
   /// @param isFirstWithReason such a Pod comes first, so that thousands of Pods with one problem do
   ///   not hide another
   private record Judged(ObjectSummary summary, Health health, boolean isFirstWithReason) {}
 
-  public static ObjectValue of(UserObjects objects, RelatedPods related, Instant now) {
+  public static PodReport of(UserObjects objects, RelatedPods related, Instant now) {
     List<Judged> pods = judge(related.pods(), now);
     List<Judged> shown =
         pods.stream()
@@ -57,19 +62,14 @@ public final class PodReport {
             .sorted(WORST_FIRST.thenComparing(Judged::summary, NEWEST_FIRST))
             .toList();
     String namespace = related.root().key().namespace();
-    ListValue causes =
-        Problems.among(objects, namespace, related.possibleCauses(), MAX_CAUSES, now);
-    ObjectValue.Builder report =
-        ObjectValue.builder()
-            .put("total", pods.size())
-            .put("unhealthy", pods.stream().filter(pod -> isProblem(pod.health())).count())
-            .put("causes", causes)
-            .put("rows", new ListValue(shown.stream().map(pod -> row(pod.summary(), now)).toList()))
-            .put("images", PodImages.of(objects, related.ownedPods()))
-            .put("forbidden", TextLists.of(related.forbidden()));
-    failingContainer(objects, shown, now)
-        .ifPresent(container -> report.put("failing", container.toJson()));
-    return report.build();
+    return new PodReport(
+        pods.size(),
+        pods.stream().filter(pod -> isProblem(pod.health())).count(),
+        Problems.among(objects, namespace, related.possibleCauses(), MAX_CAUSES, now),
+        shown.stream().map(pod -> row(pod.summary(), now)).toList(),
+        PodImages.of(objects, related.ownedPods()),
+        related.forbidden(),
+        failingContainer(objects, shown, now));
   }
 
   private static boolean isProblem(Health health) {
@@ -87,13 +87,9 @@ public final class PodReport {
     return judged;
   }
 
-  private static Value row(ObjectSummary pod, Instant now) {
+  private static Row row(ObjectSummary pod, Instant now) {
     RequestMemory.current().reserve(BYTES_PER_ROW);
-    return ObjectValue.builder()
-        .put("pod", pod.toJson(now))
-        .put("node", pod.node().orElse(""))
-        .put("created", pod.created().toString())
-        .build();
+    return new Row(pod.linkWithHealth(now), pod.node().orElse(""), pod.created());
   }
 
   /// Prefers a crash, and then the newest Pod. The order of the rows changes with each restart, and

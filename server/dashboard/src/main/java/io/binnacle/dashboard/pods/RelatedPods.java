@@ -38,7 +38,7 @@ public record RelatedPods(
   public static RelatedPods of(UserObjects objects, ResourceDefinition resource, ObjectKey key) {
     ObjectSummary root = objects.getOrThrow(resource, key);
     List<ObjectSummary> found =
-        switch (resourceOf(root)) {
+        switch (root.resourceName()) {
           case PODS -> List.of(root);
           case NODES -> Dependents.podsOn(objects, key.name());
           case SERVICES -> selectedBy(objects, root);
@@ -56,18 +56,18 @@ public record RelatedPods(
 
   /// Returns the objects whose problems explain the state of the root. Pods do not explain a Node.
   List<ObjectSummary> possibleCauses() {
-    return resourceOf(root).equals(NODES)
+    return root.resourceName().equals(NODES)
         ? List.of()
         : Stream.of(List.of(root), pods, otherDependents).flatMap(List::stream).toList();
   }
 
   /// Returns the Pods that the root owns, as opposed to those that it runs, selects or is.
   List<ObjectSummary> ownedPods() {
-    return Set.of(PODS, NODES, SERVICES).contains(resourceOf(root)) ? List.of() : pods;
+    return Set.of(PODS, NODES, SERVICES).contains(root.resourceName()) ? List.of() : pods;
   }
 
   private static Stream<String> listsNeededFor(ObjectSummary root) {
-    return switch (resourceOf(root)) {
+    return switch (root.resourceName()) {
       case PODS -> Stream.empty();
       case "deployments.apps" -> Stream.of("replicasets.apps", PODS);
       case "cronjobs.batch" -> Stream.of("jobs.batch", PODS);
@@ -107,10 +107,6 @@ public record RelatedPods(
   }
 
   private static boolean isPod(ObjectSummary object) {
-    return resourceOf(object).equals(PODS);
-  }
-
-  private static String resourceOf(ObjectSummary object) {
-    return object.resource().address().qualifiedResource();
+    return object.resourceName().equals(PODS);
   }
 }

@@ -49,7 +49,7 @@ final class Causes {
     }
 
     boolean isPod() {
-      return object.resource().address().qualifiedResource().equals(Inventory.PODS);
+      return object.resourceName().equals(Inventory.PODS);
     }
   }
 
@@ -107,13 +107,7 @@ final class Causes {
     return sighting.symptom().role() == Role.SHORTFALL
         && !sighting.object().status().isDeleting()
         && !sighting.owners().isEmpty()
-        && sighting
-            .owners()
-            .getFirst()
-            .resource()
-            .address()
-            .qualifiedResource()
-            .equals("deployments.apps");
+        && sighting.owners().getFirst().resourceName().equals("deployments.apps");
   }
 
   /// A Namespace that is being deleted counts as the top owner of what it waits for.

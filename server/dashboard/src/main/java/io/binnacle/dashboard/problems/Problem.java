@@ -5,9 +5,6 @@ import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.Symptom;
 import io.binnacle.dashboard.objects.KindFacts;
 import io.binnacle.dashboard.objects.ObjectSummary;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -61,47 +58,32 @@ record Problem(
   }
 
   String resource() {
-    return subject.resource().address().qualifiedResource();
+    return subject.resourceName();
   }
 
   String namespace() {
     return subject.key().namespace();
   }
 
-  /// `doctor --workloads` reads this too, also from servers of other releases.
-  ObjectValue toJson(Instant now) {
-    ObjectValue.Builder json =
-        ObjectValue.builder()
-            .put("id", id)
-            .put("level", level.id())
-            .put("reason", reason)
-            .put("message", message)
-            .put("object", subject.reference())
-            .put("objects", Math.max(1, parts.size()))
-            .put(
-                "namespaces",
-                Math.max(1, parts.stream().map(Problem::namespace).distinct().count()))
-            .put("state", state(now))
-            .put("restarts", restarts);
-    if (since.isPresent()) {
-      json.put("since", since.get().toString());
-    } else if (parts.isEmpty()) {
-      json.put("notBefore", affected.map(Affected::example).orElse(subject).created().toString());
-    }
-    affected.ifPresent(
-        some ->
-            json.put(
-                "affected",
-                ObjectValue.builder()
-                    .put("count", some.count())
-                    .put("example", some.example().reference())
-                    .build()));
-    List<Value> examples =
+  ProblemReport report(Instant now) {
+    Instant created = affected.map(Affected::example).orElse(subject).created();
+    return new ProblemReport(
+        id,
+        level,
+        reason,
+        message,
+        subject.link(),
+        Math.max(1, parts.size()),
+        Math.max(1, parts.stream().map(Problem::namespace).distinct().count()),
+        state(now),
+        restarts,
+        since,
+        since.isEmpty() && parts.isEmpty() ? Optional.of(created) : Optional.empty(),
+        affected.map(some -> new ProblemReport.Affected(some.count(), some.example().link())),
         Floods.varied(parts, Problem::message).stream()
             .limit(MAX_EXAMPLES)
-            .<Value>map(part -> part.toJson(now))
-            .toList();
-    return json.put("examples", new ListValue(examples)).build();
+            .map(part -> part.report(now))
+            .toList());
   }
 
   /// Returns what the subject's own status adds to the reason, such as `0/3 ready`.

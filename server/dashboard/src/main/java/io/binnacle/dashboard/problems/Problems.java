@@ -1,15 +1,11 @@
 package io.binnacle.dashboard.problems;
 
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.dashboard.health.Category;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -31,13 +27,23 @@ public final class Problems {
           "persistentvolumeclaims",
           "services");
 
+  /// @param forbidden the resources that the user may not list, so that problems may be missed
+  public record Overview(
+      List<ProblemReport> problems,
+      int omitted,
+      int startingPods,
+      Map<Health.Level, Integer> pods,
+      Map<Health.Level, Integer> workloads,
+      Map<Health.Level, Integer> nodes,
+      List<String> forbidden) {}
+
   private Problems() {}
 
   /// Returns the problems, worst first, and counts of objects by level. Cluster-scoped objects are
   /// included for any namespace, except the other Namespaces.
   ///
   /// @param namespace empty for all namespaces
-  public static ObjectValue find(UserObjects objects, String namespace, Instant now) {
+  public static Overview find(UserObjects objects, String namespace, Instant now) {
     Inventory inventory = inventory(objects, namespace);
     List<String> forbidden =
         objects.resources().stream()
@@ -45,13 +51,13 @@ public final class Problems {
             .filter(name -> !inventory.mayList(name))
             .filter(name -> Category.of(name) != Category.OTHER || EXPECTED.contains(name))
             .toList();
-    return of(inventory, now).with("forbidden", TextLists.of(forbidden));
+    return of(inventory, forbidden, now);
   }
 
   /// Returns the worst problems of some objects, such as a workload and its dependents.
   ///
   /// @param namespace that of the objects; empty if they can be in any
-  public static ListValue among(
+  public static List<ProblemReport> among(
       UserObjects objects, String namespace, List<ObjectSummary> examined, int limit, Instant now) {
     Set<String> uids =
         examined.stream()
@@ -59,12 +65,15 @@ public final class Problems {
             .map(ObjectSummary::uid)
             .collect(Collectors.toSet());
     if (uids.isEmpty()) {
-      return new ListValue(List.of());
+      return List.of();
     }
     Causes causes =
         new Causes(inventory(objects, namespace), each -> uids.contains(each.uid()), now);
-    List<Problem> shown = Floods.limit(Floods.merge(causes.problems()), limit);
-    return new ListValue(shown.stream().<Value>map(each -> each.toJson(now)).toList());
+    return reports(Floods.merge(causes.problems()), limit, now);
+  }
+
+  private static List<ProblemReport> reports(List<Problem> sorted, int limit, Instant now) {
+    return Floods.limit(sorted, limit).stream().map(problem -> problem.report(now)).toList();
   }
 
   private static Inventory inventory(UserObjects objects, String namespace) {
@@ -83,23 +92,22 @@ public final class Problems {
     return new Inventory(byResource);
   }
 
-  static ObjectValue of(Inventory inventory, Instant now) {
+  static Overview of(Inventory inventory, List<String> forbidden, Instant now) {
     Causes causes = new Causes(inventory, _ -> true, now);
     List<Problem> all = Floods.merge(causes.problems());
-    List<Value> shown =
-        Floods.limit(all, MAX_PROBLEMS).stream().<Value>map(each -> each.toJson(now)).toList();
-    return ObjectValue.builder()
-        .put("problems", new ListValue(shown))
-        .put("omitted", all.size() - shown.size())
-        .put("startingPods", causes.startingPods())
-        .put("pods", tally(Category.PODS, inventory, causes, now))
-        .put("workloads", tally(Category.WORKLOADS, inventory, causes, now))
-        .put("nodes", tally(Category.NODES, inventory, causes, now))
-        .build();
+    List<ProblemReport> shown = reports(all, MAX_PROBLEMS, now);
+    return new Overview(
+        shown,
+        all.size() - shown.size(),
+        causes.startingPods(),
+        tally(Category.PODS, inventory, causes, now),
+        tally(Category.WORKLOADS, inventory, causes, now),
+        tally(Category.NODES, inventory, causes, now),
+        forbidden);
   }
 
   /// Counts objects by level. An object that is part of no problem is never a warning or an error.
-  private static ObjectValue tally(
+  private static Map<Health.Level, Integer> tally(
       Category category, Inventory inventory, Causes causes, Instant now) {
     Map<Health.Level, Integer> counts = new EnumMap<>(Health.Level.class);
     for (Map.Entry<String, List<ObjectSummary>> resource : inventory.byResource().entrySet()) {
@@ -115,19 +123,16 @@ public final class Problems {
         }
       }
     }
-    ObjectValue.Builder json = ObjectValue.builder();
     for (Health.Level level : Health.Level.values()) {
-      json.put(level.id(), counts.getOrDefault(level, 0));
+      counts.putIfAbsent(level, 0);
     }
-    return json.build();
+    return counts;
   }
 
   private static boolean isPartOfWorkload(ObjectSummary object, Inventory inventory) {
     return inventory
         .ownerOf(object)
-        .filter(
-            owner ->
-                Category.of(owner.resource().address().qualifiedResource()) == Category.WORKLOADS)
+        .filter(owner -> Category.of(owner.resourceName()) == Category.WORKLOADS)
         .isPresent();
   }
 }

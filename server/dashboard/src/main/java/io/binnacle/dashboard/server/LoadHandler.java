@@ -1,8 +1,8 @@
 package io.binnacle.dashboard.server;
 
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
-import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.OutcomeCounts;
 import io.binnacle.kernel.metrics.RecentRequests;
 import io.binnacle.kernel.metrics.RecentRequests.Interval;
@@ -11,65 +11,66 @@ import io.binnacle.kernel.metrics.RequestMetrics;
 import io.binnacle.kernel.metrics.RequestMetrics.RequestTotal;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Handles `/binnacle/load`, which reports how busy this server is, and `/binnacle/objects`, the
 /// number of objects by resource. The work for a response does not depend on the number of objects.
 /// Thread-safe.
-public final class LoadHandler {
-  private final RequestMetrics requests;
-  private final ProcessUsage process;
-  private final Supplier<Map<GroupVersionResource, Integer>> objectCounts;
+///
+/// @param objectCounts returns how many objects each resource has
+public record LoadHandler(
+    RequestMetrics requests, Supplier<Map<GroupVersionResource, Integer>> objectCounts) {
+  record Load(ProcessUsage process, Recent recent, long longRunning, List<Total> requests) {}
 
-  /// @param objectCounts returns how many objects each resource has
-  public LoadHandler(
-      RequestMetrics requests, Supplier<Map<GroupVersionResource, Integer>> objectCounts) {
-    this.requests = requests;
-    this.process = new ProcessUsage();
-    this.objectCounts = objectCounts;
-  }
+  /// The last minutes by columns: each is a list with a number for each interval, the oldest first.
+  record Recent(
+      long intervalSeconds,
+      List<Long> successes,
+      List<Long> clientErrors,
+      List<Long> serverErrors,
+      List<Double> medianSeconds,
+      List<Double> percentile99Seconds) {}
+
+  record Total(
+      String verb,
+      String resource,
+      long successes,
+      long clientErrors,
+      long serverErrors,
+      double seconds) {}
+
+  record ObjectCounts(List<ObjectCount> resources) {}
+
+  record ObjectCount(String group, String resource, int objects) {}
 
   public PathHandler routes() {
     return new Router(
-        Route.get("/binnacle/load", _ -> Response.json(load())),
-        Route.get("/binnacle/objects", _ -> Response.json(objects())));
+        Route.get("/binnacle/load", _ -> JsonResponse.of(load())),
+        Route.get("/binnacle/objects", _ -> JsonResponse.of(objects())));
   }
 
-  private ObjectValue load() {
-    return ObjectValue.builder()
-        .put("process", process.read())
-        .put("recent", recent(requests.recent().intervals()))
-        .put("longRunning", requests.longRunning())
-        .put("requests", totals())
-        .build();
+  private Load load() {
+    return new Load(
+        ProcessUsage.read(),
+        recent(requests.recent().intervals()),
+        requests.longRunning(),
+        totals());
   }
 
-  /// The last minutes by columns: each is a list with a number for each interval, the oldest first.
-  private static ObjectValue recent(List<Interval> intervals) {
-    return ObjectValue.builder()
-        .put("intervalSeconds", RecentRequests.INTERVAL.toSeconds())
-        .put(
-            "successes",
-            list(intervals, interval -> NumberValue.of(interval.outcomes().successes())))
-        .put(
-            "clientErrors",
-            list(intervals, interval -> NumberValue.of(interval.outcomes().clientErrors())))
-        .put(
-            "serverErrors",
-            list(intervals, interval -> NumberValue.of(interval.outcomes().serverErrors())))
-        .put("medianSeconds", list(intervals, interval -> seconds(interval.median())))
-        .put("percentile99Seconds", list(intervals, interval -> seconds(interval.percentile99())))
-        .build();
+  private static Recent recent(List<Interval> intervals) {
+    return new Recent(
+        RecentRequests.INTERVAL.toSeconds(),
+        intervals.stream().map(interval -> interval.outcomes().successes()).toList(),
+        intervals.stream().map(interval -> interval.outcomes().clientErrors()).toList(),
+        intervals.stream().map(interval -> interval.outcomes().serverErrors()).toList(),
+        intervals.stream().map(interval -> seconds(interval.median())).toList(),
+        intervals.stream().map(interval -> seconds(interval.percentile99())).toList());
   }
 
   /// What requests are counted together, whatever their version, scope and status are.
@@ -84,55 +85,39 @@ public final class LoadHandler {
     }
   }
 
-  private static final class KindTotal {
-    private final OutcomeCounts outcomes = new OutcomeCounts();
-    private double seconds;
-
-    void add(RequestTotal total) {
-      outcomes.add(total.labels().code(), total.count());
-      seconds += total.seconds();
-    }
-  }
-
-  private ListValue totals() {
-    Map<RequestKind, KindTotal> kinds =
+  private List<Total> totals() {
+    Map<RequestKind, List<RequestTotal>> kinds =
         new TreeMap<>(Comparator.comparing(RequestKind::resource).thenComparing(RequestKind::verb));
     for (RequestTotal total : requests.totals()) {
       if (!total.labels().resource().isEmpty()) {
-        kinds.computeIfAbsent(RequestKind.of(total.labels()), _ -> new KindTotal()).add(total);
+        kinds.computeIfAbsent(RequestKind.of(total.labels()), _ -> new ArrayList<>()).add(total);
       }
     }
-    return list(
-        List.copyOf(kinds.entrySet()),
-        entry ->
-            ObjectValue.builder()
-                .put("verb", entry.getKey().verb())
-                .put("resource", entry.getKey().resource())
-                .put("successes", entry.getValue().outcomes.successes())
-                .put("clientErrors", entry.getValue().outcomes.clientErrors())
-                .put("serverErrors", entry.getValue().outcomes.serverErrors())
-                .put("seconds", NumberValue.of(entry.getValue().seconds))
-                .build());
+    return kinds.entrySet().stream().map(kind -> sum(kind.getKey(), kind.getValue())).toList();
   }
 
-  private ObjectValue objects() {
-    return ObjectValue.of(
-        "resources",
-        list(
-            List.copyOf(objectCounts.get().entrySet()),
-            entry ->
-                ObjectValue.builder()
-                    .put("group", entry.getKey().group())
-                    .put("resource", entry.getKey().resource())
-                    .put("objects", entry.getValue())
-                    .build()));
+  private static Total sum(RequestKind kind, List<RequestTotal> parts) {
+    OutcomeCounts outcomes = new OutcomeCounts();
+    parts.forEach(part -> outcomes.add(part.labels().code(), part.count()));
+    return new Total(
+        kind.verb(),
+        kind.resource(),
+        outcomes.successes(),
+        outcomes.clientErrors(),
+        outcomes.serverErrors(),
+        parts.stream().mapToDouble(RequestTotal::seconds).sum());
   }
 
-  private static <T> ListValue list(List<T> items, Function<T, Value> toJson) {
-    return new ListValue(items.stream().map(toJson).toList());
+  private ObjectCounts objects() {
+    List<ObjectCount> counts = new ArrayList<>();
+    objectCounts
+        .get()
+        .forEach(
+            (type, count) -> counts.add(new ObjectCount(type.group(), type.resource(), count)));
+    return new ObjectCounts(counts);
   }
 
-  private static NumberValue seconds(Duration duration) {
-    return NumberValue.of(duration.toNanos() / 1e9);
+  private static double seconds(Duration duration) {
+    return duration.toNanos() / 1e9;
   }
 }

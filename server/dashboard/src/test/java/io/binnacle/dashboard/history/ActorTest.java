@@ -2,6 +2,7 @@ package io.binnacle.dashboard.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
@@ -17,8 +18,8 @@ class ActorTest {
   private final DeletionActors deletions = new DeletionActors(/* infersGarbageCollection= */ true);
 
   private static String actor(Revision revision, Optional<DeletionActors.Request> deletion) {
-    ObjectValue change = revision.toJson(Optional.empty(), new Revision.Detail(0, 10, false));
-    ObjectValue json = deletion.map(request -> request.addActorTo(change)).orElse(change);
+    RevisionReport change = revision.report(Optional.empty(), new Revision.Detail(0, 10, false));
+    ObjectValue json = Json.tree(change.attributedTo(deletion));
     boolean isRecorded = json.has("actor") && json.text("actor", "evidence").isEmpty();
     return json.text("actor", "name").orElse("") + (isRecorded ? "" : "?");
   }

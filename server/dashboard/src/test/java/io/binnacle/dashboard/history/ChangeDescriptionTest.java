@@ -2,7 +2,6 @@ package io.binnacle.dashboard.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,8 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChangeDescriptionTest {
   private static String describe(String kind, String before, String after) {
     Revision revision = TestRevisions.of(kind, before, after);
-    ObjectValue json = revision.toJson(Optional.empty(), new Revision.Detail(0, 10, false));
-    return json.text("description").orElseThrow();
+    return revision.report(Optional.empty(), new Revision.Detail(0, 10, false)).description();
   }
 
   @ParameterizedTest

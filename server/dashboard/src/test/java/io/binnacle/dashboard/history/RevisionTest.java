@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Allocations;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +19,9 @@ class RevisionTest {
   private static final Revision.Detail ALL = new Revision.Detail(10, 100, false);
 
   private static ObjectValue change(String before, String after, Revision.Detail detail) {
-    return new Revision(2, Optional.of(object(before)), Optional.of(object(after)))
-        .toJson(Optional.empty(), detail);
+    return Json.tree(
+        new Revision(2, Optional.of(object(before)), Optional.of(object(after)))
+            .report(Optional.empty(), detail));
   }
 
   private static ObjectValue object(String json) {

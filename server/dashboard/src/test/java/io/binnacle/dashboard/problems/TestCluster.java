@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.dashboard.objects.ObjectSummary;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.spi.model.GroupVersionKind;
@@ -108,7 +109,7 @@ final class TestCluster {
   }
 
   ObjectValue report() {
-    return Problems.of(new Inventory(objects), NOW);
+    return Json.tree(Problems.of(new Inventory(objects), List.of(), NOW));
   }
 
   /// Returns lines such as `error CrashLoopBackOff Deployment web (3 Pod): message`.
