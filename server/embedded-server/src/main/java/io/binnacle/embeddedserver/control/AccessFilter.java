@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver.control;
 
+import io.javalin.json.JsonMapper;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -21,10 +22,12 @@ final class AccessFilter implements Filter {
 
   private final Set<String> hosts;
   private final byte[] token;
+  private final JsonMapper mapper;
 
-  AccessFilter(int port, String token) {
+  AccessFilter(int port, String token, JsonMapper mapper) {
     this.hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
     this.token = token.getBytes(StandardCharsets.UTF_8);
+    this.mapper = mapper;
   }
 
   @Override
@@ -39,7 +42,7 @@ final class AccessFilter implements Filter {
     if (rejection.get().status() == 401) {
       response.setHeader("WWW-Authenticate", SCHEME.strip());
     }
-    rejection.get().writeTo(response);
+    rejection.get().writeTo(response, mapper);
   }
 
   private Optional<ControlResponse> rejection(HttpServletRequest request) {

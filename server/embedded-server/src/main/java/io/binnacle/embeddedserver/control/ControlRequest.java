@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -52,12 +53,18 @@ final class ControlRequest {
   }
 
   /// Reads the body. An empty one counts as an object without fields.
-  ///
-  /// @param known the fields that it may have
-  JsonFields fields(String... known) {
+  <T extends Record> T json(Class<T> type) {
+    try {
+      return Json.readStrictly(object(), type);
+    } catch (MalformedException e) {
+      throw ControlErrors.badRequest(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private ObjectValue object() {
     byte[] body = body();
     if (body.length == 0) {
-      return JsonFields.of("", ObjectValue.empty());
+      return ObjectValue.empty();
     }
     if (!hasType(ControlResponse.JSON)) {
       throw ControlErrors.of(415, "the Content-Type header must be " + ControlResponse.JSON);
@@ -71,7 +78,10 @@ final class ControlRequest {
     if (!document.duplicates().isEmpty()) {
       throw ControlErrors.badRequest(document.duplicates().getFirst() + ": duplicate field");
     }
-    return JsonFields.of("", document.value(), known);
+    if (document.value() instanceof ObjectValue object) {
+      return object;
+    }
+    throw ControlErrors.badRequest("body: must be a JSON object");
   }
 
   /// Reads the body as text.

@@ -1,6 +1,7 @@
 package io.binnacle.embeddedserver.control;
 
-import io.binnacle.apimachinery.codec.JsonReader;
+import static io.binnacle.embeddedserver.control.RequestBodies.required;
+
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.jar.JarResource;
@@ -9,19 +10,14 @@ import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
-import io.binnacle.embedded.WebhookCertificate;
 import io.binnacle.embeddedserver.SharedHeap;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -111,11 +107,11 @@ final class ControlRoutes {
     List<Route> routes = routes();
     for (Route route : routes) {
       config.routes.addHttpHandler(
-          route.method(), route.path(), context -> respond(route, context).writeTo(context.res()));
+          route.method(), route.path(), context -> respond(route, context).writeTo(context));
     }
     for (HandlerType method : routes.stream().map(Route::method).distinct().toList()) {
       config.routes.addHttpHandler(
-          method, "*", context -> noRoute(method.name(), context.path()).writeTo(context.res()));
+          method, "*", context -> noRoute(method.name(), context.path()).writeTo(context));
     }
   }
 
@@ -158,7 +154,7 @@ final class ControlRoutes {
     return ControlResponse.items(
         planes.list().stream()
             .filter(hosted -> server.isEmpty() || isSameServer(server.get(), hosted.server()))
-            .map(HostedControlPlane::summary)
+            .map(hosted -> hosted.describe(Optional.empty()))
             .toList());
   }
 
@@ -182,11 +178,11 @@ final class ControlRoutes {
   }
 
   private ControlResponse create(ControlRequest request) {
-    JsonFields fields = request.fields("flags", "manifests");
-    List<Manifest> manifests = manifests(fields);
+    RequestBodies.Create body = request.json(RequestBodies.Create.class);
+    List<Manifest> manifests = RequestBodies.manifests(body.manifests());
     ControlPlaneFlags flags;
     try {
-      flags = inherited.with(fields.texts("flags"));
+      flags = inherited.with(body.flags());
     } catch (SpiException e) {
       throw ControlErrors.badRequest(String.valueOf(e.getMessage()));
     }
@@ -205,7 +201,7 @@ final class ControlRoutes {
   }
 
   private ControlResponse fork(HostedControlPlane parent, ControlRequest request) {
-    var _ = request.fields();
+    var _ = request.json(RequestBodies.Fork.class);
     return add(parent.plane().fork(), parent.release(), parent.hasOutput(), List.of());
   }
 
@@ -229,7 +225,7 @@ final class ControlRoutes {
 
   private static ControlResponse describe(
       int status, HostedControlPlane hosted, String kubeconfig) {
-    return ControlResponse.json(status, hosted.summary().with("kubeconfig", Value.of(kubeconfig)));
+    return ControlResponse.json(status, hosted.describe(Optional.of(kubeconfig)));
   }
 
   private ControlResponse deleteControlPlane(ControlRequest request) {
@@ -244,32 +240,22 @@ final class ControlRoutes {
   private static ControlResponse apply(HostedControlPlane hosted, ControlRequest request) {
     if (request.hasType(ControlResponse.YAML)) {
       hosted.plane().apply(List.of(new Manifest("body", request.text())));
-      return ControlResponse.NO_CONTENT;
+    } else {
+      RequestBodies.Apply body = request.json(RequestBodies.Apply.class);
+      hosted.plane().apply(RequestBodies.manifests(required("manifests", body.manifests())));
     }
-    JsonFields fields = request.fields("manifests");
-    if (!fields.has("manifests")) {
-      throw fields.invalid("manifests", "is required");
-    }
-    hosted.plane().apply(manifests(fields));
     return ControlResponse.NO_CONTENT;
   }
 
-  private static List<Manifest> manifests(JsonFields fields) {
-    return fields.objects("manifests", "source", "text").stream()
-        .map(item -> new Manifest(item.text("source", "manifest"), item.text("text")))
-        .toList();
-  }
-
   private static ControlResponse inject(HostedControlPlane hosted, ControlRequest request) {
-    String id = hosted.inject(FaultReader.read(request));
-    return ControlResponse.json(201, ObjectValue.of("id", Value.of(id)));
+    String id = hosted.inject(request.json(FaultRequest.class).toFault());
+    return ControlResponse.json(201, new ControlResponse.NewFault(id));
   }
 
   private static ControlResponse describeFault(HostedControlPlane hosted, ControlRequest request) {
     String id = request.pathParameter("fault");
     return ControlResponse.json(
-        200,
-        ObjectValue.builder().put("id", id).put("matched", hosted.fault(id).matched()).build());
+        200, new ControlResponse.FaultCount(id, hosted.fault(id).matched()));
   }
 
   private static ControlResponse removeFault(HostedControlPlane hosted, ControlRequest request) {
@@ -278,58 +264,52 @@ final class ControlRoutes {
   }
 
   private static ControlResponse clock(HostedControlPlane hosted) {
-    return ControlResponse.json(
-        200, ObjectValue.of("now", Value.of(hosted.plane().now().toString())));
+    return ControlResponse.json(200, new ControlResponse.Time(hosted.plane().now()));
   }
 
   private static ControlResponse advance(HostedControlPlane hosted, ControlRequest request) {
-    hosted.plane().advance(request.fields("seconds").seconds("seconds", MAX_ADVANCE));
+    RequestBodies.Advance body = request.json(RequestBodies.Advance.class);
+    hosted.plane().advance(RequestBodies.seconds("seconds", body.seconds(), MAX_ADVANCE));
     return clock(hosted);
   }
 
   private static ControlResponse awaitQuiescence(HostedControlPlane hosted, ControlRequest request)
       throws InterruptedException {
-    String name = "timeoutSeconds";
-    JsonFields fields = request.fields(name);
-    Duration timeout = fields.has(name) ? fields.seconds(name, MAX_TIMEOUT) : DEFAULT_TIMEOUT;
+    RequestBodies.Wait body = request.json(RequestBodies.Wait.class);
+    Duration timeout =
+        body.timeoutSeconds().isPresent()
+            ? RequestBodies.seconds("timeoutSeconds", body.timeoutSeconds(), MAX_TIMEOUT)
+            : DEFAULT_TIMEOUT;
     return ControlResponse.json(
-        200, ObjectValue.of("quiescent", Value.of(hosted.plane().awaitQuiescence(timeout))));
+        200, new ControlResponse.Quiescence(hosted.plane().awaitQuiescence(timeout)));
   }
 
   private static ControlResponse webhookCertificate(HostedControlPlane hosted) {
-    WebhookCertificate certificate = hosted.plane().webhookCertificate();
-    return ControlResponse.json(
-        200,
-        ObjectValue.builder()
-            .put("caPem", certificate.caPem())
-            .put("certificatePem", certificate.certificatePem())
-            .put("keyPem", certificate.keyPem())
-            .build());
+    return ControlResponse.json(200, hosted.plane().webhookCertificate());
   }
 
   private static ControlResponse redirectWebhooks(
       HostedControlPlane hosted, ControlRequest request) {
-    JsonFields fields = request.fields("service", "port");
-    hosted.plane().redirectWebhooks(fields.text("service", "*"), fields.integer("port", 1, 65_535));
+    RequestBodies.Redirect body = request.json(RequestBodies.Redirect.class);
+    int port = RequestBodies.integer("port", body.port(), 1, 65_535);
+    hosted.plane().redirectWebhooks(body.service().orElse("*"), port);
     return ControlResponse.NO_CONTENT;
   }
 
   private static ControlResponse history(HostedControlPlane hosted, ControlRequest request) {
-    String path =
-        request.query("path").orElseThrow(() -> ControlErrors.badRequest("path: is required"));
+    String path = required("path", request.query("path"));
     return ControlResponse.items(
-        hosted.plane().history(path).stream().map(ControlRoutes::json).toList());
+        hosted.plane().history(path).stream().map(ControlRoutes::describeChange).toList());
   }
 
-  private static ObjectValue json(ObjectChange change) {
-    return ObjectValue.builder()
-        .put("resourceVersion", change.resourceVersion())
-        .put("time", change.time().toString())
-        .put("verb", change.verb())
-        .put("user", change.user())
-        .put("fieldManager", change.fieldManager())
-        .put("object", JsonReader.readStored(change.object().getBytes(StandardCharsets.UTF_8)))
-        .build();
+  private static ControlResponse.Change describeChange(ObjectChange change) {
+    return new ControlResponse.Change(
+        change.resourceVersion(),
+        change.time(),
+        change.verb(),
+        change.user(),
+        change.fieldManager(),
+        change.object());
   }
 
   private static ControlResponse report(HostedControlPlane hosted, ControlRequest request) {
@@ -340,12 +320,6 @@ final class ControlRoutes {
           case "false" -> plane.clientTimeline();
           default -> throw ControlErrors.badRequest("all: must be true or false");
         };
-    List<Value> unmatched = plane.unmatchedFaults().stream().<Value>map(Value::of).toList();
-    return ControlResponse.json(
-        200,
-        ObjectValue.builder()
-            .put("timeline", timeline)
-            .put("unmatchedFaults", new ListValue(unmatched))
-            .build());
+    return ControlResponse.json(200, new ControlResponse.Report(timeline, plane.unmatchedFaults()));
   }
 }

@@ -3,7 +3,10 @@ package io.binnacle.embeddedserver.control;
 import io.binnacle.connections.BudgetedHttpConnection;
 import io.binnacle.connections.BudgetedHttpConnectionFactory;
 import io.binnacle.httpserver.JavalinSetup;
+import io.binnacle.json.Json;
 import io.javalin.Javalin;
+import io.javalin.json.JavalinJackson3;
+import io.javalin.json.JsonMapper;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -37,11 +40,13 @@ final class ControlServer implements AutoCloseable {
 
   private ControlServer(
       ServerSocketChannel socket, String token, ControlRoutes routes, Duration admissionTimeout) {
-    AccessFilter access = new AccessFilter(socket.socket().getLocalPort(), token);
+    JsonMapper mapper = new JavalinJackson3(Json.mapper(), /* useVirtualThreads= */ true);
+    AccessFilter access = new AccessFilter(socket.socket().getLocalPort(), token, mapper);
     this.javalin =
         Javalin.create(
             config -> {
               JavalinSetup.disableExtras(config);
+              config.jsonMapper(mapper);
               config.jetty.threadPool = JavalinSetup.threadPool(threads);
               config.jetty.addConnector(
                   (server, http) -> connector(server, http, socket, admissionTimeout));

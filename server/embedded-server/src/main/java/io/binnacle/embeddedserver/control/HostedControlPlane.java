@@ -5,11 +5,11 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.FaultHandle;
-import io.binnacle.spi.value.ObjectValue;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// A control plane in [HostedControlPlanes], with its fault rules and the requests that use it.
@@ -83,12 +83,8 @@ final class HostedControlPlane {
     return server;
   }
 
-  ObjectValue summary() {
-    return ObjectValue.builder()
-        .put("id", id)
-        .put("server", server.toString())
-        .put("kubernetesVersion", release.toString())
-        .build();
+  ControlResponse.Description describe(Optional<String> kubeconfig) {
+    return new ControlResponse.Description(id, server, release.toString(), kubeconfig);
   }
 
   /// Runs a request. If the control plane is removed in the meantime, the request is interrupted,

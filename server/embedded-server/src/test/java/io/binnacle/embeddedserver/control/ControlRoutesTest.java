@@ -218,6 +218,9 @@ class ControlRoutesTest {
           /webhook-redirects | {'port': 4294967297} | 400 | port: must be an integer from 1 to 65535
           /webhook-redirects | {'port': 1.5} | 400 | port: must be an integer
           /manifests | {} | 400 | manifests: is required
+          /manifests | {'manifests': [null]} | 400 | manifests[0]: is required
+          /manifests | {'manifests': [{'text': ''}, {}]} | 400 | manifests[1].text: is required
+          /manifests | {'manifests': [{'txt': ''}]} | 400 | manifests[0].txt: unknown field; did you mean
           /manifests | {'manifests': 'a'} | 400 | manifests: must be an array
           /manifests | {'manifests': [{'text': 1}]} | 400 | manifests[0].text: must be a string
           /manifests | {'manifests': [{'source': 'b.yaml', 'text': '['}]} | 422 | b.yaml:

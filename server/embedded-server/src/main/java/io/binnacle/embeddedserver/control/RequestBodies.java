@@ -1,0 +1,64 @@
+package io.binnacle.embeddedserver.control;
+
+import io.binnacle.embedded.Manifest;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The bodies of the control API's requests, apart from the [FaultRequest].
+///
+/// Required fields are checked after binding, since Jackson would report a misspelled one as
+/// missing, without a suggestion. Numbers are bound as any [Value], so that the error for a wrong
+/// type also has the allowed range.
+final class RequestBodies {
+  private RequestBodies() {}
+
+  record Create(List<String> flags, List<ManifestText> manifests) {}
+
+  record Fork() {}
+
+  record Apply(Optional<List<ManifestText>> manifests) {}
+
+  record ManifestText(Optional<String> source, Optional<String> text) {}
+
+  record Advance(Optional<Value> seconds) {}
+
+  record Wait(Optional<Value> timeoutSeconds) {}
+
+  record Redirect(Optional<String> service, Optional<Value> port) {}
+
+  static <T> T required(String field, Optional<T> value) {
+    return value.orElseThrow(() -> ControlErrors.badRequest(field + ": is required"));
+  }
+
+  static List<Manifest> manifests(List<ManifestText> items) {
+    List<Manifest> manifests = new ArrayList<>();
+    for (ManifestText item : items) {
+      String text = required("manifests[" + manifests.size() + "].text", item.text());
+      manifests.add(new Manifest(item.source().orElse("manifest"), text));
+    }
+    return manifests;
+  }
+
+  static int integer(String field, Optional<Value> value, int min, int max) {
+    if (required(field, value) instanceof NumberValue.IntegerNumber(long number)
+        && number >= min
+        && number <= max) {
+      return (int) number;
+    }
+    throw ControlErrors.badRequest(field + ": must be an integer from " + min + " to " + max);
+  }
+
+  static Duration seconds(String field, Optional<Value> value, Duration max) {
+    if (required(field, value) instanceof NumberValue number
+        && number.asDouble() >= 0
+        && number.asDouble() <= max.toSeconds()) {
+      long whole = (long) number.asDouble();
+      return Duration.ofSeconds(whole, Math.round((number.asDouble() - whole) * 1e9));
+    }
+    throw ControlErrors.badRequest(field + ": must be a number from 0 to " + max.toSeconds());
+  }
+}
