@@ -27,6 +27,14 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>connections</artifactId>
     </dependency>
     <dependency>

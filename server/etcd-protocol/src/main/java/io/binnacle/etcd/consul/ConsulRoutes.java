@@ -13,6 +13,7 @@ import io.binnacle.etcd.keyspace.View;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.etcd.watch.ChangeDispatcher;
+import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
@@ -32,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -48,7 +50,8 @@ final class ConsulRoutes {
   private static final String AGENT_PATH = "/v1/agent/self";
 
   /// `consul watch` reads the agent's name to check the connection, and does nothing else with it.
-  private static final Response AGENT = Response.json("{\"Config\":{\"NodeName\":\"binnacle\"}}");
+  private static final Map<String, Map<String, String>> AGENT =
+      Map.of("Config", Map.of("NodeName", "binnacle"));
 
   private static final Response UNKNOWN_PATH =
       Response.text(404, "Invalid URL path: only " + PATH + " is served");
@@ -72,8 +75,9 @@ final class ConsulRoutes {
       return new Response(status, "text/plain; charset=utf-8", Bytes.utf8(text));
     }
 
-    static Response json(String json) {
-      return new Response(200, "application/json", Bytes.utf8(json));
+    /// Does not use Javalin's mapper, which would have to be loaded while the server starts.
+    static Response json(Object document) {
+      return new Response(200, "application/json", Bytes.wrap(Json.write(document)));
     }
 
     /// Writes at once, while the memory of the body is reserved. Javalin would write a result only
@@ -100,7 +104,7 @@ final class ConsulRoutes {
     config.jetty.modifyServletContextHandler(
         servlets -> servlets.addFilter(this::admit, "/*", EnumSet.of(DispatcherType.REQUEST)));
     config.routes.get(PATH, this::getKeys);
-    config.routes.get(AGENT_PATH, context -> AGENT.send(context.res()));
+    config.routes.get(AGENT_PATH, context -> Response.json(AGENT).send(context.res()));
     config.routes.get("*", context -> UNKNOWN_PATH.send(context.res()));
   }
 

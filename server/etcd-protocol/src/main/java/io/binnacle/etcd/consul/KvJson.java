@@ -1,42 +1,44 @@
 package io.binnacle.etcd.consul;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.spi.storage.Entry;
-import java.util.Base64;
-import java.util.HexFormat;
+import io.binnacle.spi.value.Bytes;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
-/// Writes the responses of Consul's key-value API.
+/// The responses of Consul's key-value API.
 final class KvJson {
   private KvJson() {}
 
-  /// Estimates the memory of a response: base64, in the parts of a text, the text and its bytes.
+  /// @param value written as null if it is empty
+  record Pair(
+      @JsonProperty("LockIndex") long lockIndex,
+      @JsonProperty("Key") String key,
+      @JsonProperty("Flags") long flags,
+      @JsonProperty("Value") @JsonInclude(JsonInclude.Include.ALWAYS) Optional<Bytes> value,
+      @JsonProperty("CreateIndex") long createIndex,
+      @JsonProperty("ModifyIndex") long modifyIndex) {}
+
+  /// Estimates the memory of a response: its values, and base64 in buffers and as a whole.
   static long heapSize(List<Entry> entries) {
     return entries.stream()
         .mapToLong(entry -> 512 + 18L * entry.key().length() + 5L * entry.value().length())
         .sum();
   }
 
-  static String entries(List<Entry> entries) {
-    return entries.stream().map(KvJson::entry).collect(Collectors.joining(",", "[", "]"));
+  static List<Pair> entries(List<Entry> entries) {
+    return entries.stream().map(KvJson::pair).toList();
   }
 
-  private static String entry(Entry entry) {
-    byte[] value = entry.value().unsafeArray();
-    return "{\"LockIndex\":0,\"Key\":"
-        + quoted(entry.key().utf8())
-        + ",\"Flags\":0,\"Value\":"
-        + (value.length == 0 ? "null" : '"' + Base64.getEncoder().encodeToString(value) + '"')
-        + ",\"CreateIndex\":"
-        + entry.createRevision()
-        + ",\"ModifyIndex\":"
-        + entry.modRevision()
-        + "}";
+  private static Pair pair(Entry entry) {
+    Optional<Bytes> value = Optional.of(entry.value()).filter(bytes -> bytes.length() > 0);
+    return new Pair(0, entry.key().utf8(), 0, value, entry.createRevision(), entry.modRevision());
   }
 
   /// @param separator each name ends with its first occurrence after the prefix; empty for none
-  static String keys(List<Entry> entries, String prefix, String separator) {
+  static List<String> keys(List<Entry> entries, String prefix, String separator) {
     return entries.stream()
         .map(entry -> entry.key().utf8())
         .map(
@@ -46,20 +48,6 @@ final class KvJson {
               return found < 0 ? key : key.substring(0, found + separator.length());
             })
         .distinct()
-        .map(KvJson::quoted)
-        .collect(Collectors.joining(",", "[", "]"));
-  }
-
-  private static String quoted(String text) {
-    StringBuilder json = new StringBuilder("\"");
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c < ' ') {
-        json.append("\\u").append(HexFormat.of().toHexDigits(c));
-      } else {
-        json.append(c == '"' || c == '\\' ? "\\" : "").append(c);
-      }
-    }
-    return json.append('"').toString();
+        .toList();
   }
 }
