@@ -51,9 +51,9 @@ record ListColumn(String id, Column definition, Role role, boolean isWide, int p
   }
 
   /// @param printed kubectl's columns
-  static List<ListColumn> of(List<Column> printed, boolean areEvents, boolean spansNamespaces) {
+  static List<ListColumn> of(List<Column> printed, ListStyle style, boolean spansNamespaces) {
     List<Column> shown = printed.subList(0, Math.min(printed.size(), MAX_COLUMNS));
-    Optional<String> state = areEvents ? Optional.of("reason") : stateColumn(shown);
+    Optional<String> state = style.columnWith(Role.STATE).or(() -> stateColumn(shown));
     List<ListColumn> columns = new ArrayList<>();
     Set<String> ids = new HashSet<>(Set.of(NAMESPACE.id));
     if (state.isEmpty()) {
@@ -64,9 +64,8 @@ record ListColumn(String id, Column definition, Role role, boolean isWide, int p
       while (!ids.add(id)) {
         id += "-" + i;
       }
-      Role role = state.equals(Optional.of(id)) ? Role.STATE : roleOf(id, areEvents);
-      // The state shows an Event's type, and its message needs the room.
-      boolean isWide = shown.get(i).priority() != 0 || (areEvents && id.equals("type"));
+      Role role = state.equals(Optional.of(id)) ? Role.STATE : roleOf(id, style);
+      boolean isWide = shown.get(i).priority() != 0 || style.wide().contains(id);
       columns.add(new ListColumn(id, shown.get(i), role, isWide, i));
     }
     if (state.isEmpty()) {
@@ -87,13 +86,11 @@ record ListColumn(String id, Column definition, Role role, boolean isWide, int p
     return STATE_NAMES.stream().filter(ids::contains).findFirst();
   }
 
-  private static Role roleOf(String id, boolean areEvents) {
+  private static Role roleOf(String id, ListStyle style) {
     return switch (id) {
       case "name" -> Role.NAME;
       case "age", "last-seen" -> Role.AGE;
-      case "object" -> areEvents ? Role.SUBJECT : Role.OTHER;
-      case "message" -> areEvents ? Role.MESSAGE : Role.OTHER;
-      default -> Role.OTHER;
+      default -> style.roles().getOrDefault(id, Role.OTHER);
     };
   }
 

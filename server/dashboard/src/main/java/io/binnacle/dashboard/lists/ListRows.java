@@ -44,15 +44,14 @@ final class ListRows {
     this.now = now;
   }
 
-  /// Events of both API groups.
-  boolean areEvents() {
-    return resource.definition().storagePath().equals("events");
+  ListStyle style() {
+    return ListStyle.of(resource.definition());
   }
 
   /// @param namespace empty for all namespaces
   List<ListColumn> columns(String namespace) {
     return ListColumn.of(
-        printer.columns(), areEvents(), resource.definition().namespaced() && namespace.isEmpty());
+        printer.columns(), style(), resource.definition().namespaced() && namespace.isEmpty());
   }
 
   Health healthOf(ObjectVersion object) {
@@ -65,18 +64,11 @@ final class ListRows {
   Predicate<ObjectVersion> search(String text) {
     Predicate<ObjectVersion> inName =
         object -> TextSearch.contains(object.key().name().toLowerCase(Locale.ROOT), text);
-    if (text.isEmpty() || !areEvents()) {
+    if (text.isEmpty() || style().roles().isEmpty()) {
       return inName;
     }
     List<ListColumn> searched =
-        columns("").stream()
-            .filter(
-                column ->
-                    switch (column.role()) {
-                      case SUBJECT, STATE, MESSAGE -> true;
-                      case NAME, NAMESPACE, AGE, OTHER -> false;
-                    })
-            .toList();
+        columns("").stream().filter(column -> style().roles().containsKey(column.id())).toList();
     Function<ObjectVersion, String> words = cached("words", event -> words(event, searched));
     return inName.or(event -> TextSearch.contains(words.apply(event), text));
   }
@@ -133,7 +125,7 @@ final class ListRows {
   private Printed print(ObjectValue object) {
     return new Printed(
         TableCell.print(printer, object).stream().limit(ListColumn.MAX_COLUMNS).toList(),
-        areEvents() ? Optional.of(subjectOf(object)) : Optional.empty());
+        style().columnWith(ListColumn.Role.SUBJECT).map(_ -> subjectOf(object)));
   }
 
   private static ListRow.Subject subjectOf(ObjectValue event) {

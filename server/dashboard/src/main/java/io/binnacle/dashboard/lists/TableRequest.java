@@ -63,7 +63,7 @@ final class TableRequest {
     this.options = CollectionOptions.of(target.request().query());
     this.columns = rows.columns(target.key().namespace());
     Optional<ListColumn> requested = column(query.sort());
-    this.sortColumn = requested.or(() -> rows.areEvents() ? column("last-seen") : Optional.empty());
+    this.sortColumn = requested.or(() -> rows.style().timeColumn().flatMap(this::column));
     this.isDescending = requested.isPresent() && query.isDescending();
   }
 
@@ -133,12 +133,12 @@ final class TableRequest {
     return object -> selection.maySelect(object.key()) && isSelected.apply(object);
   }
 
-  /// Equal rows stay in the order of their keys, except Events: their times are in whole seconds,
+  /// Equal rows stay in the order of their keys, except in a log: its times are in whole seconds,
   /// and several usually share one.
   private Comparator<Match> order() {
     Comparator<Match> byKey = Comparator.comparing(Match::key, SortKey.order(isDescending));
     Comparator<Match> oldestFirst = Comparator.comparingLong(match -> match.object().revision());
-    return rows.areEvents()
+    return rows.style().timeColumn().isPresent()
         ? byKey.thenComparing(isDescending ? oldestFirst : oldestFirst.reversed())
         : byKey;
   }
