@@ -1,13 +1,13 @@
 package io.binnacle.dashboard.lists;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.spi.model.Quantity;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -27,10 +27,11 @@ record SortKey(Type type, double number, String text) {
   /// same number, so a key does not depend on its column.
   private static final double SECONDS_PER_UNIT = 60_000;
 
-  private static final Map<String, Double> SECONDS =
-      Map.of("ms", 0.001, "s", 1.0, "m", 60.0, "h", 3600.0, "d", 86_400.0, "y", 31_536_000.0);
-  private static final Pattern DURATION_PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ms|[smhdy])");
-  private static final Pattern DURATION = Pattern.compile("(?:" + DURATION_PART + ")+");
+  private static final double SECONDS_PER_DAY = 86_400;
+
+  /// kubectl's ages start with years or days, which Go's durations lack.
+  private static final Pattern YEARS_OR_DAYS = Pattern.compile("(\\d+(?:\\.\\d+)?)([yd])(.*)");
+
   private static final Pattern SHARE = Pattern.compile("(\\d+)/(\\d+)");
   private static final Set<String> PLACEHOLDERS =
       Set.of("", "<none>", "<unknown>", "<unset>", "<invalid>", "<pending>");
@@ -117,18 +118,19 @@ record SortKey(Type type, double number, String text) {
       // Nothing is lacking in `0/0`.
       return Optional.of(all == 0 ? 1 : Double.parseDouble(share.group(1)) / all);
     }
-    if (DURATION.matcher(word).matches()) {
-      double seconds =
-          DURATION_PART
-              .matcher(word)
-              .results()
-              .mapToDouble(
-                  part ->
-                      Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 0.0))
-              .sum();
-      return Optional.of(seconds / SECONDS_PER_UNIT);
+    return secondsOf(word)
+        .map(seconds -> seconds / SECONDS_PER_UNIT)
+        .or(() -> Quantity.parse(word).map(quantity -> quantity.amount().doubleValue()));
+  }
+
+  private static Optional<Double> secondsOf(String duration) {
+    Matcher age = YEARS_OR_DAYS.matcher(duration);
+    if (!age.matches()) {
+      return GoDuration.parseNonNegative(duration).map(span -> span.toNanos() / 1e9);
     }
-    return Quantity.parse(word).map(quantity -> quantity.amount().doubleValue());
+    double days = Double.parseDouble(age.group(1)) * (age.group(2).equals("y") ? 365 : 1);
+    String rest = age.group(3).isEmpty() ? "0s" : age.group(3);
+    return secondsOf(rest).map(seconds -> days * SECONDS_PER_DAY + seconds);
   }
 
   /// Returns a text that sorts `web-2` before `Web-10`: in lowercase, and with the length of each

@@ -44,7 +44,7 @@ class SortKeyTest {
   @ValueSource(
       strings = {
         "-3|0|0.5|2|10|1.0E10",
-        "250ms|45s|119s|3m20s|5m|90m|3h|1d2h|300d|2y",
+        "900us|250ms|45s|119s|3m20s|5m|90m|3h|1d2h|1.5d|300d|2y|2y5d|2027y",
         "900n|5m|500m|1|1500m|2|1k",
         "1000|1Ki|512Mi|1G|1Gi|2Ti",
         "9%|10%|100%",
