@@ -23,6 +23,7 @@ record PodCertificateRequestStrategy(
     List<FieldError> errors = new ArrayList<>();
     PodCertificateStatusRules.check(
         ValidatedField.root(object, errors).in(features), old, context.now());
+    // Any write through a version that hides the key removes it, which only the signer may do.
     boolean isHarmless =
         PodCertificateStatusRules.isUnchanged(object, old)
             && !PodCertificateRequestRules.hidesKey(old, features);
