@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
@@ -31,6 +32,10 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   private final SharedSettings settings;
   private final BinnacleServer server;
   private final TestInstrumentation instruments;
+
+  /// Reading what was recorded counts as use, so that the heartbeats run for a program that polls.
+  private final ControlledTime time;
+
   private final RequestSender requests;
   private final ToolRequests toolRequests;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -40,6 +45,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
     this.settings = settings;
     this.server = server;
     this.instruments = instruments;
+    this.time = instruments.time();
     this.requests = new RequestSender(server);
     this.toolRequests = new ToolRequests(requests);
   }
@@ -122,7 +128,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
         () -> {
           SharedHeap.ofProcess().requireRoom(server.dataBytes());
           // The fork gets fresh Leases.
-          try (ServerTime.Work _ = instruments.beginUse()) {
+          try (ServerTime.Work _ = time.beginUse()) {
             return start(
                 settings, instruments.fork(), (_, environment) -> server.fork(environment));
           }
@@ -137,14 +143,14 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   @Override
   public void advance(Duration duration) {
     try (ContextClassLoader _ = ContextClassLoader.enter()) {
-      instruments.advance(duration);
+      time.advance(duration);
     }
   }
 
   @Override
   public boolean awaitQuiescence(Duration timeout) throws InterruptedException {
     try (ContextClassLoader _ = ContextClassLoader.enter()) {
-      return instruments.awaitQuiescence(timeout);
+      return time.awaitQuiescence(timeout);
     }
   }
 
@@ -187,25 +193,25 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   public void redirectWebhooks(String service, int port) {
     try (ContextClassLoader _ = ContextClassLoader.enter()) {
       new WebhookRedirection(toolRequests, service, port, webhookCertificate()).run();
-      instruments.awaitIdle(MAX_WAIT_FOR_CACHES);
+      var _ = time.awaitIdle(MAX_WAIT_FOR_CACHES);
     }
   }
 
   @Override
   public String clientTimeline() {
-    instruments.noteUse();
+    time.noteUse();
     return instruments.clientTimeline();
   }
 
   @Override
   public List<ObjectChange> history(String path) {
-    instruments.noteUse();
+    time.noteUse();
     return instruments.history(path, this::servedResources);
   }
 
   @Override
   public String timeline() {
-    instruments.noteUse();
+    time.noteUse();
     return instruments.timeline();
   }
 

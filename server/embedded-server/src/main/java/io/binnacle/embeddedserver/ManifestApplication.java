@@ -15,7 +15,6 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Applies manifests to a control plane, with their statuses, by the same requests as clients.
 /// Confined to one thread.
@@ -113,11 +111,9 @@ final class ManifestApplication {
               Answer answer = send(HttpCall.get(versionPath(version)));
               return answer.isSuccess() ? answer.body() : ObjectValue.empty();
             })
-        .items("resources")
+        .objects("resources")
         .stream()
-        .flatMap(
-            item -> item instanceof ObjectValue resource ? Stream.of(resource) : Stream.empty())
-        .filter(resource -> resource.text("kind").equals(Optional.of(kind)))
+        .filter(resource -> resource.hasTextAt(kind, "kind"))
         .filter(resource -> !resource.text("name").orElse("/").contains("/"))
         .findFirst();
   }
@@ -126,11 +122,11 @@ final class ManifestApplication {
     ObjectValue spec = definition.object().object("spec").orElse(ObjectValue.empty());
     String kind = spec.text("names", "kind").orElse("");
     long deadline = System.nanoTime() + SERVED_WITHIN.toNanos();
-    for (Value version : spec.items("versions")) {
-      if (!(version instanceof ObjectValue served) || !served.flag("served")) {
+    for (ObjectValue version : spec.objects("versions")) {
+      if (!version.flag("served")) {
         continue;
       }
-      String apiVersion = spec.text("group").orElse("") + "/" + served.text("name").orElse("");
+      String apiVersion = spec.text("group").orElse("") + "/" + version.text("name").orElse("");
       while (resource(apiVersion, kind).isEmpty()) {
         resourcesByVersion.remove(apiVersion);
         if (System.nanoTime() > deadline) {

@@ -98,8 +98,9 @@ final class RequestSender implements AutoCloseable {
         }
         yield new ByteArrayInputStream(bytes.toByteArray());
       }
-      case Response.Watch watch -> new StreamedBody(ChunkSource.of(watch.body()), connection);
-      case Response.Proxied proxied -> new StreamedBody(ChunkSource.of(proxied.body()), connection);
+      case Response.Watch watch ->
+          new StreamedBody(new BlockingWatchBody(watch.body()), connection);
+      case Response.Proxied proxied -> new StreamedBody(proxied.body(), connection);
       case Response.Upgrade upgrade -> {
         upgrade.tunnel().close();
         throw new UnsupportedOperationException(

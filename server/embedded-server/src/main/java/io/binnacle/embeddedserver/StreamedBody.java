@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.kernel.exchange.ProxiedBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -12,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// The body of a streamed response, such as that of a watch, as an [InputStream]. One thread reads
 /// at a time; any thread may close.
 final class StreamedBody extends InputStream {
-  private final ChunkSource source;
+  private final ProxiedBody source;
   private final ProgramConnection connection;
   private final ReentrantLock reading = new ReentrantLock();
   private final Queue<byte[]> chunks = new ArrayDeque<>();
@@ -23,7 +24,7 @@ final class StreamedBody extends InputStream {
   private boolean ended;
 
   /// @param connection closed with this stream, and at its end
-  StreamedBody(ChunkSource source, ProgramConnection connection) {
+  StreamedBody(ProxiedBody source, ProgramConnection connection) {
     this.source = source;
     this.connection = connection;
     connection.onDisconnect(source::close);

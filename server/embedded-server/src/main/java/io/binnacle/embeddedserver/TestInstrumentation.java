@@ -234,35 +234,16 @@ final class TestInstrumentation implements RequestInterceptor {
     return new TestInstrumentation(builtIn, time.fork());
   }
 
-  /// Keeps the heartbeats running until the result is closed.
-  ServerTime.Work beginUse() {
-    return time.beginUse();
-  }
-
-  /// Keeps the heartbeats running for a program that polls what is recorded here.
-  void noteUse() {
-    time.noteUse();
-  }
-
-  void advance(Duration duration) {
-    time.advance(duration);
-  }
-
-  boolean awaitQuiescence(Duration timeout) throws InterruptedException {
-    return time.awaitQuiescence(timeout);
+  ControlledTime time() {
+    return time;
   }
 
   FaultHandle inject(Fault fault) {
-    return faults.add(fault, this::noteUse);
+    return faults.add(fault, time::noteUse);
   }
 
   List<FaultRules.Unmatched> unmatchedFaults() {
     return faults.unmatched();
-  }
-
-  /// Waits until the caches have all changes, but not longer than the timeout.
-  void awaitIdle(Duration timeout) {
-    var _ = time.awaitIdle(timeout);
   }
 
   String clientTimeline() {

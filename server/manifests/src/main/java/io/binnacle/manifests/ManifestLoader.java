@@ -208,13 +208,12 @@ public final class ManifestLoader {
     GroupVersionKind type =
         GroupVersionKind.of(
             reference.text("apiVersion").orElse(""), reference.text("kind").orElse(""));
-    String kind = ManifestObject.groupKind(type);
+    String kind = type.qualifiedKind();
     String name = reference.text("name").orElse("");
     // The reference may have a version that is no longer served.
     Optional<ResourceDefinition> resource =
         catalog.get().all().stream()
-            .filter(
-                served -> served.isStored() && ManifestObject.groupKind(served.kind()).equals(kind))
+            .filter(served -> served.isStored() && served.kind().qualifiedKind().equals(kind))
             .findFirst();
     boolean isNamespaced = resource.filter(ResourceDefinition::namespaced).isPresent();
     for (ManifestObject owner : byKindAndName.getOrDefault(List.of(kind, name), List.of())) {

@@ -44,11 +44,7 @@ public final class ManifestObject {
 
   /// Returns the kind with its group, such as `Deployment.apps` or `Pod`.
   String groupKind() {
-    return groupKind(type());
-  }
-
-  static String groupKind(GroupVersionKind type) {
-    return type.group().isEmpty() ? type.kind() : type.kind() + "." + type.group();
+    return type().qualifiedKind();
   }
 
   boolean is(String groupKind) {

@@ -58,13 +58,9 @@ public final class RetainedChanges {
   /// Reads the retained changes after one revision, up to and including another. Skips values that
   /// cannot be decrypted.
   ///
+  /// @param keys selects some keys of the range, such as those of a namespace. This is much cheaper
+  ///   than a reader that ignores the others, whose values may have to be loaded from files
   /// @return the revision after which no change is missing; above `after` if that is compacted
-  long read(KeyRange range, long after, long last, Deadline deadline, Reader reader) {
-    return read(range, _ -> true, after, last, deadline, reader);
-  }
-
-  /// Does the same for some keys of the range, such as those of a namespace. This is much cheaper
-  /// than a reader that ignores the others, whose values may have to be loaded from files.
   long read(
       KeyRange range,
       Predicate<Bytes> keys,
@@ -73,7 +69,7 @@ public final class RetainedChanges {
       Deadline deadline,
       Reader reader) {
     try {
-      long start = Math.max(after, storage.maintenance().compactedRevision());
+      long start = Math.max(after, compactedRevision());
       long position = start;
       while (position < last) {
         try {

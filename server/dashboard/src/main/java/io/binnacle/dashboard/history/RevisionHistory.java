@@ -76,7 +76,7 @@ public final class RevisionHistory {
             SecretValues.isSecret(definition.address()) && !showsSecretValues);
     KeyRange keys = KeyRange.single(Bytes.utf8(ObjectStore.keyOf(definition, key)));
     RevisionHistory history = new RevisionHistory();
-    long first = changes.read(keys, range.after(), range.last(), deadline, history::add);
+    long first = changes.read(keys, _ -> true, range.after(), range.last(), deadline, history::add);
     long start = Math.max(first, history.edits.lastDropped());
     long horizon = Math.max(start, history.statusUpdates.lastDropped());
     List<Change> kept =

@@ -101,17 +101,14 @@ public final class UserObjects {
 
   /// Whether the user may do this with one object, which a role can allow by name.
   public boolean may(String verb, ResourceDefinition resource, ObjectKey key) {
-    return allows(access(verb, resource, key));
+    return decisions.computeIfAbsent(
+        access(verb, resource, key),
+        request -> authorization.evaluate(request).decision() instanceof Decision.Allow);
   }
 
   /// @throws ApiException 403 unless the user may do this with the object
   public void require(String verb, ResourceDefinition resource, ObjectKey key) {
     authorization.require(access(verb, resource, key));
-  }
-
-  private boolean allows(AccessRequest request) {
-    return decisions.computeIfAbsent(
-        request, _ -> authorization.evaluate(request).decision() instanceof Decision.Allow);
   }
 
   private AccessRequest access(String verb, ResourceDefinition resource, ObjectKey key) {
@@ -153,7 +150,7 @@ public final class UserObjects {
     boolean isValid =
         NameRules.pathSegment(key.name()).isEmpty()
             && resource.namespaced() != key.namespace().isEmpty();
-    if (!isValid || !allows(access("get", resource, key))) {
+    if (!isValid || !may("get", resource, key)) {
       return Optional.empty();
     }
     audit(resource);

@@ -7,7 +7,6 @@ import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /// The namespaces that the namespace picker offers to a user.
 ///
@@ -21,28 +20,16 @@ public record VisibleNamespaces(boolean all, List<String> names) {
   public static VisibleNamespaces of(UserObjects objects) {
     ResourceDefinition namespaces = objects.resource("namespaces");
     ResourceDefinition pods = objects.resource("pods");
-    List<String> names =
-        objects.may("list", namespaces, ObjectStore.ALL_NAMESPACES)
-            ? select(objects, _ -> true)
-            : withListablePods(objects);
-    objects.audit(namespaces);
-    return new VisibleNamespaces(objects.may("list", pods, ObjectStore.ALL_NAMESPACES), names);
-  }
-
-  private static List<String> withListablePods(UserObjects objects) {
-    ResourceDefinition pods = objects.resource("pods");
+    boolean mayListAll = objects.may("list", namespaces, ObjectStore.ALL_NAMESPACES);
     Deadline deadline = Deadline.after(SEARCH_TIME);
-    return select(objects, name -> !deadline.passed() && objects.may("list", pods, name));
-  }
-
-  private static List<String> select(UserObjects objects, Predicate<String> test) {
     List<String> names = new ArrayList<>();
     for (ObjectVersion namespace : objects.uncheckedNamespaces()) {
       String name = namespace.key().name();
-      if (test.test(name)) {
+      if (mayListAll || (!deadline.passed() && objects.may("list", pods, name))) {
         names.add(name);
       }
     }
-    return names;
+    objects.audit(namespaces);
+    return new VisibleNamespaces(objects.may("list", pods, ObjectStore.ALL_NAMESPACES), names);
   }
 }

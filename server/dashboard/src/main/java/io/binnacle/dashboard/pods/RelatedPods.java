@@ -80,13 +80,9 @@ public record RelatedPods(
         service.facts() instanceof KindFacts.Service facts
             ? LabelSelector.ofLabels(facts.selector())
             : LabelSelector.ofLabels(ObjectValue.empty());
-    List<ObjectSummary> selected = new ArrayList<>();
-    for (ObjectSummary pod : objects.list(objects.resource(PODS), service.key().namespace())) {
-      if (selector.matches(pod.labels())) {
-        selected.add(pod);
-      }
-    }
-    return selected;
+    return objects.list(objects.resource(PODS), service.key().namespace()).stream()
+        .filter(pod -> selector.matches(pod.labels()))
+        .toList();
   }
 
   /// Owner references can form cycles, and chains of any length.

@@ -1,20 +1,15 @@
 package io.binnacle.embeddedserver.envtest;
 
+import io.binnacle.apimachinery.storage.DelegatingBackend;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.Ticker;
-import io.binnacle.spi.storage.Capability;
-import io.binnacle.spi.storage.Leases;
-import io.binnacle.spi.storage.Maintenance;
-import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
-import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.Store;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /// A store in memory that several servers use, one after another or at once. Its objects and its
 /// time stay when a server stops. Thread-safe.
@@ -48,7 +43,7 @@ final class SharedMemoryStore
 
   @Override
   public StorageBackend create(NoSettings settings, PluginContext context) {
-    return new SharedBackend(store);
+    return new SharedBackend(store, store.store());
   }
 
   @Override
@@ -57,7 +52,7 @@ final class SharedMemoryStore
   }
 
   /// The store as the plugin of one server, which can neither start nor close it.
-  private record SharedBackend(StorageBackend shared) implements StorageBackend {
+  private record SharedBackend(StorageBackend backend, Store store) implements DelegatingBackend {
     @Override
     public void start() {}
 
@@ -70,36 +65,6 @@ final class SharedMemoryStore
       throw new UnsupportedOperationException(
           "a control plane of envtest cannot be forked; create one with the control API, and fork"
               + " that");
-    }
-
-    @Override
-    public Store store() {
-      return shared.store();
-    }
-
-    @Override
-    public Leases leases() {
-      return shared.leases();
-    }
-
-    @Override
-    public Maintenance maintenance() {
-      return shared.maintenance();
-    }
-
-    @Override
-    public Optional<Membership> membership() {
-      return shared.membership();
-    }
-
-    @Override
-    public StorageHealth health() {
-      return shared.health();
-    }
-
-    @Override
-    public Set<Capability> capabilities() {
-      return shared.capabilities();
     }
   }
 }
