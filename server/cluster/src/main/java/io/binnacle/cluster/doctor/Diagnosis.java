@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// @param servers the servers that the findings cover; none for a stopped data directory
 /// @param kubernetes empty if no server has reported a Kubernetes version
 public record Diagnosis(
-    List<String> servers, List<Finding> findings, Optional<ServedKubernetes> kubernetes) {
+    List<String> servers, List<Finding> findings, Optional<ReportedVersions> kubernetes) {
   public Diagnosis {
     servers = servers.stream().sorted().toList();
     findings =
@@ -58,6 +58,6 @@ public record Diagnosis(
     return new Diagnosis(
         json.texts("servers"),
         Finding.listOf(json),
-        json.object("kubernetes").map(ServedKubernetes::of));
+        json.object("kubernetes").map(ReportedVersions::of));
   }
 }

@@ -88,7 +88,7 @@ public final class Doctor {
       isComplete = false;
       findings.add(unreadableReports(e));
     }
-    Optional<ServedKubernetes> kubernetes = kubernetes(settings);
+    Optional<ReportedVersions> kubernetes = kubernetes(settings);
     kubernetes.ifPresent(served -> findings.addAll(served.findings()));
     findings.addAll(
         SettingDifferences.of(
@@ -122,14 +122,14 @@ public final class Doctor {
 
   /// Reads the recorded version from its mark, which needs no quorum. Returns empty if the store
   /// cannot be read, which [StoreChecks] reports.
-  private Optional<ServedKubernetes> kubernetes(Map<String, SharedSettings> settings) {
-    List<ServedKubernetes.Server> servers = ServedKubernetes.serversOf(settings);
+  private Optional<ReportedVersions> kubernetes(Map<String, SharedSettings> settings) {
+    List<ReportedVersions.Server> servers = ReportedVersions.serversOf(settings);
     if (servers.isEmpty()) {
       return Optional.empty();
     }
     try {
       String recorded = VersionRecord.ofFeatures(new ClusterFeatures(storage).inUse()).toString();
-      return Optional.of(new ServedKubernetes(recorded, servers));
+      return Optional.of(new ReportedVersions(recorded, servers));
     } catch (StorageException e) {
       return Optional.empty();
     }

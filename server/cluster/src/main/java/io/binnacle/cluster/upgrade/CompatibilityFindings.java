@@ -70,7 +70,7 @@ public final class CompatibilityFindings {
   /// @param resource such as `deployments.apps`
   /// @param field a path in which `[*]` is any item; empty for the whole object
   /// @param detail the reason, without values of the object; may be empty
-  /// @param isSystem whether it concerns only [SystemData], and so needs no action
+  /// @param isSystem whether it concerns only [SystemManagedContent], and so needs no action
   record Cause(Effect effect, String resource, String field, String detail, boolean isSystem) {
     Cause(Effect effect, String resource, String field, String detail) {
       this(effect, resource, field, detail, /* isSystem= */ false);

@@ -53,7 +53,7 @@ final class ObjectCompatibilityCheck {
   /// @param address a resource in its storage version
   Set<Cause> causes(GroupVersionResource address, ObjectValue stored) {
     return differences(address, stored).stream()
-        .map(cause -> SystemData.explains(cause, stored) ? cause.asSystem() : cause)
+        .map(cause -> SystemManagedContent.explains(cause, stored) ? cause.asSystem() : cause)
         .collect(Collectors.toSet());
   }
 

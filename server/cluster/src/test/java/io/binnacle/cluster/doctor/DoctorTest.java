@@ -119,7 +119,7 @@ class DoctorTest {
         .containsExactly(
             "-: the servers differ in --feature-gates: A=true only on a",
             "c: the server serves Kubernetes 1.36, but the store records 1.37");
-    ServedKubernetes kubernetes = found.kubernetes().orElseThrow();
+    ReportedVersions kubernetes = found.kubernetes().orElseThrow();
     assertThat(kubernetes.version()).isEqualTo("1.37");
     assertThat(kubernetes.servers())
         .extracting(server -> server.name() + " " + server.version() + " " + server.featureGates())

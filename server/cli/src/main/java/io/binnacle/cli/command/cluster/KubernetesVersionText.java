@@ -1,8 +1,8 @@
 package io.binnacle.cli.command.cluster;
 
 import io.binnacle.cli.command.TerminalText;
-import io.binnacle.cluster.doctor.ServedKubernetes;
-import io.binnacle.cluster.doctor.ServedKubernetes.Server;
+import io.binnacle.cluster.doctor.ReportedVersions;
+import io.binnacle.cluster.doctor.ReportedVersions.Server;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class KubernetesVersionText {
   private KubernetesVersionText() {}
 
-  static void print(ServedKubernetes kubernetes, PrintStream out) {
+  static void print(ReportedVersions kubernetes, PrintStream out) {
     List<Server> servers = kubernetes.servers();
     boolean isAdopted =
         servers.stream().allMatch(each -> each.version().equals(kubernetes.version()));

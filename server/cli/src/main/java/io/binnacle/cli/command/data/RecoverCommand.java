@@ -60,7 +60,7 @@ public final class RecoverCommand {
         StoppedStore store = StoppedStore.open(configuration, plugins)) {
       LastGoodState found = inspect(store);
       String code = code(found, store.data());
-      RecoveryText text = new RecoveryText(found, environment.out());
+      RecoverCommandOutput text = new RecoverCommandOutput(found, environment.out());
       if (arguments.explicitFlags().contains(CONFIRM)) {
         requireCode(code, arguments.get(CONFIRM));
         requireOthersStopped(found.state(), arguments.list(ASSUME_STOPPED));

@@ -2,8 +2,8 @@ package io.binnacle.cli.command.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.cluster.doctor.ServedKubernetes;
-import io.binnacle.cluster.doctor.ServedKubernetes.Server;
+import io.binnacle.cluster.doctor.ReportedVersions;
+import io.binnacle.cluster.doctor.ReportedVersions.Server;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,7 @@ class KubernetesVersionTextTest {
   private static List<String> lines(String recorded, Server... servers) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     KubernetesVersionText.print(
-        new ServedKubernetes(recorded, List.of(servers)),
+        new ReportedVersions(recorded, List.of(servers)),
         new PrintStream(out, true, StandardCharsets.UTF_8));
     return out.toString(StandardCharsets.UTF_8).lines().toList();
   }

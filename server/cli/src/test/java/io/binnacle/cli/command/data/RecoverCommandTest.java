@@ -145,7 +145,7 @@ class RecoverCommandTest {
     Salvage state = new Salvage(2, 1, Bytes.utf8("digest"), Optional.empty());
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-    new RecoveryText(
+    new RecoverCommandOutput(
             new LastGoodState(state, List.of("/a\033[2J\nb")),
             new PrintStream(printed, true, StandardCharsets.UTF_8))
         .printPlan("command");

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Prints what `recover` would do, or has done.
-record RecoveryText(LastGoodState found, PrintStream out) {
+record RecoverCommandOutput(LastGoodState found, PrintStream out) {
 
   /// @param command the command line that confirms the recovery
   void printPlan(String command) {

@@ -8,9 +8,9 @@ import io.binnacle.cluster.upgrade.CompatibilityFindings.Effect;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class SystemDataTest {
+class SystemManagedContentTest {
   private static boolean explains(Effect effect, String resource, String field, String json) {
-    return SystemData.explains(
+    return SystemManagedContent.explains(
         new Cause(effect, resource, field, ""),
         JsonReader.readStored(json.getBytes(StandardCharsets.UTF_8)));
   }

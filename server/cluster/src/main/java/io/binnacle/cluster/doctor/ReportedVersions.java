@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The Kubernetes that the servers of a cluster serve, from their reports.
+/// The Kubernetes versions, feature gates and APIs in the servers' reports, for display.
+///
+/// Reports can be read without a quorum, but may be late or missing. Upgrades therefore rely on
+/// [io.binnacle.cluster.release.ServerVersions], which a server writes before it serves.
 ///
 /// @param version the version that the store records, which a server adopts when it restarts
 /// @param servers those that have reported a version, by name
-public record ServedKubernetes(String version, List<Server> servers) {
-  public ServedKubernetes {
+public record ReportedVersions(String version, List<Server> servers) {
+  public ReportedVersions {
     servers = List.copyOf(servers);
   }
 
@@ -114,8 +117,8 @@ public record ServedKubernetes(String version, List<Server> servers) {
         .build();
   }
 
-  static ServedKubernetes of(ObjectValue json) {
-    return new ServedKubernetes(
+  static ReportedVersions of(ObjectValue json) {
+    return new ReportedVersions(
         json.text("version").orElse(""), json.objects("servers").stream().map(Server::of).toList());
   }
 }

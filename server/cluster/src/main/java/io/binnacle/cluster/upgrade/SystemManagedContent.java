@@ -6,13 +6,13 @@ import java.util.Set;
 
 /// Recognizes what the control plane and kubelets write for themselves. They do without it in
 /// another version, and an administrator could not remove it for good.
-final class SystemData {
+final class SystemManagedContent {
   private static final Set<String> MANAGERS =
       Set.of(
           "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "hollow-nodes");
   private static final String SERVING_SIGNER = "kubernetes.io/kube-apiserver-serving";
 
-  private SystemData() {}
+  private SystemManagedContent() {}
 
   /// Returns whether a cause concerns only such data in a built-in object.
   static boolean explains(Cause cause, ObjectValue object) {
