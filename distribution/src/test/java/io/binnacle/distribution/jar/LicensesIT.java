@@ -23,6 +23,7 @@ class LicensesIT {
   @ParameterizedTest
   @CsvSource({
     "NOTICE, Apache Ratis Server",
+    "NOTICE, Jackson JSON processor",
     "NOTICE, Prometheus instrumentation library",
     "LICENSE.txt, QOS.ch",
     "licenses/com.google.protobuf.txt, Copyright 2008 Google Inc.",

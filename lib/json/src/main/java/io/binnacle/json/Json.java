@@ -55,6 +55,17 @@ public final class Json {
     return bind(json, MAPPER.readerFor(type), type);
   }
 
+  /// Reads a document that a server has stored.
+  ///
+  /// @throws IllegalStateException if it does not fit the type
+  public static <T> T readStored(Value json, Class<T> type) {
+    try {
+      return read(json, type);
+    } catch (MalformedException e) {
+      throw new IllegalStateException("a stored value is invalid: " + e.getMessage(), e);
+    }
+  }
+
   /// Rejects unknown members, for documents that users write.
   public static <T> T readStrictly(Value json, Class<T> type) throws MalformedException {
     return bind(

@@ -97,7 +97,8 @@ final class MapperSettings {
               || WITH_EMPTY_VALUE.stream().anyMatch(known -> known.isAssignableFrom(type));
       JsonProperty property = member.getAnnotation(JsonProperty.class);
       boolean isRequired = !hasEmptyValue || (property != null && property.required());
-      return JsonSetter.Value.construct(isRequired ? Nulls.FAIL : Nulls.AS_EMPTY, Nulls.FAIL);
+      return JsonSetter.Value.construct(isRequired ? Nulls.FAIL : Nulls.AS_EMPTY, Nulls.FAIL)
+          .withOverrides(super.findSetterInfo(config, member));
     }
 
     /// Lets a missing member fail in the same way as a null.

@@ -20,13 +20,15 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.module.SimpleModule;
 
-/// Lets records contain the SPI's JSON trees and [Bytes].
+/// Lets records contain the SPI's JSON trees and [Bytes], and writes floats as trees do.
 final class SpiValues {
   private SpiValues() {}
 
   static SimpleModule module() {
     return new SimpleModule()
         .addSerializer(Value.class, new TreeSerializer())
+        .addSerializer(Double.class, new FloatSerializer())
+        .addSerializer(double.class, new FloatSerializer())
         .addDeserializer(Value.class, new TreeDeserializer<>(Value.class))
         .addDeserializer(ObjectValue.class, new TreeDeserializer<>(ObjectValue.class))
         .setMixInAnnotation(Bytes.class, BytesAsArray.class);
@@ -41,6 +43,14 @@ final class SpiValues {
 
     @JsonValue
     abstract byte[] unsafeArray();
+  }
+
+  /// Writes `0` and `0.0001` where Java has `0.0` and `1.0E-4`.
+  private static final class FloatSerializer extends ValueSerializer<Double> {
+    @Override
+    public void serialize(Double number, JsonGenerator out, SerializationContext context) {
+      out.writeNumber(NumberValue.of(number.doubleValue()).toJson());
+    }
   }
 
   private static final class TreeSerializer extends ValueSerializer<Value> {

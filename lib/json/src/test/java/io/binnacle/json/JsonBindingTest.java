@@ -57,7 +57,7 @@ class JsonBindingTest {
     Value tree =
         JsonReader.read(
             """
-        {"text":"<a/>&\\u2028\\n\\u001fé😀","count":1,"ready":true,"ratio":0.5,
+        {"text":"<a/>&\\u2028\\n\\u001fé😀","count":1,"ready":true,"ratio":0.0001,
          "time":"2026-01-02T03:04:05Z","data":"AP8=","items":[{"name":"a","color":"red"}],
          "labels":{"b":"","a":"2"},"object":{"a":[1.50,12345678901234567890,null,{"b":{}}],"c":1}}
         """

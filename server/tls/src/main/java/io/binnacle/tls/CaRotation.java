@@ -37,7 +37,8 @@ public final class CaRotation {
     this.crossCertificate = crossCertificate;
   }
 
-  /// Returns the file, which exists only during a rotation.
+  /// Returns the file, which exists only during a rotation. It is read as a tree, so that startup
+  /// does not load Jackson.
   ///
   /// @param directory `DATA/pki`
   public static Path file(Path directory) {

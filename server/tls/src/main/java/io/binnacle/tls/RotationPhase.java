@@ -1,5 +1,6 @@
 package io.binnacle.tls;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ public enum RotationPhase {
   }
 
   /// Returns the name in files, in the store and for operators.
+  @JsonValue
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -56,6 +56,34 @@ final class LibraryRules {
           .because("clients without credentials could fill the heap; see ConnectionBudget");
 
   @ArchTest
+  static final ArchRule jacksonHasOneMapper =
+      fence(
+          "io.binnacle.json..",
+          "another mapper would have other limits; records need only Jackson's annotations",
+          "tools.jackson..");
+
+  @ArchTest
+  static final ArchRule jacksonBindsOnlyBinnaclesOwnJson =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.binnacle.json..",
+              "io.binnacle.cli..",
+              "io.binnacle.cluster..",
+              "io.binnacle.dashboard..",
+              "io.binnacle.embeddedserver.control..",
+              "io.binnacle.etcd.consul..",
+              "io.binnacle.process.logging..")
+          .and()
+          .haveNameNotMatching(".*[.]httpserver[.]JsonResponse")
+          .or()
+          .resideInAnyPackage("io.binnacle.cluster.migration..", "io.binnacle.cluster.presence..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.binnacle.json..")
+          .because("Kubernetes objects are trees, which are decoded as Go decodes them");
+
+  @ArchTest
   static final ArchRule expressionsHaveOneRoom =
       fence(
           "io.binnacle.cel..",

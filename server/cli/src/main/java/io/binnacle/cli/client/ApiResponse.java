@@ -2,6 +2,7 @@ package io.binnacle.cli.client;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 
@@ -30,6 +31,19 @@ public record ApiResponse(int status, String text) {
       throw new ClientException("the server's response is not JSON", e);
     }
     throw new ClientException("the server's response is not a JSON object");
+  }
+
+  /// As [#object], for one of Binnacle's own documents.
+  public <T> T as(Class<T> type) throws ClientException {
+    return bind(object(), type);
+  }
+
+  public static <T> T bind(ObjectValue body, Class<T> type) throws ClientException {
+    try {
+      return Json.read(body, type);
+    } catch (MalformedException e) {
+      throw new ClientException("the server's response is invalid: " + e.getMessage(), e);
+    }
   }
 
   /// Describes an error response: the HTTP status and, if the body is a Status, its message.

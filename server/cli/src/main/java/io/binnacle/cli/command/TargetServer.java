@@ -2,6 +2,7 @@ package io.binnacle.cli.command;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
@@ -142,7 +143,7 @@ public final class TargetServer {
             .equals(Optional.of(client.server()))) {
       return;
     }
-    if (!client.get("/binnacle/status").object().hasTextAt(name, "node")) {
+    if (!client.get(ServerStatus.PATH).object().hasTextAt(name, "node")) {
       throw new ConfigurationException(
           Setting.NAME.flag(),
           "the server at %s is not %s; select a cluster with --context%s"

@@ -3,6 +3,7 @@ package io.binnacle.cli.join;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
@@ -19,9 +20,7 @@ import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.server.storage.VersionHint;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import io.binnacle.tls.CaDiscovery;
 import io.binnacle.tls.CaHash;
 import io.binnacle.tls.SharedPkiFiles;
@@ -41,6 +40,9 @@ import java.util.random.RandomGenerator;
 /// The response of the member that accepted this server is kept in a file. If this server stops
 /// before it has received the cluster's data, it reads the members from that file at its next
 /// start, because its token may have expired by then.
+///
+/// The request, the response and the file are trees instead of records, so that startup does not
+/// wait for Jackson to load here or in that member.
 public final class ClusterJoin {
   private static final String FILE = "entrance.json";
   private static final String KEY_FILE = "join.key";
@@ -185,10 +187,7 @@ public final class ClusterJoin {
               .put("peerAddress", applicant.peerAddress())
               .put("nodeKey", serverKey)
               .put("storeOnly", applicant.storeOnly())
-              .put(
-                  "features",
-                  new ListValue(
-                      ThisRelease.get().features().stream().<Value>map(Value::of).toList()))
+              .put("features", TextLists.sorted(ThisRelease.get().features()))
               .build());
     } catch (ClientException e) {
       throw new JoinException("--join: " + e.getMessage(), e);

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
+import io.binnacle.cluster.maintenance.ServerStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -73,6 +74,8 @@ final class AotTrainingRequests {
     installChart(client);
     callWebhooks(client);
     readAsClientsDo(client);
+    // Loads Jackson.
+    client.get(ServerStatus.PATH);
   }
 
   /// Creates what most charts have, and rolls out a new image.

@@ -3,6 +3,7 @@ package io.binnacle.cli.localcluster;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.PathParser;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -12,7 +13,6 @@ import io.binnacle.settings.ConfigurationFile;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.io.IOException;
@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// What a cluster was created with, so that each startup is the same in any shell and directory.
+/// Its file is a tree, so that starting a cluster does not wait for Jackson to load.
 ///
 /// @param settings the values of flags and environment variables, and the ports
 /// @param workingDirectory the server's, against which it resolves relative paths
@@ -148,7 +149,7 @@ record ClusterDefinition(
             .put("settings", ObjectValue.of(flags))
             .put("workingDirectory", workingDirectory.toString())
             .put("configFile", configFile)
-            .put("jvmOptions", new ListValue(jvmOptions.stream().<Value>map(Value::of).toList()))
+            .put("jvmOptions", TextLists.of(jvmOptions))
             .put("kubeconfig", kubeconfig.map(Path::toString).orElse(""))
             .put("restoredRevision", Value.of(restoredRevision))
             .build();

@@ -5,14 +5,13 @@ import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.command.cluster.FormatFlag;
+import io.binnacle.json.Json;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.settings.server.ExpectedVersion;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.Channels;
@@ -23,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// The commands that show named clusters. They do not wait for commands that change one.
 public final class InspectionCommands {
@@ -33,12 +34,20 @@ public final class InspectionCommands {
   private static final String UNKNOWN = "-";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
+  record Row(
+      String name,
+      String status,
+      Optional<Integer> port,
+      Optional<String> context,
+      Optional<Long> nodes,
+      Optional<String> kubernetesVersion) {}
+
   private InspectionCommands() {}
 
   public static void list(ClusterCommandContext request) throws IOException, SpiException {
     request.rejectServerFlags();
     boolean isJson = FormatFlag.isJson(request.arguments());
-    List<ObjectValue> clusters = new ArrayList<>();
+    List<Row> clusters = new ArrayList<>();
     for (LocalCluster cluster : request.home().clusters()) {
       try {
         clusters.add(describe(request, cluster));
@@ -47,8 +56,7 @@ public final class InspectionCommands {
       }
     }
     if (isJson) {
-      Value items = new ListValue(List.<Value>copyOf(clusters));
-      FormatFlag.printJson(ObjectValue.of("clusters", items), request.environment().out());
+      FormatFlag.printJson(Json.tree(Map.of("clusters", clusters)), request.environment().out());
     } else if (clusters.isEmpty()) {
       request
           .environment()
@@ -60,38 +68,38 @@ public final class InspectionCommands {
   }
 
   /// Omits the fields that a damaged definition does not yield.
-  private static ObjectValue describe(ClusterCommandContext request, LocalCluster cluster)
+  private static Row describe(ClusterCommandContext request, LocalCluster cluster)
       throws IOException {
-    ObjectValue.Builder fields =
-        ObjectValue.builder().put("name", cluster.name()).put("status", status(cluster));
+    String status = status(cluster);
+    Optional<Integer> port = Optional.empty();
+    Optional<String> context = Optional.empty();
+    Optional<Long> nodes = Optional.empty();
+    Optional<String> version = Optional.empty();
     try {
       DirectoryTrust.requireNoForeignLinks(cluster.directory());
       ClusterDefinition definition = request.definition(cluster);
-      Integer port = definition.ports().get(Setting.SECURE_PORT);
-      if (port != null) {
-        fields.put("port", port);
-      }
-      definition.kubeconfig().ifPresent(_ -> fields.put("context", cluster.context().name()));
+      port = Optional.ofNullable(definition.ports().get(Setting.SECURE_PORT));
+      context = definition.kubeconfig().map(_ -> cluster.context().name());
       Configuration configuration = definition.configuration(cluster);
-      fields.put("nodes", HollowNodeCount.of(configuration));
-      fields.put("kubernetesVersion", ExpectedVersion.of(configuration).toString());
+      nodes = Optional.of(HollowNodeCount.of(configuration));
+      version = Optional.of(ExpectedVersion.of(configuration).toString());
     } catch (SpiException e) {
       request.environment().warn(String.valueOf(e.getMessage()));
     }
-    return fields.build();
+    return new Row(cluster.name(), status, port, context, nodes, version);
   }
 
-  private static void printTable(List<ObjectValue> clusters, PrintStream out) {
+  private static void printTable(List<Row> clusters, PrintStream out) {
     TextTable table = new TextTable();
     table.add("NAME", "STATUS", "NODES", "PORT", "CONTEXT", "KUBERNETES");
-    for (ObjectValue cluster : clusters) {
+    for (Row cluster : clusters) {
       table.add(
-          cluster.text("name").orElseThrow(),
-          cluster.text("status").orElseThrow(),
-          cluster.integer("nodes").map(String::valueOf).orElse(UNKNOWN),
-          cluster.integer("port").map(String::valueOf).orElse(UNKNOWN),
-          cluster.text("context").orElse(UNKNOWN),
-          cluster.text("kubernetesVersion").orElse(UNKNOWN));
+          cluster.name(),
+          cluster.status(),
+          cluster.nodes().map(String::valueOf).orElse(UNKNOWN),
+          cluster.port().map(String::valueOf).orElse(UNKNOWN),
+          cluster.context().orElse(UNKNOWN),
+          cluster.kubernetesVersion().orElse(UNKNOWN));
     }
     table.print(out);
   }

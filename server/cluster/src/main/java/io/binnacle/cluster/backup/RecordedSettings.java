@@ -1,10 +1,10 @@
 package io.binnacle.cluster.backup;
 
-import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.files.DurableFile;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,38 +56,14 @@ public record RecordedSettings(
       return Optional.empty();
     }
     try {
-      if (JsonReader.read(Files.readAllBytes(file)) instanceof ObjectValue json) {
-        return Optional.of(of(json));
-      }
-      throw new IOException("it is not a JSON object");
-    } catch (MalformedException | IllegalArgumentException e) {
+      return Optional.of(Json.read(Files.readAllBytes(file), RecordedSettings.class));
+    } catch (MalformedException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
-  /// @throws IllegalArgumentException if a value is not a string
-  static RecordedSettings of(ObjectValue json) {
-    return new RecordedSettings(
-        texts(json, "settings"),
-        texts(json, "files"),
-        json.texts("sections"),
-        texts(json, "plugins"));
-  }
-
-  static Map<String, String> texts(ObjectValue json, String field) {
-    ObjectValue object = json.object(field).orElse(ObjectValue.empty());
-    Map<String, String> texts = new TreeMap<>();
-    for (String name : object.names()) {
-      texts.put(
-          name,
-          object
-              .text(name)
-              .orElseThrow(() -> new IllegalArgumentException(field + " must contain strings")));
-    }
-    return texts;
-  }
-
-  ObjectValue toJson() {
+  /// Builds the same tree as [Json#tree], which a starting server must not use.
+  private ObjectValue toJson() {
     return ObjectValue.builder()
         .put("settings", object(settings))
         .put("files", object(files))

@@ -1,13 +1,11 @@
 package io.binnacle.cluster.backup;
 
-import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +17,8 @@ import java.util.regex.Pattern;
 ///
 /// @param files the contents, by their paths in a restored data directory
 /// @param settings empty if the server did not record them, as release 0.2.0
-public record RecoveryFiles(Map<String, Bytes> files, Optional<RecordedSettings> settings) {
+public record RecoveryFiles(
+    Map<String, Bytes> files, @JsonProperty("server") Optional<RecordedSettings> settings) {
   public static final String PKI = "pki";
 
   /// The directory for the files that were outside the data directory.
@@ -47,25 +46,13 @@ public record RecoveryFiles(Map<String, Bytes> files, Optional<RecordedSettings>
   }
 
   byte[] encode() {
-    ObjectValue.Builder contents = ObjectValue.builder();
-    files.forEach(
-        (name, content) ->
-            contents.put(name, Base64.getEncoder().encodeToString(content.unsafeArray())));
-    ObjectValue.Builder all = ObjectValue.builder().put("files", contents.build());
-    settings.ifPresent(recorded -> all.put("server", recorded.toJson()));
-    return JsonWriter.write(all.build());
+    return Json.write(this);
   }
 
   static RecoveryFiles decode(byte[] encoded) throws IOException {
     try {
-      if (!(JsonReader.read(encoded) instanceof ObjectValue all)) {
-        throw BackupException.damaged("its keys and settings are not a JSON object");
-      }
-      Map<String, Bytes> files = new TreeMap<>();
-      RecordedSettings.texts(all, "files")
-          .forEach((name, text) -> files.put(name, Bytes.wrap(Base64.getDecoder().decode(text))));
-      return new RecoveryFiles(files, all.object("server").map(RecordedSettings::of));
-    } catch (MalformedException | IllegalArgumentException e) {
+      return Json.read(encoded, RecoveryFiles.class);
+    } catch (MalformedException e) {
       throw BackupException.damaged("its keys and settings are invalid: " + e.getMessage());
     }
   }

@@ -1,9 +1,11 @@
 package io.binnacle.cluster.doctor;
 
-import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.spi.value.ObjectValue;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.TreeMap;
 /// How far the clocks of servers are ahead of one of them. Each offset is known only within bounds.
 /// Only a difference that the bounds prove counts, so a slow server is never taken for a wrong
 /// clock.
-public record ClockOffsets(Map<String, Bounds> byServer) {
+public record ClockOffsets(@JsonValue Map<String, Bounds> byServer) {
   /// Leases and the timestamps of objects become unreliable beyond this difference.
   private static final Duration WARNING_SKEW = Duration.ofSeconds(2);
 
@@ -23,12 +25,14 @@ public record ClockOffsets(Map<String, Bounds> byServer) {
 
   public static final ClockOffsets NONE = new ClockOffsets(Map.of());
 
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public ClockOffsets {
-    byServer = HashTables.copyOf(byServer);
+    byServer = Collections.unmodifiableMap(new TreeMap<>(byServer));
   }
 
   /// The least and the most by which a clock is ahead, in milliseconds.
-  public record Bounds(long least, long most) {
+  public record Bounds(
+      @JsonProperty("leastMillis") long least, @JsonProperty("mostMillis") long most) {
     long middle() {
       return (least + most) / 2;
     }
@@ -87,31 +91,5 @@ public record ClockOffsets(Map<String, Bounds> byServer) {
     Map<String, Bounds> kept = new HashMap<>(byServer);
     kept.keySet().retainAll(servers);
     return new ClockOffsets(kept);
-  }
-
-  ObjectValue toJson() {
-    ObjectValue.Builder json = ObjectValue.builder();
-    new TreeMap<>(byServer)
-        .forEach(
-            (server, bounds) ->
-                json.put(
-                    server,
-                    ObjectValue.builder()
-                        .put("leastMillis", bounds.least())
-                        .put("mostMillis", bounds.most())
-                        .build()));
-    return json.build();
-  }
-
-  static ClockOffsets of(ObjectValue json) {
-    Map<String, Bounds> byServer = new HashMap<>();
-    for (String server : json.names()) {
-      byServer.put(
-          server,
-          new Bounds(
-              json.integer(server, "leastMillis").orElse(0L),
-              json.integer(server, "mostMillis").orElse(0L)));
-    }
-    return new ClockOffsets(byServer);
   }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.cluster.doctor;
 
-import io.binnacle.apimachinery.value.TextLists;
-import io.binnacle.spi.value.ObjectValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 ///
 /// @param servers the servers that the findings cover; none for a stopped data directory
 /// @param kubernetes empty if no server has reported a Kubernetes version
+@JsonPropertyOrder("result")
 public record Diagnosis(
     List<String> servers, List<Finding> findings, Optional<ReportedVersions> kubernetes) {
   public Diagnosis {
@@ -44,20 +45,8 @@ public record Diagnosis(
     return problems().stream().map(Finding::severity).findFirst();
   }
 
-  public ObjectValue toJson() {
-    ObjectValue.Builder json =
-        ObjectValue.builder()
-            .put("result", worst().map(Severity::id).orElse("ok"))
-            .put("servers", TextLists.of(servers))
-            .put("findings", Finding.toJson(findings));
-    kubernetes.ifPresent(served -> json.put("kubernetes", served.toJson()));
-    return json.build();
-  }
-
-  public static Diagnosis of(ObjectValue json) {
-    return new Diagnosis(
-        json.texts("servers"),
-        Finding.listOf(json),
-        json.object("kubernetes").map(ReportedVersions::of));
+  @JsonProperty
+  String result() {
+    return worst().map(Severity::id).orElse("ok");
   }
 }

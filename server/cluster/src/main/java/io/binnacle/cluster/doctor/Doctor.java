@@ -4,6 +4,7 @@ import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.StorageBackend;
@@ -45,7 +46,7 @@ public final class Doctor {
   }
 
   private static Response respond(Diagnosis diagnosis) {
-    return Response.json(diagnosis.toJson());
+    return Response.json(Json.tree(diagnosis));
   }
 
   Diagnosis surveyAndDiagnose() {

@@ -1,9 +1,5 @@
 package io.binnacle.cluster.doctor;
 
-import io.binnacle.apimachinery.value.TextLists;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,25 +31,6 @@ public record ReportedVersions(String version, List<Server> servers) {
       featureGates = List.copyOf(featureGates);
       enabledApis = List.copyOf(enabledApis);
       disabledApis = List.copyOf(disabledApis);
-    }
-
-    private Value toJson() {
-      return ObjectValue.builder()
-          .put("name", name)
-          .put("version", version)
-          .put("featureGates", TextLists.of(featureGates))
-          .put("enabledApis", TextLists.of(enabledApis))
-          .put("disabledApis", TextLists.of(disabledApis))
-          .build();
-    }
-
-    private static Server of(ObjectValue json) {
-      return new Server(
-          json.text("name").orElse(""),
-          json.text("version").orElse(""),
-          json.texts("featureGates"),
-          json.texts("enabledApis"),
-          json.texts("disabledApis"));
     }
   }
 
@@ -108,17 +85,5 @@ public record ReportedVersions(String version, List<Server> servers) {
 
   private List<Server> outdated() {
     return servers.stream().filter(server -> !server.version().equals(version)).toList();
-  }
-
-  public ObjectValue toJson() {
-    return ObjectValue.builder()
-        .put("version", version)
-        .put("servers", new ListValue(servers.stream().map(Server::toJson).toList()))
-        .build();
-  }
-
-  static ReportedVersions of(ObjectValue json) {
-    return new ReportedVersions(
-        json.text("version").orElse(""), json.objects("servers").stream().map(Server::of).toList());
   }
 }

@@ -4,7 +4,6 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +56,7 @@ public final class Reporter {
   /// Writes a report, unless the stored one has the same settings and problems.
   synchronized void reportChanges() throws StorageException {
     long request = store.lastRequest();
-    Instant now = clock.instant();
+    long now = clock.millis();
     // A webhook's error can quote the reviewed object, such as a Secret, and reports are not
     // encrypted.
     List<Finding> findings =

@@ -1,5 +1,7 @@
 package io.binnacle.cluster.doctor;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -13,11 +15,13 @@ public enum Severity {
   CRITICAL;
 
   /// The name in JSON and in metrics.
+  @JsonValue
   public String id() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /// A severity of a later release counts as a warning.
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static Severity parse(String id) {
     return Stream.of(values()).filter(each -> each.id().equals(id)).findFirst().orElse(WARNING);
   }

@@ -1,12 +1,10 @@
 package io.binnacle.cluster.doctor;
 
-import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.apimachinery.value.TextLists;
-import io.binnacle.spi.value.ObjectValue;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 
 /// What should be equal on all servers of a cluster. It is stored, so it must contain no secret.
 ///
@@ -27,8 +25,10 @@ public record SharedSettings(
   public static final SharedSettings UNKNOWN = new SharedSettings(Map.of(), "", Map.of());
 
   public SharedSettings {
-    values = HashTables.copyOf(values);
-    digests = HashTables.copyOf(digests);
+    Map<String, Set<String>> sorted = new TreeMap<>(values);
+    sorted.replaceAll((_, items) -> Collections.unmodifiableSet(new TreeSet<>(items)));
+    values = Collections.unmodifiableMap(sorted);
+    digests = Collections.unmodifiableMap(new TreeMap<>(digests));
   }
 
   SharedSettings withoutKubernetes() {
@@ -37,28 +37,5 @@ public record SharedSettings(
         .keySet()
         .removeAll(Set.of(KUBERNETES_VERSION, FEATURE_GATES, ENABLED_APIS, DISABLED_APIS));
     return new SharedSettings(others, digestKey, digests);
-  }
-
-  ObjectValue toJson() {
-    ObjectValue.Builder valuesJson = ObjectValue.builder();
-    new TreeMap<>(values).forEach((name, items) -> valuesJson.put(name, TextLists.sorted(items)));
-    ObjectValue.Builder digestsJson = ObjectValue.builder();
-    new TreeMap<>(digests).forEach(digestsJson::put);
-    return ObjectValue.builder()
-        .put("values", valuesJson.build())
-        .put("digestKey", digestKey)
-        .put("digests", digestsJson.build())
-        .build();
-  }
-
-  static SharedSettings of(ObjectValue json) {
-    ObjectValue values = json.object("values").orElse(ObjectValue.empty());
-    ObjectValue digests = json.object("digests").orElse(ObjectValue.empty());
-    return new SharedSettings(
-        values.names().stream()
-            .collect(Collectors.toMap(name -> name, name -> HashTables.setOf(values.texts(name)))),
-        json.text("digestKey").orElse(""),
-        digests.names().stream()
-            .collect(Collectors.toMap(name -> name, name -> digests.text(name).orElse(""))));
   }
 }

@@ -5,7 +5,6 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +54,7 @@ public final class Survey {
     Set<String> waiting = roster.running();
     Map<String, ClockOffsets.Bounds> offsets = new HashMap<>();
     long sentNanos = System.nanoTime();
-    Instant sent = clock.instant();
+    long sent = clock.millis();
     long request = store.request(self);
     Deadline deadline = Deadline.after(timeout);
     while (!waiting.isEmpty() && !deadline.passed()) {
@@ -65,7 +64,7 @@ public final class Survey {
       reports.forEach(
           (server, report) -> {
             if (report.request() >= request && waiting.remove(server)) {
-              long most = Duration.between(sent, report.time()).toMillis();
+              long most = report.timeMillis() - sent;
               offsets.put(server, new ClockOffsets.Bounds(most - elapsed, most));
             }
           });

@@ -1,6 +1,5 @@
 package io.binnacle.cluster.join;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.value.TextLists;
@@ -281,17 +280,14 @@ public final class JoinHandler implements PathHandler, SelfAuthenticatingHandler
         .addKeyValue("name", join.name())
         .addKeyValue("peerAddress", join.peerAddress())
         .log("admitted a joining server");
-    return new Response.Content(
-        200,
-        "application/json",
-        JsonWriter.write(
-            ObjectValue.builder()
-                .put("cluster", clusterId)
-                .put("members", addresses.build())
-                .put("files", files.build())
-                .put("storeOnly", storeOnly)
-                .put("features", TextLists.sorted(features.get()))
-                .build()));
+    return Response.json(
+        ObjectValue.builder()
+            .put("cluster", clusterId)
+            .put("members", addresses.build())
+            .put("files", files.build())
+            .put("storeOnly", storeOnly)
+            .put("features", TextLists.sorted(features.get()))
+            .build());
   }
 
   private static ApiException conflict(String message) {

@@ -4,10 +4,8 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The request of a server that wants to join.
 ///
@@ -28,6 +26,7 @@ record JoinRequest(
   private static final Pattern ADDRESS =
       Pattern.compile("([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+]):[1-9][0-9]{0,4}");
 
+  /// Reads a tree, because the joining server would wait for Jackson to load.
   static JoinRequest read(byte[] body) {
     try {
       if (JsonReader.read(body) instanceof ObjectValue object) {
@@ -37,9 +36,7 @@ record JoinRequest(
             object.text("peerAddress").orElse(""),
             object.text("nodeKey").orElse(""),
             object.flag("storeOnly"),
-            object.items("features").stream()
-                .flatMap(item -> item instanceof TextValue id ? Stream.of(id.text()) : Stream.of())
-                .toList());
+            object.texts("features"));
       }
     } catch (MalformedException e) {
       throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());

@@ -1,14 +1,11 @@
 package io.binnacle.cluster.maintenance;
 
-import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.storage.Change;
-import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.ReadOptions;
@@ -37,6 +34,9 @@ public final class EncryptionKeyConsistencyCheck {
   private final Supplier<Encryption> encryption;
   private final Duration timeout;
 
+  /// @param request the revision of the request
+  record KeyReport(long request, @JsonProperty(required = true) ObjectValue keys) {}
+
   /// @param self the name of this server
   /// @param timeout how long to wait for the other servers
   public EncryptionKeyConsistencyCheck(
@@ -56,7 +56,7 @@ public final class EncryptionKeyConsistencyCheck {
     if (others.isEmpty()) {
       return own;
     }
-    long request = write(REQUEST, self);
+    long request = InternalKeys.put(storage.store(), REQUEST, Bytes.utf8(self));
     Deadline deadline = Deadline.after(timeout);
     for (String server : others) {
       ObjectValue keys = awaitKeys(server, request, deadline);
@@ -86,9 +86,9 @@ public final class EncryptionKeyConsistencyCheck {
   private ObjectValue awaitKeys(String server, long request, Deadline deadline)
       throws StorageException, InterruptedException {
     while (true) {
-      ObjectValue response = responseOf(server);
-      if (response.integer("request").orElse(0L) >= request) {
-        return response.object("keys").orElseThrow();
+      Optional<KeyReport> response = responseTo(request, server);
+      if (response.isPresent()) {
+        return response.get().keys();
       }
       if (deadline.passed()) {
         throw conflict(
@@ -105,21 +105,20 @@ public final class EncryptionKeyConsistencyCheck {
   /// Responds to the requests of other servers, until interrupted.
   public void run() throws InterruptedException {
     while (true) {
+      Thread.sleep(REQUEST_POLL_INTERVAL);
       try {
         respondIfRequested();
       } catch (StorageException | RuntimeException e) {
         LOG.atDebug().setCause(e).log("cannot report the encryption keys; retrying");
       }
-      Thread.sleep(REQUEST_POLL_INTERVAL);
     }
   }
 
   void respondIfRequested() throws StorageException {
-    long request = read(REQUEST).map(Entry::modRevision).orElse(0L);
-    if (request > 0 && request > responseOf(self).integer("request").orElse(0L)) {
-      ObjectValue response =
-          ObjectValue.builder().put("request", request).put("keys", freshKeys()).build();
-      var _ = write(responseKey(self), JsonWriter.text(response));
+    long request = InternalKeys.localRevision(storage.store(), REQUEST);
+    if (request > 0 && responseTo(request, self).isEmpty()) {
+      Bytes report = InternalKeys.encode(new KeyReport(request, freshKeys()));
+      var _ = InternalKeys.put(storage.store(), responseKey(self), report);
     }
   }
 
@@ -142,18 +141,10 @@ public final class EncryptionKeyConsistencyCheck {
     return Bytes.utf8(REQUEST.utf8() + "/" + server);
   }
 
-  private ObjectValue responseOf(String server) throws StorageException {
-    return read(responseKey(server))
-        .map(entry -> JsonReader.readStored(entry.value().unsafeArray()))
-        .orElse(ObjectValue.empty());
-  }
-
-  private Optional<Entry> read(Bytes key) throws StorageException {
-    return storage.store().read(key, ReadOptions.local()).entry();
-  }
-
-  private long write(Bytes key, String value) throws StorageException {
-    Change put = new Change.Put(key, Bytes.utf8(value), 0);
-    return storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual())).revision();
+  /// Returns a server's response to this request or a later one.
+  private Optional<KeyReport> responseTo(long request, String server) throws StorageException {
+    return InternalKeys.read(
+            storage.store(), responseKey(server), ReadOptions.local(), KeyReport.class)
+        .filter(report -> report.request() >= request);
   }
 }

@@ -1,10 +1,8 @@
 package io.binnacle.cluster.maintenance;
 
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.spi.storage.Change;
-import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Consistency;
-import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.ReadOptions;
@@ -52,7 +50,7 @@ public final class HistoryPurge {
   /// @param waitingFor the servers that have not done it yet
   /// @param uncertain those that have done what they can, but whose store does not promise that the
   ///   history is gone
-  record Progress(List<String> waitingFor, List<String> uncertain) {}
+  public record Progress(List<String> waitingFor, List<String> uncertain) {}
 
   Progress progress(long request) throws StorageException {
     List<String> servers = new ArrayList<>();
@@ -120,7 +118,6 @@ public final class HistoryPurge {
   }
 
   private void write(Bytes key, long number) throws StorageException {
-    Change put = new Change.Put(key, Bytes.utf8(Long.toString(number)), 0);
-    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+    var _ = InternalKeys.put(storage.store(), key, Bytes.utf8(Long.toString(number)));
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -12,9 +12,9 @@ final class JsonResponses {
 
   private JsonResponses() {}
 
-  static Response of(ObjectValue value) {
+  static Response of(Object document) {
     return new Response.Content(
-        200, "application/json", List.of(), List.of(JsonWriter.write(value), LINE_BREAK));
+        200, "application/json", List.of(), List.of(Json.write(document), LINE_BREAK));
   }
 
   /// A Status `Success`, for requests that return no object.

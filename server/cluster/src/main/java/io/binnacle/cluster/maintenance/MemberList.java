@@ -1,13 +1,10 @@
 package io.binnacle.cluster.maintenance;
 
-import io.binnacle.apimachinery.value.TextLists;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,47 +12,56 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// The members of the store as JSON for clients.
-final class MemberList {
-  private MemberList() {}
+/// The response of `/binnacle/members`.
+///
+/// @param joining separate from the members, since clients take those for the servers that they can
+///   use
+public record MemberList(
+    String cluster,
+    String self,
+    List<Item> members,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Item> joining) {
+  public static final String PATH = "/binnacle/members";
 
-  static ObjectValue of(Membership membership) throws StorageException {
+  /// @param reachable empty from a server of the first release
+  /// @param version empty if the member has not reported its release
+  public record Item(
+      String name,
+      String role,
+      String address,
+      long appliedIndex,
+      long lag,
+      Optional<Boolean> reachable,
+      Optional<String> version,
+      Optional<List<String>> knownFeatures) {
+    private static Item of(Member member, String role, Optional<Release> release) {
+      return new Item(
+          member.id(),
+          role,
+          member.address(),
+          member.appliedIndex(),
+          member.lag(),
+          Optional.of(member.reachable()),
+          release.map(Release::version),
+          release.map(known -> known.features().stream().sorted().toList()));
+    }
+  }
+
+  static MemberList of(Membership membership) throws StorageException {
     // At the same time, since each of the two questions waits for members that do not answer.
     CompletableFuture<Map<String, Optional<Release>>> releases =
         CompletableFuture.supplyAsync(membership::releases, Thread::startVirtualThread);
-    List<Value> members = new ArrayList<>();
+    List<Item> members = new ArrayList<>();
     List<Member> current = membership.members();
     for (Member member : current) {
-      ObjectValue.Builder item = item(member, member.role().name().toLowerCase(Locale.ROOT));
       Optional<Release> release = releases.join().getOrDefault(member.id(), Optional.empty());
-      if (release.isPresent()) {
-        item.put("version", release.get().version())
-            .put("knownFeatures", TextLists.sorted(release.get().features()));
-      }
-      members.add(item.build());
+      members.add(Item.of(member, member.role().name().toLowerCase(Locale.ROOT), release));
     }
-    ObjectValue list =
-        ObjectValue.builder()
-            .put("cluster", membership.cluster())
-            .put("self", membership.self())
-            .put("members", new ListValue(members))
-            .build();
-    // Apart from the members, since clients take those for the servers that they can use.
-    List<Value> joining =
+    List<Item> joining =
         membership.joining().stream()
             .filter(server -> current.stream().noneMatch(member -> member.id().equals(server.id())))
-            .<Value>map(server -> item(server, "joining").build())
+            .map(server -> Item.of(server, "joining", Optional.empty()))
             .toList();
-    return joining.isEmpty() ? list : list.with("joining", new ListValue(joining));
-  }
-
-  private static ObjectValue.Builder item(Member member, String role) {
-    return ObjectValue.builder()
-        .put("name", member.id())
-        .put("role", role)
-        .put("address", member.address())
-        .put("appliedIndex", member.appliedIndex())
-        .put("lag", member.lag())
-        .put("reachable", member.reachable());
+    return new MemberList(membership.cluster(), membership.self(), members, joining);
   }
 }

@@ -23,10 +23,10 @@ public final class MembershipHandler {
 
   public PathHandler routes() {
     return new Router(
-        Route.get("/binnacle/members", _ -> JsonResponses.of(MemberList.of(membership()))),
-        Route.delete("/binnacle/members/{name}", call -> remove(call.parameter("name"))),
-        Route.post("/binnacle/members/{name}/promote", call -> promote(call.parameter("name"))),
-        Route.post("/binnacle/members/{name}/lead", call -> lead(call.parameter("name"))));
+        Route.get(MemberList.PATH, _ -> JsonResponses.of(MemberList.of(membership()))),
+        Route.delete(MemberList.PATH + "/{name}", call -> remove(call.parameter("name"))),
+        Route.post(MemberList.PATH + "/{name}/promote", call -> promote(call.parameter("name"))),
+        Route.post(MemberList.PATH + "/{name}/lead", call -> lead(call.parameter("name"))));
   }
 
   private Response remove(String name) throws StorageException {

@@ -1,7 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.encryption.Reencryption;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
@@ -11,6 +10,7 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// Handles `/binnacle/reencrypt`. A POST writes objects again with the current key for some
 /// seconds, and is repeated until the response has `purge`: the number of the request by which all
@@ -18,10 +18,14 @@ import io.binnacle.spi.value.ObjectValue;
 /// have not yet, and which cannot be certain of it. A POST fails unless all servers encrypt with
 /// the same keys. Thread-safe.
 public final class ReencryptionHandler {
+  public static final String PATH = "/binnacle/reencrypt";
 
   private final Reencryption reencryption;
   private final EncryptionKeyConsistencyCheck keys;
   private final HistoryPurge purge;
+
+  /// The response to a POST.
+  public record PassResult(long rewritten, Optional<Long> purge) {}
 
   public ReencryptionHandler(
       Reencryption reencryption, EncryptionKeyConsistencyCheck keys, HistoryPurge purge) {
@@ -32,8 +36,8 @@ public final class ReencryptionHandler {
 
   public PathHandler routes() {
     return new Router(
-        Route.post("/binnacle/reencrypt", _ -> reencrypt()),
-        Route.get("/binnacle/reencrypt/<number>", call -> progress(call.parameter("number"))));
+        Route.post(PATH, _ -> reencrypt()),
+        Route.get(PATH + "/<number>", call -> progress(call.parameter("number"))));
   }
 
   private Response reencrypt() {
@@ -52,23 +56,16 @@ public final class ReencryptionHandler {
   private Response runPass() throws SpiException, InterruptedException {
     ObjectValue keysBefore = keys.requireSame();
     Reencryption.Pass pass = reencryption.run();
-    ObjectValue.Builder response = ObjectValue.builder().put("rewritten", pass.rewritten());
     // A server may have loaded another configuration during the pass.
-    if (pass.isComplete() && keys.requireSame().equals(keysBefore)) {
-      response.put("purge", purge.request());
-    }
-    return JsonResponses.of(response.build());
+    boolean isDone = pass.isComplete() && keys.requireSame().equals(keysBefore);
+    return JsonResponses.of(
+        new PassResult(pass.rewritten(), isDone ? Optional.of(purge.request()) : Optional.empty()));
   }
 
   private Response progress(String number) throws StorageException {
     if (!number.matches("\\d{1,18}")) {
       throw ApiErrors.badRequest("invalid purge number: " + number);
     }
-    HistoryPurge.Progress progress = purge.progress(Long.parseLong(number));
-    return JsonResponses.of(
-        ObjectValue.builder()
-            .put("waitingFor", TextLists.of(progress.waitingFor()))
-            .put("uncertain", TextLists.of(progress.uncertain()))
-            .build());
+    return JsonResponses.of(purge.progress(Long.parseLong(number)));
   }
 }

@@ -10,12 +10,10 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -38,6 +36,9 @@ public final class ScrubHandler {
   /// By ID, the newest last. The IDs are random, so that neither a restarted server nor another one
   /// behind the same load balancer returns the result of a different scrub.
   private final SequencedMap<String, Future<List<FileProblem>>> scrubs = new LinkedHashMap<>();
+
+  /// @param problems empty until the scrub is finished
+  public record Progress(String id, boolean finished, Optional<List<FileProblem>> problems) {}
 
   public ScrubHandler(Maintenance maintenance, Executor executor, RandomGenerator random) {
     this.maintenance = maintenance;
@@ -74,12 +75,8 @@ public final class ScrubHandler {
                   + " server; connect to one server directly, and scrub again"));
     }
     boolean isFinished = scrub.isDone();
-    ObjectValue.Builder response = ObjectValue.builder().put("id", id).put("finished", isFinished);
-    if (isFinished) {
-      response.put(
-          "problems", new ListValue(result(scrub).stream().map(ScrubHandler::toJson).toList()));
-    }
-    return JsonResponses.of(response.build());
+    return JsonResponses.of(
+        new Progress(id, isFinished, isFinished ? Optional.of(result(scrub)) : Optional.empty()));
   }
 
   private static List<FileProblem> result(Future<List<FileProblem>> scrub) throws StorageException {
@@ -91,13 +88,5 @@ public final class ScrubHandler {
       throw ofStore;
     }
     throw ApiErrors.internal("the scrub failed: " + failure, failure);
-  }
-
-  private static Value toJson(FileProblem problem) {
-    return ObjectValue.builder()
-        .put("file", problem.file())
-        .put("description", problem.description())
-        .put("repaired", problem.repaired())
-        .build();
   }
 }

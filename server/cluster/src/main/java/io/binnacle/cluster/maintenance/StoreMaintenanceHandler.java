@@ -1,12 +1,13 @@
 package io.binnacle.cluster.maintenance;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
@@ -17,9 +18,8 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.StorageStatus;
-import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +39,8 @@ public final class StoreMaintenanceHandler {
   private final ServerIdentity identity;
   private final Supplier<ObjectValue> writeKeys;
 
+  record Compaction(@JsonProperty(required = true) long revision) {}
+
   /// @param writeKeys describes the keys that this server encrypts with, by resource
   public StoreMaintenanceHandler(
       StorageBackend storage,
@@ -55,7 +57,7 @@ public final class StoreMaintenanceHandler {
 
   public PathHandler routes() {
     return new Router(
-        Route.get("/binnacle/status", _ -> status()),
+        Route.get(ServerStatus.PATH, _ -> JsonResponses.of(status())),
         Route.get("/binnacle/backup", _ -> backup()),
         Route.post("/binnacle/defragment", _ -> defragment()),
         Route.post("/binnacle/compact", call -> compact(call.request())));
@@ -63,69 +65,57 @@ public final class StoreMaintenanceHandler {
 
   /// Returns the status of the server and its store. Also works while the store is down, when
   /// operators need the status most.
-  private Response status() {
+  private ServerStatus status() {
     StorageHealth health = storage.health();
-    ObjectValue.Builder response =
-        ObjectValue.builder().put("node", identity.name()).put("version", identity.version());
     String failure = health.message();
-    ObjectValue.Builder store = ObjectValue.builder().put("name", identity.store());
+    Optional<ServerStatus.Usage> usage = Optional.empty();
     try {
-      addFigures(storage.maintenance().status(), store);
+      usage = Optional.of(usage(storage.maintenance().status()));
     } catch (StorageException e) {
       failure = failure.isEmpty() ? String.valueOf(e.getMessage()) : failure;
     }
-    response
-        .put("store", store.build())
-        .put("encryptionKeys", writeKeys.get())
-        .put(
-            "health",
-            ObjectValue.builder()
-                .put("readable", health.readable())
-                .put("writable", health.writable())
-                .put("leader", health.leader())
-                .put("lagSeconds", seconds(health.lag()))
-                .put("message", failure)
-                .build());
+    Optional<MemberList> members = Optional.empty();
+    Optional<List<String>> features = Optional.empty();
     if (storage.membership().isPresent()) {
       try {
-        response.putAll(MemberList.of(storage.membership().get()));
-        response.put("featuresInUse", TextLists.sorted(new ClusterFeatures(storage).inUse()));
+        members = Optional.of(MemberList.of(storage.membership().get()));
+        features = Optional.of(new ClusterFeatures(storage).inUse());
       } catch (StorageException e) {
         LOG.atDebug().setCause(e).log("cannot read the members");
       }
-    } else {
-      storage.leadership().ifPresent(leadership -> addServers(leadership, response));
     }
-    return JsonResponses.of(response.build());
+    Optional<Leadership> shared = storage.leadership().filter(_ -> storage.membership().isEmpty());
+    return new ServerStatus(
+        identity.name(),
+        identity.version(),
+        new ServerStatus.StoreStatus(identity.store(), usage),
+        Optional.of(writeKeys.get()),
+        new ServerStatus.Health(
+            health.readable(), health.writable(), health.leader(), seconds(health.lag()), failure),
+        members,
+        features,
+        shared.flatMap(Leadership::leader),
+        shared.map(leadership -> leadership.servers().stream().sorted().toList()));
   }
 
-  private static void addServers(Leadership leadership, ObjectValue.Builder response) {
-    leadership.leader().ifPresent(name -> response.put("leader", name));
-    response.put("servers", TextLists.sorted(leadership.servers()));
+  private ServerStatus.Usage usage(StorageStatus status) {
+    Optional<EtcdQuota> etcd = quota.etcdQuota();
+    return new ServerStatus.Usage(
+        status.revision(),
+        status.compactedRevision(),
+        status.keys(),
+        status.bytesOnDisk(),
+        quota.usedBytes(status),
+        quota.bytes(),
+        quota.isReached(status),
+        seconds(status.fsync()),
+        seconds(status.commit()),
+        etcd.map(EtcdQuota::bytesInUse),
+        etcd.map(EtcdQuota::quotaBytes));
   }
 
-  private void addFigures(StorageStatus status, ObjectValue.Builder store) {
-    store
-        .put("revision", status.revision())
-        .put("compactedRevision", status.compactedRevision())
-        .put("keys", status.keys())
-        .put("bytesOnDisk", status.bytesOnDisk())
-        .put("bytesInUse", quota.usedBytes(status))
-        .put("quotaBytes", quota.bytes())
-        .put("quotaReached", quota.isReached(status))
-        .put("fsyncSeconds", seconds(status.fsync()))
-        .put("commitSeconds", seconds(status.commit()));
-    quota
-        .etcdQuota()
-        .ifPresent(
-            etcd ->
-                store
-                    .put("etcdBytesInUse", etcd.bytesInUse())
-                    .put("etcdQuotaBytes", etcd.quotaBytes()));
-  }
-
-  private static NumberValue seconds(Duration duration) {
-    return NumberValue.of(duration.toNanos() / 1e9);
+  private static double seconds(Duration duration) {
+    return duration.toNanos() / 1e9;
   }
 
   private Response backup() throws StorageException {
@@ -169,23 +159,18 @@ public final class StoreMaintenanceHandler {
 
   /// Returns the revision in a body `{"revision": N}`; empty without a body.
   private static Optional<Long> requestedRevision(byte[] body) {
-    if (body.length == 0) {
-      return Optional.empty();
-    }
+    Value json;
     try {
-      if (JsonReader.read(body) instanceof ObjectValue content) {
-        if (content.isEmpty()) {
-          return Optional.empty();
-        }
-        if (content.size() == 1
-            && content.get("revision").orElse(NullValue.NULL)
-                instanceof NumberValue.IntegerNumber number) {
-          return Optional.of(number.number());
-        }
-      }
+      json = body.length == 0 ? ObjectValue.empty() : JsonReader.read(body);
     } catch (MalformedException e) {
       throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());
     }
-    throw ApiErrors.badRequest("the body must be empty or {\"revision\": NUMBER}");
+    try {
+      return json.equals(ObjectValue.empty())
+          ? Optional.empty()
+          : Optional.of(Json.readStrictly(json, Compaction.class).revision());
+    } catch (MalformedException e) {
+      throw ApiErrors.badRequest("the body must be empty or {\"revision\": NUMBER}");
+    }
   }
 }

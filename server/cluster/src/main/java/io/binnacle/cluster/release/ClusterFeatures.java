@@ -1,8 +1,6 @@
 package io.binnacle.cluster.release;
 
-import io.binnacle.spi.storage.Change;
-import io.binnacle.spi.storage.Commit;
-import io.binnacle.spi.storage.Deadline;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.Membership;
@@ -82,8 +80,7 @@ public final class ClusterFeatures {
 
   /// Records that a feature is in use. The value tells which version began to use it.
   public void recordUse(Feature feature) throws StorageException {
-    Change put = new Change.Put(key(feature.id()), Bytes.utf8(ThisRelease.version()), 0);
-    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+    var _ = InternalKeys.put(storage.store(), key(feature.id()), Bytes.utf8(ThisRelease.version()));
   }
 
   static Bytes key(String featureId) {

@@ -27,6 +27,8 @@ import java.util.TreeMap;
 /// The Kubernetes version that each server of a store serves. A server registers its version before
 /// it serves an object. The entry outlives the server, because a server that seems to be down may
 /// only be cut off. Thread-safe.
+///
+/// Entries are trees instead of records, so that startup does not load Jackson.
 public final class ServerVersions {
   private static final String PREFIX = "/binnacle/kubernetes-servers/";
   private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(1);

@@ -1,18 +1,18 @@
 package io.binnacle.cluster.rotation;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.Value;
 import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.EtcdPki;
 import io.binnacle.tls.RotationPhase;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A key that each server computes from `ca.key` when it first needs it, and that must be the same
 /// on all servers. If one server has it, the others compute it before they give up the old
@@ -23,7 +23,7 @@ public enum DerivedKey {
   /// The key for Secrets.
   SECRETS(SecretsKeyFile.NAME, "--encrypt-secrets");
 
-  private final String file;
+  @JsonValue private final String file;
   private final String flag;
 
   DerivedKey(String file, String flag) {
@@ -61,13 +61,9 @@ public enum DerivedKey {
     }
   }
 
-  static Set<DerivedKey> fromJson(List<Value> files) {
-    return Stream.of(values())
-        .filter(key -> files.contains(Value.of(key.file)))
-        .collect(HashTables.toSet());
-  }
-
-  static ListValue toJson(Set<DerivedKey> keys) {
-    return new ListValue(keys.stream().sorted().<Value>map(key -> Value.of(key.file)).toList());
+  /// Returns null for a key of a later release, which the stored sets skip.
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static @Nullable DerivedKey ofFile(String file) {
+    return Stream.of(values()).filter(key -> key.file.equals(file)).findFirst().orElse(null);
   }
 }

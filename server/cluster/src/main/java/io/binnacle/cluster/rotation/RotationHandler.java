@@ -7,6 +7,7 @@ import io.binnacle.cluster.doctor.ClockOffsets;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
@@ -15,8 +16,6 @@ import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import io.binnacle.tls.PkiRotation;
 import io.binnacle.tls.RotationPhase;
 import java.time.Clock;
@@ -87,7 +86,7 @@ public final class RotationHandler {
       if (wanted.isPresent()) {
         order(wanted.get(), request);
       }
-      return Response.json(status());
+      return Response.json(Json.tree(status()));
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     } catch (SpiException e) {
@@ -96,11 +95,9 @@ public final class RotationHandler {
     }
   }
 
-  private ObjectValue status() throws SpiException {
+  private RotationStatus status() throws SpiException {
     Optional<RotationProgress> progress = RotationProgress.read(store, store.read().record());
-    return progress.isPresent()
-        ? progress.get().toJson()
-        : ObjectValue.of("phase", Value.of("none"));
+    return progress.isPresent() ? progress.get().status() : RotationStatus.NONE;
   }
 
   private void order(RotationPhase wanted, RawRequest request) throws SpiException {

@@ -3,15 +3,13 @@ package io.binnacle.cluster.rotation;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import io.binnacle.tls.CaHash;
 import io.binnacle.tls.RotationPhase;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,17 +32,13 @@ record RotationProgress(RotationRecord record, List<ServerProgress> servers) {
               : "it cannot be reached");
     }
 
-    ObjectValue toJson() {
-      ObjectValue.Builder json =
-          ObjectValue.builder()
-              .put("name", server.name())
-              .put("ready", obstacle().isEmpty())
-              .put("pending", report.isEmpty() && server.reachable())
-              .put(
-                  "oldClients",
-                  report.map(RotationReport::oldClientsJson).orElse(ObjectValue.empty()));
-      obstacle().ifPresent(reason -> json.put("reason", reason));
-      return json.build();
+    RotationStatus.Server status() {
+      return new RotationStatus.Server(
+          server.name(),
+          obstacle().isEmpty(),
+          report.isEmpty() && server.reachable(),
+          report.map(RotationReport::oldClients).orElse(Map.of()),
+          obstacle());
     }
   }
 
@@ -98,13 +92,12 @@ record RotationProgress(RotationRecord record, List<ServerProgress> servers) {
         .toList();
   }
 
-  ObjectValue toJson() throws SpiException {
-    return ObjectValue.builder()
-        .put("phase", record.phase().text())
-        .put("since", record.since().truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("oldAuthority", CaHash.of(record.oldCa()))
-        .put("newAuthority", CaHash.of(record.newCa()))
-        .put("nodes", new ListValue(servers.stream().<Value>map(ServerProgress::toJson).toList()))
-        .build();
+  RotationStatus status() throws SpiException {
+    return new RotationStatus(
+        record.phase().text(),
+        record.since().truncatedTo(ChronoUnit.SECONDS).toString(),
+        CaHash.of(record.oldCa()),
+        CaHash.of(record.newCa()),
+        servers.stream().map(ServerProgress::status).toList());
   }
 }

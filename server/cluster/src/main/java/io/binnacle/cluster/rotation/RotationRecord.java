@@ -1,15 +1,18 @@
 package io.binnacle.cluster.rotation;
 
-import io.binnacle.apimachinery.hash.HashTables;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.KeyPairFiles;
 import io.binnacle.tls.PkiRotation;
 import io.binnacle.tls.RotationPhase;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// The cluster's latest rotation, as the store has it.
 ///
@@ -17,19 +20,19 @@ import java.util.Set;
 /// @param since when that phase was ordered
 /// @param oldCa the certificate of the old `ca`, as PEM
 /// @param newCa that of the new one
+/// @param derivedKeys the keys that must survive the switch
 /// @param sealed the new CAs with their keys, encrypted; only until the switch, by when all servers
 ///   have them
-/// @param derivedKeys the keys that must survive the switch
 record RotationRecord(
-    String id,
+    @JsonProperty(required = true) String id,
     RotationPhase phase,
     Instant since,
-    String oldCa,
-    String newCa,
-    Optional<String> sealed,
-    Set<DerivedKey> derivedKeys) {
+    @JsonProperty(value = "oldAuthority", required = true) String oldCa,
+    @JsonProperty(value = "newAuthority", required = true) String newCa,
+    @JsonSetter(contentNulls = Nulls.SKIP) Set<DerivedKey> derivedKeys,
+    Optional<String> sealed) {
   RotationRecord {
-    derivedKeys = HashTables.setOf(derivedKeys);
+    derivedKeys = Collections.unmodifiableSet(new TreeSet<>(derivedKeys));
   }
 
   static RotationRecord of(CaRotation rotation, PkiRotation pki, Instant now) throws SpiException {
@@ -39,15 +42,15 @@ record RotationRecord(
         now,
         KeyPairFiles.pem(rotation.oldCa()),
         KeyPairFiles.pem(rotation.newCa()),
+        Set.of(),
         rotation.phase() == RotationPhase.STARTED
             ? Optional.of(pki.seal(rotation))
-            : Optional.empty(),
-        Set.of());
+            : Optional.empty());
   }
 
   /// Returns the record of a later phase.
   RotationRecord next(RotationPhase later, Instant now, Set<DerivedKey> keysToKeep) {
-    return new RotationRecord(id, later, now, oldCa, newCa, Optional.empty(), keysToKeep);
+    return new RotationRecord(id, later, now, oldCa, newCa, keysToKeep, Optional.empty());
   }
 
   /// Returns whether a server that is in a rotation can go on to this phase, or is in it.
@@ -67,29 +70,5 @@ record RotationRecord(
       case FINISHED -> Optional.of(oldCa);
       case CANCELED -> Optional.of(newCa);
     };
-  }
-
-  static RotationRecord of(ObjectValue json) {
-    return new RotationRecord(
-        json.text("id").orElseThrow(),
-        json.text("phase").flatMap(RotationPhase::parse).orElseThrow(),
-        Instant.parse(json.text("since").orElseThrow()),
-        json.text("oldAuthority").orElseThrow(),
-        json.text("newAuthority").orElseThrow(),
-        json.text("sealed"),
-        DerivedKey.fromJson(json.items("derivedKeys")));
-  }
-
-  ObjectValue toJson() {
-    ObjectValue.Builder json =
-        ObjectValue.builder()
-            .put("id", id)
-            .put("phase", phase.text())
-            .put("since", since.toString())
-            .put("oldAuthority", oldCa)
-            .put("newAuthority", newCa)
-            .put("derivedKeys", DerivedKey.toJson(derivedKeys));
-    sealed.ifPresent(text -> json.put("sealed", text));
-    return json.build();
   }
 }

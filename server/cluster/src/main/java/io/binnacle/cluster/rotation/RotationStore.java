@@ -1,18 +1,14 @@
 package io.binnacle.cluster.rotation;
 
-import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.spi.storage.Change;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
-import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -61,49 +57,34 @@ public final class RotationStore {
 
   /// Returns the revision of the record as this member knows it, without asking others.
   long localRevision() throws StorageException {
-    return revision(storage.store().read(RECORD, ReadOptions.local()).entry());
+    return InternalKeys.localRevision(storage.store(), RECORD);
   }
 
   Stored read() throws StorageException {
     Optional<Entry> entry = storage.store().read(RECORD, ReadOptions.latest()).entry();
-    return new Stored(entry.map(RotationStore::json).map(RotationRecord::of), revision(entry));
+    return new Stored(
+        entry.map(found -> InternalKeys.decode(found, RotationRecord.class)),
+        entry.map(Entry::modRevision).orElse(0L));
   }
 
   /// @return false if the record has changed since it was read
   boolean replace(Stored earlier, RotationRecord record) throws StorageException {
-    Commit commit = Commit.replace(RECORD, earlier.revision(), bytes(record.toJson()));
+    Commit commit = Commit.replace(RECORD, earlier.revision(), InternalKeys.encode(record));
     return storage.store().commit(commit) instanceof CommitResult.Committed;
   }
 
   /// Returns what a server has reported about the record's phase.
   Optional<RotationReport> report(String server, RotationRecord record) throws StorageException {
-    return storage
-        .store()
-        .read(reportKey(server), ReadOptions.latest())
-        .entry()
-        .map(RotationStore::json)
-        .map(RotationReport::of)
+    return InternalKeys.read(
+            storage.store(), reportKey(server), ReadOptions.latest(), RotationReport.class)
         .filter(report -> report.answers(record));
   }
 
   void writeOwnReport(RotationReport report) throws StorageException {
-    Change put = new Change.Put(reportKey(self()), bytes(report.toJson()), 0);
-    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+    var _ = InternalKeys.put(storage.store(), reportKey(self()), InternalKeys.encode(report));
   }
 
   private static Bytes reportKey(String server) {
     return Bytes.utf8(RECORD.utf8() + "/" + server);
-  }
-
-  private static long revision(Optional<Entry> entry) {
-    return entry.map(Entry::modRevision).orElse(0L);
-  }
-
-  private static ObjectValue json(Entry entry) {
-    return JsonReader.readStored(entry.value().unsafeArray());
-  }
-
-  private static Bytes bytes(ObjectValue json) {
-    return Bytes.wrap(JsonWriter.write(json));
   }
 }

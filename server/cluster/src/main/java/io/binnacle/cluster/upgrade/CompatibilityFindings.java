@@ -1,16 +1,15 @@
 package io.binnacle.cluster.upgrade;
 
-import io.binnacle.apimachinery.value.TextLists;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -81,6 +80,28 @@ public final class CompatibilityFindings {
     }
   }
 
+  /// The objects with one [Cause].
+  public record Item(
+      String effect,
+      String description,
+      String resource,
+      String field,
+      String detail,
+      boolean system,
+      long count,
+      List<String> examples) {}
+
+  public record Summary(List<Item> findings, long omitted) {}
+
+  /// The response to one request of a scan.
+  ///
+  /// @param next the position at which the scan continues; empty at its end
+  /// @param checksCustomResources false from release 0.4.0
+  public record Part(
+      @JsonUnwrapped Summary summary,
+      @JsonProperty("continue") Optional<String> next,
+      boolean checksCustomResources) {}
+
   private static final class Group {
     /// The first objects, as `NAMESPACE/NAME`.
     private final List<String> examples = new ArrayList<>();
@@ -109,26 +130,18 @@ public final class CompatibilityFindings {
     }
   }
 
-  /// Adds the findings in a result of [#toJson].
-  public void addAll(ObjectValue json) {
-    omitted += json.integer("omitted").orElse(0L);
-    for (ObjectValue item : json.objects("findings")) {
-      long count = item.integer("count").orElse(0L);
+  /// Counts findings with an effect of a later release as omitted.
+  public void addAll(Summary summary) {
+    omitted += summary.omitted();
+    for (Item item : summary.findings()) {
       Stream.of(Effect.values())
-          .filter(effect -> item.hasTextAt(effect.id(), "effect"))
+          .filter(effect -> effect.id().equals(item.effect()))
           .findFirst()
-          .ifPresentOrElse(
+          .map(
               effect ->
-                  add(
-                      new Cause(
-                          effect,
-                          item.text("resource").orElse(""),
-                          item.text("field").orElse(""),
-                          item.text("detail").orElse(""),
-                          item.flag("system")),
-                      count,
-                      item.texts("examples")),
-              () -> omitted += count);
+                  new Cause(effect, item.resource(), item.field(), item.detail(), item.system()))
+          .ifPresentOrElse(
+              cause -> add(cause, item.count(), item.examples()), () -> omitted += item.count());
     }
   }
 
@@ -152,24 +165,24 @@ public final class CompatibilityFindings {
     return new PreflightFinding("stored-objects", /* isBlocker= */ false, message);
   }
 
-  public ObjectValue toJson() {
-    List<Value> items = new ArrayList<>();
+  public Summary summary() {
+    List<Item> items = new ArrayList<>();
     groups.forEach(
         (cause, group) ->
             items.add(
-                ObjectValue.builder()
-                    .put("effect", cause.effect().id())
-                    .put("description", cause.effect().description)
-                    .put("resource", cause.resource())
-                    .put("field", cause.field())
-                    .put("detail", cause.detail())
-                    .put("system", cause.isSystem())
-                    .put("count", group.count)
-                    .put("examples", TextLists.of(group.examples))
-                    .build()));
-    return ObjectValue.builder()
-        .put("findings", new ListValue(items))
-        .put("omitted", omitted)
-        .build();
+                new Item(
+                    cause.effect().id(),
+                    cause.effect().description,
+                    cause.resource(),
+                    cause.field(),
+                    cause.detail(),
+                    cause.isSystem(),
+                    group.count,
+                    List.copyOf(group.examples))));
+    return new Summary(items, omitted);
+  }
+
+  Part asPart(Optional<String> next) {
+    return new Part(summary(), next, /* checksCustomResources= */ true);
   }
 }

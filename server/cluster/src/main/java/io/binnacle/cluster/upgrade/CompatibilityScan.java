@@ -13,7 +13,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +27,7 @@ record CompatibilityScan(StoredObjects objects, ObjectCompatibilityCheck compari
   ///
   /// @param position the last `continue`; empty to begin
   /// @param deadline when to stop; each call makes some progress
-  ObjectValue next(String position, Deadline deadline) {
+  CompatibilityFindings.Part next(String position, Deadline deadline) {
     String[] parts = position.split(" ", 2);
     CompatibilityFindings findings = new CompatibilityFindings();
     for (Map.Entry<String, ServedResource> entry : resources().tailMap(parts[0]).entrySet()) {
@@ -39,10 +38,10 @@ record CompatibilityScan(StoredObjects objects, ObjectCompatibilityCheck compari
               ? Optional.of("")
               : scan(entry.getValue(), after, deadline, findings);
       if (stop.isPresent()) {
-        return findings.toJson().with("continue", Value.of(entry.getKey() + " " + stop.get()));
+        return findings.asPart(Optional.of(entry.getKey() + " " + stop.get()));
       }
     }
-    return findings.toJson();
+    return findings.asPart(Optional.empty());
   }
 
   /// Returns the resources by their part of a position.

@@ -1,13 +1,10 @@
 package io.binnacle.cluster.upgrade;
 
-import io.binnacle.spi.value.ObjectValue;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /// Something that an administrator should know before a [VersionStep].
 ///
 /// @param check identifies the check, for scripts
-/// @param isBlocker whether it prevents the step
-public record PreflightFinding(String check, boolean isBlocker, String message) {
-  public ObjectValue toJson() {
-    return ObjectValue.builder().put("check", check).put("message", message).build();
-  }
-}
+/// @param isBlocker whether it prevents the step; not in JSON, where a [VersionChange] has two
+///   lists
+public record PreflightFinding(String check, @JsonIgnore boolean isBlocker, String message) {}

@@ -4,22 +4,20 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.cluster.release.ServerVersions.Server;
 import io.binnacle.cluster.release.VersionRecord;
-import io.binnacle.spi.storage.Change;
-import io.binnacle.spi.storage.Commit;
+import io.binnacle.cluster.store.InternalKeys;
+import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Membership;
-import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// Asks all servers for their [RestartPreflight]. A server requests it by writing to the store, and
 /// each responds in its entry of the [ServerVersions]. A response covers every version that the
@@ -44,6 +42,9 @@ public final class PreflightSurvey {
       Optional<RestartPreflight> readiness,
       Optional<String> olderRelease) {}
 
+  /// A server's response to the request with this revision.
+  record Notes(long request, Map<String, RestartPreflight> versions) {}
+
   /// @param timeout how long to wait for servers that are running
   public PreflightSurvey(
       StorageBackend storage, ServerVersions servers, RestartPreview preview, Duration timeout) {
@@ -64,13 +65,10 @@ public final class PreflightSurvey {
       List<Answer> answers = new ArrayList<>();
       for (Server server : servers.all()) {
         boolean isSelf = server.name().equals(servers.self());
-        boolean isFresh = request > 0 && server.notes().integer("request").orElse(0L) >= request;
+        Notes notes = Json.readStored(server.notes(), Notes.class);
+        boolean isFresh = request > 0 && notes.request() >= request;
         Optional<RestartPreflight> reported =
-            server
-                .notes()
-                .object("versions", target.toString())
-                .filter(_ -> isFresh)
-                .map(RestartPreflight::of);
+            Optional.ofNullable(notes.versions().get(target.toString())).filter(_ -> isFresh);
         Optional<String> older =
             releases
                 .getOrDefault(server.name(), Optional.empty())
@@ -94,34 +92,27 @@ public final class PreflightSurvey {
   }
 
   private long writeRequest() throws StorageException {
-    Change put = new Change.Put(REQUEST, Bytes.utf8(servers.self()), 0);
-    return storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual())).revision();
-  }
-
-  private long lastRequest() throws StorageException {
-    Optional<Entry> request = storage.store().read(REQUEST, ReadOptions.local()).entry();
-    return request.map(Entry::modRevision).orElse(0L);
+    return InternalKeys.put(storage.store(), REQUEST, Bytes.utf8(servers.self()));
   }
 
   /// Ignores the requests so far. The last one stays in the store, and would otherwise make each
   /// starting server load the APIs of other versions.
   public void skipEarlierRequests() throws StorageException {
-    answeredRequest = lastRequest();
+    answeredRequest = InternalKeys.localRevision(storage.store(), REQUEST);
   }
 
   void respondIfRequested() throws StorageException {
-    long request = lastRequest();
+    long request = InternalKeys.localRevision(storage.store(), REQUEST);
     if (request <= answeredRequest) {
       return;
     }
-    ObjectValue.Builder versions = ObjectValue.builder();
+    Map<String, RestartPreflight> versions = new TreeMap<>();
     for (KubernetesRelease release : KubernetesRelease.ALL) {
       if (Math.abs(release.minorsAfter(servers.served())) <= 1) {
-        versions.put(release.toString(), preview.readiness(release).toJson());
+        versions.put(release.toString(), preview.readiness(release));
       }
     }
-    servers.annotate(
-        ObjectValue.builder().put("request", request).put("versions", versions.build()).build());
+    servers.annotate(Json.tree(new Notes(request, versions)));
     answeredRequest = request;
   }
 }

@@ -8,9 +8,9 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.release.ClusterVersion;
 import io.binnacle.cluster.release.ServerVersions;
-import io.binnacle.cluster.release.ServerVersions.Server;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
@@ -19,16 +19,13 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,16 +48,13 @@ public record VersionChangeHandler(
   public static final String IGNORE_KUBELET_SKEW = "ignoreKubeletSkew";
   public static final String CONTINUE = "continue";
 
-  /// Marks a part of a scan that covers custom resources, which release 0.4.0 skips.
-  public static final String CHECKS_CUSTOM_RESOURCES = "checksCustomResources";
-
   private static final Logger LOG = LoggerFactory.getLogger(VersionChangeHandler.class);
   private static final Duration SCAN_TIME = Duration.ofSeconds(5);
   private static final int CONFLICT = 409;
 
   @FunctionalInterface
   private interface Action {
-    ObjectValue run(Route.Call call) throws SpiException, InterruptedException;
+    Record run(Route.Call call) throws SpiException, InterruptedException;
   }
 
   public PathHandler routes() {
@@ -74,7 +68,7 @@ public record VersionChangeHandler(
   private static Route.Handler responding(Action action) {
     return call -> {
       try {
-        return Response.json(action.run(call));
+        return Response.json(Json.tree(action.run(call)));
       } catch (StorageException e) {
         throw e;
       } catch (SpiException e) {
@@ -86,42 +80,39 @@ public record VersionChangeHandler(
     };
   }
 
-  private ObjectValue status() throws SpiException {
+  private VersionStatus status() throws SpiException {
     ClusterVersion version = ClusterVersion.read(store);
-    List<Value> items = new ArrayList<>();
-    for (Server server : servers.all()) {
-      ObjectValue.Builder item = ObjectValue.builder().put("name", server.name());
-      server.version().ifPresent(served -> item.put("version", served));
-      items.add(item.put("running", server.isRunning()).build());
-    }
-    return ObjectValue.builder()
-        .put("version", version.release().toString())
-        .put("servers", new ListValue(items))
-        .put("defaultsPending", version.awaitsDefaults())
-        .build();
+    List<VersionStatus.Server> all =
+        servers.all().stream()
+            .map(each -> new VersionStatus.Server(each.name(), each.version(), each.isRunning()))
+            .toList();
+    return new VersionStatus(version.release().toString(), all, version.awaitsDefaults());
   }
 
-  private ObjectValue scan(Route.Call call) throws SpiException {
+  private CompatibilityFindings.Part scan(Route.Call call) throws SpiException {
     KubernetesApi target = preview.api(targetOf(call));
     KubernetesApi current = preview.api(ClusterVersion.read(store).release());
     return new CompatibilityScan(
             objects.get(), new ObjectCompatibilityCheck(current, target, clock.instant(), random))
-        .next(call.request().query().first(CONTINUE).orElse(""), Deadline.after(SCAN_TIME))
-        .with(CHECKS_CUSTOM_RESOURCES, Value.of(true));
+        .next(call.request().query().first(CONTINUE).orElse(""), Deadline.after(SCAN_TIME));
   }
 
   /// @param direction 1 for an upgrade, -1 for a rollback
-  private ObjectValue change(Route.Call call, int direction)
+  private VersionChange change(Route.Call call, int direction)
       throws SpiException, InterruptedException {
     KubernetesRelease target = targetOf(call);
     StoredObjects stored = objects.get();
     ClusterVersion current = ClusterVersion.read(store);
-    ObjectValue.Builder result =
-        ObjectValue.builder()
-            .put("from", current.release().toString())
-            .put("to", target.toString());
+    String from = current.release().toString();
     if (target.equals(current.release())) {
-      return result.put("changed", false).put("status", status()).build();
+      return new VersionChange(
+          from,
+          from,
+          /* changed= */ false,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          status());
     }
     requireOneStep(current.release(), target, direction);
     Query query = call.request().query();
@@ -139,18 +130,17 @@ public record VersionChangeHandler(
       requireNoBlockers(concerns);
       commit(current, step, answers);
     }
-    return result
-        .put("changed", !isDryRun)
-        .put("blockers", toJson(concerns.stream().filter(PreflightFinding::isBlocker)))
-        .put("warnings", toJson(concerns.stream().filter(concern -> !concern.isBlocker())))
-        .put(
-            "changes",
-            VersionDifferences.of(
-                preview.api(step.from()).features(),
-                preview.api(target).features(),
-                preview.addons()))
-        .put("status", status())
-        .build();
+    VersionDifferences changes =
+        VersionDifferences.of(
+            preview.api(step.from()).features(), preview.api(target).features(), preview.addons());
+    return new VersionChange(
+        from,
+        target.toString(),
+        !isDryRun,
+        Optional.of(concerns.stream().filter(PreflightFinding::isBlocker).toList()),
+        Optional.of(concerns.stream().filter(concern -> !concern.isBlocker()).toList()),
+        Optional.of(changes),
+        status());
   }
 
   private void commit(
@@ -203,10 +193,6 @@ public record VersionChangeHandler(
     if (!blockers.isEmpty()) {
       throw conflict(String.join(". Also, ", blockers));
     }
-  }
-
-  private static ListValue toJson(Stream<PreflightFinding> concerns) {
-    return new ListValue(concerns.<Value>map(PreflightFinding::toJson).toList());
   }
 
   private static ApiException conflict(String message) {

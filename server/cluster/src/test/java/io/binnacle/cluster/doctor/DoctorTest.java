@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.VersionRecord;
+import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tck.storage.ReferenceStore;
@@ -91,7 +92,7 @@ class DoctorTest {
                     + finding.server().orElse("-"))
         .containsExactly("critical clock-skew c", "warning disk c", "warning settings -");
     assertThat(b.doctor.examine().diagnosis()).isEqualTo(found);
-    assertThat(Diagnosis.of(found.toJson())).isEqualTo(found);
+    assertThat(Json.readStored(Json.tree(found), Diagnosis.class)).isEqualTo(found);
   }
 
   @Test
@@ -124,7 +125,7 @@ class DoctorTest {
     assertThat(kubernetes.servers())
         .extracting(server -> server.name() + " " + server.version() + " " + server.featureGates())
         .containsExactly("a 1.37 [A=true]", "b 1.37 []", "c 1.36 [B=true]");
-    assertThat(Diagnosis.of(found.toJson())).isEqualTo(found);
+    assertThat(Json.readStored(Json.tree(found), Diagnosis.class)).isEqualTo(found);
   }
 
   private static SharedSettings serving(String version, String... gates) {

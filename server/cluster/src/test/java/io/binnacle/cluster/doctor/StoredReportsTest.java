@@ -2,7 +2,7 @@ package io.binnacle.cluster.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
@@ -37,8 +37,8 @@ class StoredReportsTest {
       ReportStore reports = new ReportStore(store);
 
       assertThat(reports.lastRequest()).isEqualTo(request);
-      assertThat(JsonWriter.text(reports.report("b").orElseThrow().toJson())).isEqualTo(REPORT);
-      assertThat(JsonWriter.text(reports.result().toJson())).isEqualTo(RESULT);
+      assertThat(Json.text(reports.report("b").orElseThrow())).isEqualTo(REPORT);
+      assertThat(Json.text(reports.result())).isEqualTo(RESULT);
       assertThat(reports.result().clocks().skew()).hasSeconds(8);
     }
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.cluster.backup.BackupInput;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -206,10 +207,11 @@ class StoreMaintenanceHandlerTest {
     assertThat(status.at("store", "quotaReached")).contains(BoolValue.TRUE);
     assertThat(status.at("health", "readable")).contains(BoolValue.TRUE);
     assertThat(status.items("members")).hasSize(3);
+    assertThat(Json.tree(Json.read(status, ServerStatus.class))).isEqualTo(status);
   }
 
   @Test
-  void statusOfAStoreThatIsDownTellsWhatIsWrong() {
+  void statusOfAStoreThatIsDownTellsWhatIsWrong() throws Exception {
     storage.failure =
         Optional.of(new StorageException(StorageException.Code.CORRUPT, "page 7 is damaged"));
     membership.leaderless = true;
@@ -218,6 +220,7 @@ class StoreMaintenanceHandlerTest {
     assertThat(status.at("health", "readable")).contains(BoolValue.FALSE);
     assertThat(status.text("health", "message")).contains("page 7 is damaged");
     assertThat(status.at("store", "revision")).isEmpty();
+    assertThat(Json.tree(Json.read(status, ServerStatus.class))).isEqualTo(status);
   }
 
   @Test
@@ -294,6 +297,7 @@ class StoreMaintenanceHandlerTest {
         "{\"revision\": 7} | the revision 7 does not exist; the latest is 1",
         "{\"revision\": \"1\"} | the body must be empty or {\"revision\": NUMBER}",
         "{\"revison\": 1} | the body must be empty or {\"revision\": NUMBER}",
+        "{\"revision\": null} | the body must be empty or {\"revision\": NUMBER}",
         "[] | the body must be empty or {\"revision\": NUMBER}"
       })
   void aCompactionThatMakesNoSenseIsRefused(String body, String message) {

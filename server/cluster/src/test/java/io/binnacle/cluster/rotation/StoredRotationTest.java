@@ -3,7 +3,7 @@ package io.binnacle.cluster.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
@@ -72,9 +72,9 @@ class StoredRotationTest {
 
   @Test
   void theRecordIsWrittenAsItWasRead() throws Exception {
-    RotationRecord record = RotationRecord.of(json(sample("record.json")));
+    RotationRecord record = Json.readStored(json(sample("record.json")), RotationRecord.class);
     assertThat(record.since()).isEqualTo(STARTED);
-    assertThat(JsonWriter.text(record.toJson())).isEqualTo(sample("record.json"));
+    assertThat(Json.text(record)).isEqualTo(sample("record.json"));
   }
 
   @Test
@@ -89,12 +89,15 @@ class StoredRotationTest {
         new RotationReport(
             "1f",
             RotationPhase.SWITCHED,
-            Optional.of("no space"),
+
             /* unrelated= */ true,
             Set.of(DerivedKey.ETCD_CA, DerivedKey.SECRETS),
-            Map.of("CN=ann", STARTED));
-    assertThat(RotationReport.of(json(stored))).isEqualTo(report);
-    assertThat(JsonWriter.text(report.toJson())).isEqualTo(stored);
+            Map.of("CN=ann", STARTED),
+            Optional.of("no space"));
+    assertThat(Json.readStored(json(stored), RotationReport.class)).isEqualTo(report);
+    String ofLaterRelease = stored.replace("[", "[\"later.key\",");
+    assertThat(Json.readStored(json(ofLaterRelease), RotationReport.class)).isEqualTo(report);
+    assertThat(Json.text(report)).isEqualTo(stored);
   }
 
   @Test

@@ -19,7 +19,7 @@ class CompatibilityFindingsTest {
     part.add(new Cause(Effect.CREATE_REJECTED, "nodes", "spec", ""), key);
     part.add(new Cause(Effect.NOT_SERVED, "bundles", "", "").asSystem(), key);
     CompatibilityFindings all = new CompatibilityFindings();
-    all.addAll(part.toJson());
+    all.addAll(part.summary());
 
     assertThat(all.warnings())
         .extracting(PreflightFinding::message)
@@ -37,11 +37,11 @@ class CompatibilityFindingsTest {
       }
     }
     CompatibilityFindings all = new CompatibilityFindings();
-    all.addAll(part.toJson());
+    all.addAll(part.summary());
 
-    assertThat(all.toJson().objects("findings"))
-        .allSatisfy(finding -> assertThat(finding.integer("count")).contains(1001L))
-        .extracting(finding -> finding.texts("examples").size())
+    assertThat(all.summary().findings())
+        .allSatisfy(finding -> assertThat(finding.count()).isEqualTo(1001))
+        .extracting(finding -> finding.examples().size())
         .containsExactly(1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 5);
   }
 }

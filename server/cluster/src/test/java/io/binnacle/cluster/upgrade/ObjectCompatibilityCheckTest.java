@@ -9,6 +9,7 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.upgrade.CompatibilityFindings.Cause;
 import io.binnacle.cluster.upgrade.CompatibilityFindings.Effect;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.ObjectKey;
@@ -150,12 +151,12 @@ class ObjectCompatibilityCheckTest {
       part.add(new Cause(Effect.UPDATE_REJECTED, "pods", "spec", ""), key);
     }
     CompatibilityFindings all = new CompatibilityFindings();
-    all.addAll(part.toJson());
-    all.addAll(part.toJson());
+    all.addAll(part.summary());
+    all.addAll(part.summary());
 
-    List<ObjectValue> findings = all.toJson().objects("findings");
+    List<ObjectValue> findings = Json.tree(all.summary()).objects("findings");
     assertThat(findings).hasSize(200);
     assertThat(findings.getFirst().integer("count")).contains(600L);
-    assertThat(all.toJson().integer("omitted")).contains(2 * 101L);
+    assertThat(Json.tree(all.summary()).integer("omitted")).contains(2 * 101L);
   }
 }

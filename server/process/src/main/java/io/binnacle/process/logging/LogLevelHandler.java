@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -16,8 +17,10 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +35,9 @@ public final class LogLevelHandler {
       List.of(Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG, Level.TRACE);
 
   private final LogLevels levels;
+
+  /// The response of [#PATH].
+  public record Levels(String level, Map<String, String> loggers) {}
 
   LogLevelHandler(LoggerContext context) {
     this.levels = new LogLevels(context);
@@ -69,7 +75,7 @@ public final class LogLevelHandler {
   }
 
   private Response currentLevels() {
-    return Response.json(document());
+    return Response.json(Json.tree(document()));
   }
 
   private List<String> loggers(String name) {
@@ -115,14 +121,11 @@ public final class LogLevelHandler {
                         : FieldError.quote(name) + " is not error, warn, info, debug or trace"));
   }
 
-  private ObjectValue document() {
+  private Levels document() {
     LogLevels.Current current = levels.current();
-    ObjectValue.Builder loggers = ObjectValue.builder();
+    Map<String, String> loggers = new LinkedHashMap<>();
     current.loggers().forEach((logger, level) -> loggers.put(logger, nameOf(level)));
-    return ObjectValue.builder()
-        .put("level", nameOf(current.general()))
-        .put("loggers", loggers.build())
-        .build();
+    return new Levels(nameOf(current.general()), loggers);
   }
 
   /// A warning, so that it explains a log that has become quiet.

@@ -1,6 +1,5 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.cli.command.TerminalText;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
@@ -8,12 +7,14 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Diagnosis;
 import io.binnacle.cluster.doctor.Doctor;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.cluster.doctor.Severity;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -92,7 +93,7 @@ public final class DoctorCommand {
     }
     if (isJson) {
       FormatFlag.printJson(
-          diagnosis.toJson().with("running", Value.of(!isStopped)), environment.out());
+          Json.tree(diagnosis).with("running", Value.of(!isStopped)), environment.out());
     } else {
       DiagnosisText.print(diagnosis, isStopped, data, environment.out());
     }
@@ -158,7 +159,7 @@ public final class DoctorCommand {
                 Check.SERVER.critical(
                     response.message(),
                     "wait for it to start; if it waits for a leader, start the other members"));
-        default -> Diagnosis.of(response.object());
+        default -> response.as(Diagnosis.class);
       };
     }
   }

@@ -73,13 +73,10 @@ public final class LogLevelCommands {
 
   private static int print(ApiResponse response, CommandEnvironment environment)
       throws SpiException {
-    ObjectValue levels = response.object();
+    LogLevelHandler.Levels levels = response.as(LogLevelHandler.Levels.class);
     TextTable table = new TextTable();
-    table.add("*", levels.text("level").orElse(""));
-    ObjectValue loggers = levels.object("loggers").orElse(ObjectValue.empty());
-    for (String logger : loggers.names()) {
-      table.add(logger, loggers.text(logger).orElse(""));
-    }
+    table.add("*", levels.level());
+    levels.loggers().forEach(table::add);
     table.print(environment.out());
     return ExitStatus.CLEAN;
   }

@@ -7,6 +7,7 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
+import io.binnacle.cluster.maintenance.MemberList;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
@@ -25,8 +26,6 @@ import java.util.List;
 public final class MemberCommands {
   public static final Parameter NAME = Parameter.positional("NAME", "Name of the member.");
 
-  private static final String PATH = "/binnacle/members";
-
   private MemberCommands() {}
 
   public static int list(
@@ -34,18 +33,19 @@ public final class MemberCommands {
       throws SpiException {
     boolean isJson = FormatFlag.isJson(arguments);
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      ObjectValue members = withOwnVersion(client.get(PATH).object());
+      ObjectValue members = withOwnVersion(client.get(MemberList.PATH).object());
       if (isJson) {
         FormatFlag.printJson(members, environment.out());
       } else {
-        print(members, environment.out());
+        print(ApiResponse.bind(members, MemberList.class), environment.out());
       }
       return ExitStatus.CLEAN;
     }
   }
 
   /// Adds the one version that the answer of a server of the first release reveals: its own. Such a
-  /// server is known by not telling which members are reachable.
+  /// server is known by not telling which members are reachable. Works on the tree, so that the
+  /// JSON output keeps the fields of later releases.
   static ObjectValue withOwnVersion(ObjectValue answer) {
     List<Value> members = new ArrayList<>();
     for (Value value : answer.items("members")) {
@@ -61,21 +61,19 @@ public final class MemberCommands {
 
   /// Prints one line per member: name, role, address, applied index, lag, version. For a member
   /// that cannot be reached, index and lag are `-` and `unreachable`. An unknown version is `-`.
-  static void print(ObjectValue members, PrintStream out) {
+  static void print(MemberList members, PrintStream out) {
     TextTable table = new TextTable();
-    List<Value> rows = new ArrayList<>(members.items("members"));
-    rows.addAll(members.items("joining"));
-    for (Value value : rows) {
-      if (value instanceof ObjectValue member) {
-        boolean isReachable = !StatusCommand.text(member, "reachable").equals("false");
-        table.add(
-            member.text("name").orElse(""),
-            member.text("role").orElse(""),
-            member.text("address").orElse(""),
-            isReachable ? StatusCommand.text(member, "appliedIndex") : "-",
-            isReachable ? StatusCommand.text(member, "lag") : "unreachable",
-            member.text("version").orElse("-"));
-      }
+    List<MemberList.Item> rows = new ArrayList<>(members.members());
+    rows.addAll(members.joining());
+    for (MemberList.Item member : rows) {
+      boolean isReachable = member.reachable().orElse(true);
+      table.add(
+          member.name(),
+          member.role(),
+          member.address(),
+          isReachable ? Long.toString(member.appliedIndex()) : "-",
+          isReachable ? Long.toString(member.lag()) : "unreachable",
+          member.version().orElse("-"));
     }
     table.print(out);
   }
@@ -123,7 +121,9 @@ public final class MemberCommands {
     String name = arguments.get(NAME.name());
     String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      request.send(client, PATH + "/" + segment).object(); // Throws if the request failed.
+      request
+          .send(client, MemberList.PATH + "/" + segment)
+          .object(); // Throws if the request failed.
       environment.out().println(name + " " + newState);
       return ExitStatus.CLEAN;
     }

@@ -2,22 +2,23 @@ package io.binnacle.cli.command.cluster;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cluster.maintenance.HistoryPurge;
+import io.binnacle.cluster.maintenance.ReencryptionHandler;
+import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// Has a server encrypt all stored objects again, and all servers forget the earlier values.
 public final class ReencryptCommand {
-  private static final String PATH = "/binnacle/reencrypt";
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration PURGE_TIMEOUT = Duration.ofMinutes(5);
 
   private ReencryptCommand() {}
@@ -25,13 +26,16 @@ public final class ReencryptCommand {
   public static int run(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      requireComparisonOfKeys(client.get("/binnacle/status").object());
+      requireComparisonOfKeys(client.get(ServerStatus.PATH).as(ServerStatus.class));
       long rewritten = 0;
       Optional<Long> purge = Optional.empty();
       while (purge.isEmpty()) {
-        ObjectValue pass = client.post(PATH, ObjectValue.empty()).object();
-        rewritten += pass.integer("rewritten").orElse(0L);
-        purge = pass.integer("purge");
+        ReencryptionHandler.PassResult pass =
+            client
+                .post(ReencryptionHandler.PATH, ObjectValue.empty())
+                .as(ReencryptionHandler.PassResult.class);
+        rewritten += pass.rewritten();
+        purge = pass.purge();
       }
       environment.out().println("re-encrypted: " + rewritten + " objects");
       environment.out().flush();
@@ -42,42 +46,38 @@ public final class ReencryptCommand {
   }
 
   /// A server of release 0.2.0 reports success without checking the keys of the other servers.
-  private static void requireComparisonOfKeys(ObjectValue status) throws StartException {
-    boolean isAlone = status.items("members").size() <= 1 && status.items("servers").size() <= 1;
-    if (!isAlone && !status.has("encryptionKeys")) {
+  private static void requireComparisonOfKeys(ServerStatus status) throws StartException {
+    int members = status.membership().map(list -> list.members().size()).orElse(0);
+    boolean isAlone = members <= 1 && status.servers().orElse(List.of()).size() <= 1;
+    if (!isAlone && status.encryptionKeys().isEmpty()) {
       throw new StartException(
           ErrorKind.UNAVAILABLE,
           "server "
-              + status.text("node").orElse("")
+              + status.node()
               + " runs release "
-              + status.text("version").orElse("")
+              + status.version()
               + ", which cannot check that all servers encrypt with the same key; upgrade all"
               + " servers first");
     }
   }
 
   private static void awaitPurge(ApiClient client, long purge) throws SpiException {
-    long end = System.nanoTime() + PURGE_TIMEOUT.toNanos();
+    Deadline deadline = Deadline.after(PURGE_TIMEOUT);
     while (true) {
-      ObjectValue progress = client.get(PATH + "/" + purge).object();
-      List<String> waitingFor = servers(progress, "waitingFor");
-      if (waitingFor.isEmpty()) {
-        requireCertainty(servers(progress, "uncertain"));
+      HistoryPurge.Progress progress =
+          client.get(ReencryptionHandler.PATH + "/" + purge).as(HistoryPurge.Progress.class);
+      if (progress.waitingFor().isEmpty()) {
+        requireCertainty(progress.uncertain());
         return;
       }
-      if (System.nanoTime() - end >= 0) {
+      if (deadline.passed()) {
         throw new StartException(
             ErrorKind.UNAVAILABLE,
             "the files of these servers still have the earlier values: "
-                + String.join(", ", waitingFor)
+                + String.join(", ", progress.waitingFor())
                 + "; each server removes them once it is running and no member is lagging");
       }
-      try {
-        Thread.sleep(POLL_INTERVAL);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new StartException(ErrorKind.UNAVAILABLE, "interrupted");
-      }
+      PollInterval.await();
     }
   }
 
@@ -90,11 +90,5 @@ public final class ReencryptCommand {
               + "; their store was compacted and defragmented, but does not implement"
               + " purgeHistory");
     }
-  }
-
-  private static List<String> servers(ObjectValue progress, String field) {
-    return progress.items(field).stream()
-        .map(name -> name instanceof TextValue(String text) ? text : "")
-        .toList();
   }
 }

@@ -8,6 +8,7 @@ import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cluster.rotation.RotationHandler;
+import io.binnacle.cluster.rotation.RotationStatus;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -15,10 +16,10 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Collectors;
 
 /// Commands that order the phases of a rotation of the cluster's CAs, and wait until all servers
@@ -32,7 +33,6 @@ public final class RotateCommands {
               + " check.",
           RotationHandler.DEFAULT_UNUSED_FOR);
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int NOT_FOUND = 404;
 
@@ -92,7 +92,8 @@ public final class RotateCommands {
       String path, String success, Configuration configuration, CommandEnvironment environment)
       throws SpiException {
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      ObjectValue ordered = rotation(client.post(RotationHandler.PATH + path, ObjectValue.empty()));
+      RotationStatus ordered =
+          rotation(client.post(RotationHandler.PATH + path, ObjectValue.empty()));
       requireAllReady(awaitServers(client, ordered));
       environment.out().println(success);
       environment.out().flush();
@@ -100,86 +101,68 @@ public final class RotateCommands {
     }
   }
 
-  private static ObjectValue rotation(ApiResponse response) throws SpiException {
+  private static RotationStatus rotation(ApiResponse response) throws SpiException {
     if (response.status() == NOT_FOUND) {
       throw new StartException(
           ErrorKind.UNAVAILABLE, "the server's release cannot rotate CAs; upgrade it first");
     }
-    return response.object();
+    return response.as(RotationStatus.class);
   }
 
   /// Waits for the servers that run and have not answered yet.
-  private static ObjectValue awaitServers(ApiClient client, ObjectValue ordered)
+  private static RotationStatus awaitServers(ApiClient client, RotationStatus ordered)
       throws SpiException {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    ObjectValue rotation = ordered;
-    while (servers(rotation).stream().anyMatch(server -> server.flag("pending"))
-        && System.nanoTime() - end < 0) {
-      try {
-        Thread.sleep(POLL_INTERVAL);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new StartException(ErrorKind.UNAVAILABLE, "interrupted");
-      }
+    Deadline deadline = Deadline.after(TIMEOUT);
+    RotationStatus rotation = ordered;
+    while (rotation.servers().stream().anyMatch(RotationStatus.Server::pending)
+        && !deadline.passed()) {
+      PollInterval.await();
       rotation = rotation(client.get(RotationHandler.PATH));
-      if (!phase(rotation).equals(phase(ordered))) {
+      if (!rotation.phase().equals(ordered.phase())) {
         throw new StartException(
-            ErrorKind.UNAVAILABLE, "another command changed the phase to " + phase(rotation));
+            ErrorKind.UNAVAILABLE, "another command changed the phase to " + rotation.phase());
       }
     }
     return rotation;
   }
 
-  private static void requireAllReady(ObjectValue rotation) throws StartException {
+  private static void requireAllReady(RotationStatus rotation) throws StartException {
     String unready =
-        servers(rotation).stream()
-            .filter(server -> !server.flag("ready"))
-            .map(
-                server ->
-                    server.text("name").orElse("") + " (" + server.text("reason").orElse("") + ")")
+        rotation.servers().stream()
+            .filter(server -> !server.ready())
+            .map(server -> server.name() + " (" + server.reason().orElse("") + ")")
             .collect(Collectors.joining(", "));
     if (!unready.isEmpty()) {
       throw new StartException(
           ErrorKind.UNAVAILABLE,
           "the rotation is "
-              + phase(rotation)
+              + rotation.phase()
               + ", but not yet on these servers: "
               + unready
               + "; they will catch up automatically");
     }
   }
 
-  private static void print(ObjectValue rotation, PrintStream out) {
-    if (!rotation.has("nodes")) {
+  private static void print(RotationStatus rotation, PrintStream out) {
+    if (rotation.servers().isEmpty()) {
       out.println("no rotation is in progress");
       out.flush();
       return;
     }
     TextTable summary = new TextTable();
-    summary.add("phase:", phase(rotation) + " at " + rotation.text("since").orElse(""));
-    summary.add("old ca:", rotation.text("oldAuthority").orElse(""));
-    summary.add("new ca:", rotation.text("newAuthority").orElse(""));
+    summary.add("phase:", rotation.phase() + " at " + rotation.since());
+    summary.add("old ca:", rotation.oldAuthority());
+    summary.add("new ca:", rotation.newAuthority());
     summary.print(out);
     TextTable table = new TextTable();
-    for (ObjectValue server : servers(rotation)) {
-      String name = server.text("name").orElse("");
-      table.add(name, server.text("reason").map(why -> "not ready: " + why).orElse("ready"));
-      ObjectValue clients = server.object("oldClients").orElse(ObjectValue.empty());
-      for (String subject : clients.names()) {
-        table.add(
-            "", "old certificate of " + subject + " seen at " + clients.text(subject).orElse(""));
-      }
+    for (RotationStatus.Server server : rotation.servers()) {
+      table.add(server.name(), server.reason().map(why -> "not ready: " + why).orElse("ready"));
+      server
+          .oldClients()
+          .forEach(
+              (subject, seen) ->
+                  table.add("", "old certificate of " + subject + " seen at " + seen));
     }
     table.print(out);
-  }
-
-  private static String phase(ObjectValue rotation) {
-    return rotation.text("phase").orElse("");
-  }
-
-  private static List<ObjectValue> servers(ObjectValue rotation) {
-    return rotation.items("nodes").stream()
-        .map(server -> server instanceof ObjectValue object ? object : ObjectValue.empty())
-        .toList();
   }
 }

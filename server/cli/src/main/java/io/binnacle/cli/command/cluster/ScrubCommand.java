@@ -10,28 +10,27 @@ import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /// Has a running server check all files of its store, and prints the damaged ones.
 public final class ScrubCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int NOT_FOUND = 404;
 
   private ScrubCommand() {}
 
   public static int run(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    List<ObjectValue> problems;
+    List<FileProblem> problems;
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      ObjectValue scrub = start(client);
-      while (!scrub.flag("finished")) {
-        scrub = poll(client, scrub.text("id").orElse(""));
+      ScrubHandler.Progress scrub = start(client);
+      while (!scrub.finished()) {
+        scrub = poll(client, scrub.id());
       }
-      problems = scrub.objects("problems");
+      problems = scrub.problems().orElse(List.of());
     }
     if (problems.isEmpty()) {
       environment.out().println("all files of this server's store are intact");
@@ -43,39 +42,33 @@ public final class ScrubCommand {
     return ExitStatus.FAILURE;
   }
 
-  private static ObjectValue start(ApiClient client) throws ClientException {
+  private static ScrubHandler.Progress start(ApiClient client) throws ClientException {
     ApiResponse response = client.post(ScrubHandler.PATH, ObjectValue.empty());
     if (response.status() == NOT_FOUND) {
       throw new ClientException(
           "the server's release cannot scrub; upgrade it, or stop it and run \"binnacle verify\"");
     }
-    return response.object();
+    return response.as(ScrubHandler.Progress.class);
   }
 
-  private static ObjectValue poll(ApiClient client, String id) throws ClientException {
+  private static ScrubHandler.Progress poll(ApiClient client, String id) throws ClientException {
+    PollInterval.await();
     ApiResponse response;
     try {
-      Thread.sleep(POLL_INTERVAL);
       response = client.get(ScrubHandler.PATH + "/" + id);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClientException("interrupted", e);
     } catch (ClientException e) {
       throw new ClientException(
           "the server may have stopped because the scrub found damage, so read its log: "
               + e.getMessage(),
           e);
     }
-    return response.object();
+    return response.as(ScrubHandler.Progress.class);
   }
 
-  private static Map<String, String> descriptionsByFile(List<ObjectValue> problems) {
+  private static Map<String, String> descriptionsByFile(List<FileProblem> problems) {
     Map<String, String> byFile = new TreeMap<>();
-    for (ObjectValue problem : problems) {
-      byFile.merge(
-          problem.text("file").orElse(""),
-          problem.text("description").orElse(""),
-          (first, second) -> first + "; " + second);
+    for (FileProblem problem : problems) {
+      byFile.merge(problem.file(), problem.description(), (first, second) -> first + "; " + second);
     }
     return byFile;
   }

@@ -8,23 +8,25 @@ import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cluster.doctor.Diagnosis;
 import io.binnacle.cluster.doctor.Doctor;
 import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.doctor.ReportedVersions;
+import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.encryption.Encryption;
+import io.binnacle.json.Json;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.BoolValue;
-import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Prints the status of a server, and defragments its store.
 public final class StatusCommand {
+  /// What the JSON output adds to the server's response.
+  record Findings(List<Finding> problems, Optional<ReportedVersions> kubernetes) {}
+
   private StatusCommand() {}
 
   /// Prints the server, its store, the problems of the cluster and the members.
@@ -35,136 +37,99 @@ public final class StatusCommand {
       throws SpiException {
     boolean isJson = FormatFlag.isJson(arguments);
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      ObjectValue status = MemberCommands.withOwnVersion(client.get("/binnacle/status").object());
+      ObjectValue json = MemberCommands.withOwnVersion(client.get(ServerStatus.PATH).object());
+      ServerStatus status = ApiResponse.bind(json, ServerStatus.class);
       Optional<Diagnosis> diagnosis = diagnosis(client);
       if (isJson) {
         FormatFlag.printJson(
-            diagnosis.map(found -> with(status, found)).orElse(status), environment.out());
+            diagnosis.map(found -> with(json, found)).orElse(json), environment.out());
       } else {
         print(status, diagnosis, environment.out());
       }
-      return isReadable(status) ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+      return status.health().readable() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     }
   }
 
   /// Returns empty if the user may not read the findings, or the server's release has none.
   private static Optional<Diagnosis> diagnosis(ApiClient client) throws ClientException {
     ApiResponse response = client.get(Doctor.PATH);
-    return response.succeeded() ? Optional.of(Diagnosis.of(response.object())) : Optional.empty();
+    return response.succeeded() ? Optional.of(response.as(Diagnosis.class)) : Optional.empty();
   }
 
   private static ObjectValue with(ObjectValue status, Diagnosis diagnosis) {
-    ObjectValue.Builder json =
-        ObjectValue.builder().putAll(status).put("problems", Finding.toJson(diagnosis.problems()));
-    diagnosis.kubernetes().ifPresent(kubernetes -> json.put("kubernetes", kubernetes.toJson()));
-    return json.build();
+    Findings findings = new Findings(diagnosis.problems(), diagnosis.kubernetes());
+    return ObjectValue.builder().putAll(status).putAll(Json.tree(findings)).build();
   }
 
-  private static boolean isReadable(ObjectValue status) {
-    return text(status, "health", "readable").equals("true");
-  }
-
-  private static void print(ObjectValue status, Optional<Diagnosis> diagnosis, PrintStream out) {
-    out.printf(
-        "node:     %s (version %s)%n",
-        status.text("node").orElse(""), status.text("version").orElse(""));
+  private static void print(ServerStatus status, Optional<Diagnosis> diagnosis, PrintStream out) {
+    out.printf("node:     %s (version %s)%n", status.node(), status.version());
     diagnosis
         .flatMap(Diagnosis::kubernetes)
         .ifPresent(served -> KubernetesVersionText.print(served, out));
-    out.printf("store:    %s%n", text(status, "store", "name"));
-    if (status.at("store", "revision").isPresent()) {
-      out.printf(
-          "revision: %s (compacted below %s)%n",
-          text(status, "store", "revision"), text(status, "store", "compactedRevision"));
-      out.printf("keys:     %s%n", text(status, "store", "keys"));
-      out.printf(
-          "bytes:    %s on disk, %s in use, quota %s%n",
-          text(status, "store", "bytesOnDisk"), text(status, "store", "bytesInUse"), quota(status));
-      if (status.at("store", "etcdBytesInUse").isPresent()) {
-        String etcdQuota = text(status, "store", "etcdQuotaBytes");
-        out.printf(
-            "etcd:     %s in use, quota %s%n",
-            text(status, "store", "etcdBytesInUse"), etcdQuota.equals("0") ? "none" : etcdQuota);
-      }
-      out.printf(
-          "latency:  sync %s ms, commit %s ms%n",
-          millis(status, "fsyncSeconds"), millis(status, "commitSeconds"));
-    }
-    boolean readable = isReadable(status);
-    boolean writable = text(status, "health", "writable").equals("true");
-    String message = text(status, "health", "message");
+    out.printf("store:    %s%n", status.store().name());
+    status.store().usage().ifPresent(usage -> printUsage(usage, out));
+    ServerStatus.Health health = status.health();
     out.printf(
         "health:   %s%s%n",
-        readable ? writable ? "serving" : "reading only" : "not serving",
-        message.isEmpty() ? "" : ": " + message);
-    if (!status.items("featuresInUse").isEmpty()) {
-      out.printf("features: %s%n", joined(status, "featuresInUse"));
+        health.readable() ? health.writable() ? "serving" : "reading only" : "not serving",
+        health.message().isEmpty() ? "" : ": " + health.message());
+    List<String> features = status.featuresInUse().orElse(List.of());
+    if (!features.isEmpty()) {
+      out.printf("features: %s%n", String.join(", ", features));
     }
-    for (String key :
-        Encryption.describe(status.object("encryptionKeys").orElse(ObjectValue.empty()))) {
+    for (String key : Encryption.describe(status.encryptionKeys().orElse(ObjectValue.empty()))) {
       out.printf("encrypts: %s%n", key);
     }
     diagnosis.ifPresent(found -> DiagnosisText.printProblems(found.problems(), out));
-    printServers(status, out);
-    MemberCommands.print(status, out);
-  }
-
-  /// Prints the servers of a shared store, and its leader.
-  private static void printServers(ObjectValue status, PrintStream out) {
-    if (!status.items("servers").isEmpty()) {
-      out.printf("servers:  %s%n", joined(status, "servers"));
-      out.printf("leader:   %s%n", text(status, "leader"));
+    List<String> servers = status.servers().orElse(List.of());
+    if (!servers.isEmpty()) {
+      out.printf("servers:  %s%n", String.join(", ", servers));
+      out.printf("leader:   %s%n", status.leader().orElse(""));
     }
+    status.membership().ifPresent(members -> MemberCommands.print(members, out));
+    out.flush();
   }
 
-  private static String joined(ObjectValue status, String list) {
-    return status.items(list).stream()
-        .map(item -> item instanceof TextValue name ? name.text() : "?")
-        .collect(Collectors.joining(", "));
+  private static void printUsage(ServerStatus.Usage usage, PrintStream out) {
+    out.printf("revision: %s (compacted below %s)%n", usage.revision(), usage.compactedRevision());
+    out.printf("keys:     %s%n", usage.keys());
+    out.printf(
+        "bytes:    %s on disk, %s in use, quota %s%s%n",
+        usage.bytesOnDisk(),
+        usage.bytesInUse(),
+        quota(usage.quotaBytes()),
+        usage.quotaReached() && usage.quotaBytes() != 0 ? " (reached)" : "");
+    if (usage.etcdBytesInUse().isPresent()) {
+      out.printf(
+          "etcd:     %s in use, quota %s%n",
+          usage.etcdBytesInUse().get(), quota(usage.etcdQuotaBytes().orElse(0L)));
+    }
+    out.printf(
+        Locale.ROOT,
+        "latency:  sync %.2f ms, commit %.2f ms%n",
+        usage.fsyncSeconds() * 1000,
+        usage.commitSeconds() * 1000);
   }
 
   /// Defragments the store and prints the freed space.
   public static int defragment(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
     try (ApiClient client = TargetServer.client(configuration, environment)) {
-      ObjectValue before = client.get("/binnacle/status").object();
+      String before = bytesOnDisk(client);
       // Reading the object throws if the request failed.
       client.post("/binnacle/defragment", ObjectValue.empty()).object();
-      ObjectValue after = client.get("/binnacle/status").object();
-      environment
-          .out()
-          .println(
-              "defragmented: "
-                  + text(before, "store", "bytesOnDisk")
-                  + " bytes on disk before, "
-                  + text(after, "store", "bytesOnDisk")
-                  + " after");
+      String after = bytesOnDisk(client);
+      environment.out().printf("defragmented: %s bytes on disk before, %s after%n", before, after);
       return ExitStatus.CLEAN;
     }
   }
 
-  private static String quota(ObjectValue status) {
-    String bytes = text(status, "store", "quotaBytes");
-    if (bytes.equals("0")) {
-      return "none";
-    }
-    return text(status, "store", "quotaReached").equals("true") ? bytes + " (reached)" : bytes;
+  private static String bytesOnDisk(ApiClient client) throws ClientException {
+    ServerStatus status = client.get(ServerStatus.PATH).as(ServerStatus.class);
+    return status.store().usage().map(usage -> Long.toString(usage.bytesOnDisk())).orElse("");
   }
 
-  private static String millis(ObjectValue status, String field) {
-    double seconds = Double.parseDouble(text(status, "store", field));
-    return String.format(Locale.ROOT, "%.2f", seconds * 1000);
-  }
-
-  /// The value at a path as text; empty when there is none.
-  static String text(ObjectValue object, String... path) {
-    Value value = object.at(path).orElse(Value.of(""));
-    return switch (value) {
-      case TextValue text -> text.text();
-      case NumberValue.IntegerNumber number -> Long.toString(number.number());
-      case NumberValue.FloatNumber number -> Double.toString(number.number());
-      case BoolValue flag -> Boolean.toString(flag.flag());
-      default -> "";
-    };
+  private static String quota(long bytes) {
+    return bytes == 0 ? "none" : Long.toString(bytes);
   }
 }

@@ -1,15 +1,16 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.cli.command.TerminalText;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.binnacle.apimachinery.table.HumanDuration;
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
+import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cluster.doctor.Severity;
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,11 +22,56 @@ import java.util.stream.Stream;
 ///
 /// @param overview the server's response, which is not a stable API, unlike [#toJson]
 /// @param namespace empty for all namespaces
-record WorkloadReport(ObjectValue overview, String namespace) {
+record WorkloadReport(Overview overview, String namespace) {
   private static final String PATH = "/binnacle/ui/api/problems";
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final String INDENT = " ".repeat(10);
+
+  record Overview(
+      List<Problem> problems,
+      long omitted,
+      long startingPods,
+      Optional<Counts> workloads,
+      Optional<Counts> pods,
+      List<String> forbidden) {}
+
+  record Counts(long ok, long info, long warning, long error) {
+    long total() {
+      return ok + info + warning + error;
+    }
+  }
+
+  /// The output has a `severity` in place of the server's `level` and `state`.
+  @JsonPropertyOrder("severity")
+  @JsonIgnoreProperties(
+      value = {"level", "state"},
+      allowSetters = true)
+  record Problem(
+      String level,
+      String state,
+      String reason,
+      String message,
+      Optional<String> since,
+      ObjectValue object,
+      long objects,
+      Optional<Affected> affected,
+      long restarts,
+      List<Problem> examples) {
+    @JsonProperty
+    Severity severity() {
+      return level.equals("error") ? Severity.CRITICAL : Severity.WARNING;
+    }
+  }
+
+  record Affected(long count, ObjectValue example) {}
+
+  record Output(
+      String result,
+      List<Problem> problems,
+      long omitted,
+      long startingPods,
+      List<String> notChecked) {}
 
   /// @param namespace a valid name, or empty
   static WorkloadReport request(ApiClient client, String namespace) throws ClientException {
@@ -42,7 +88,7 @@ record WorkloadReport(ObjectValue overview, String namespace) {
               + " Binnacle 0.4.0 or later"
               + (isUnknown ? " (" + TerminalText.plain(response.message()) + ")" : ""));
     }
-    WorkloadReport report = new WorkloadReport(response.object(), namespace);
+    WorkloadReport report = new WorkloadReport(response.as(Overview.class), namespace);
     if (report.notChecked().contains("pods")) {
       throw new ClientException(
           "cannot check workloads: you may not list Pods in "
@@ -52,12 +98,12 @@ record WorkloadReport(ObjectValue overview, String namespace) {
     return report;
   }
 
-  private List<ObjectValue> problems() {
-    return overview.objects("problems");
+  private List<Problem> problems() {
+    return overview.problems();
   }
 
   private List<String> notChecked() {
-    return overview.texts("forbidden");
+    return overview.forbidden();
   }
 
   private String scope() {
@@ -66,50 +112,28 @@ record WorkloadReport(ObjectValue overview, String namespace) {
 
   /// Returns the severity of the worst problem; empty if there is none.
   Optional<Severity> worst() {
-    return problems().stream().map(WorkloadReport::severity).max(Severity::compareTo);
-  }
-
-  private static Severity severity(ObjectValue problem) {
-    return problem.hasTextAt("error", "level") ? Severity.CRITICAL : Severity.WARNING;
+    return problems().stream().map(Problem::severity).max(Severity::compareTo);
   }
 
   ObjectValue toJson() {
-    return ObjectValue.builder()
-        .put("result", worst().map(Severity::id).orElse("ok"))
-        .put("problems", toJson(problems()))
-        .put("omitted", number(overview, "omitted"))
-        .put("startingPods", number(overview, "startingPods"))
-        .put("notChecked", TextLists.of(notChecked()))
-        .build();
-  }
-
-  private static ListValue toJson(List<ObjectValue> problems) {
-    List<Value> items = new ArrayList<>();
-    for (ObjectValue problem : problems) {
-      ObjectValue.Builder json = ObjectValue.builder().put("severity", severity(problem).id());
-      for (String field :
-          List.of("reason", "message", "since", "object", "objects", "affected", "restarts")) {
-        problem.get(field).ifPresent(value -> json.put(field, value));
-      }
-      items.add(json.put("examples", toJson(problem.objects("examples"))).build());
-    }
-    return new ListValue(items);
+    String result = worst().map(Severity::id).orElse("ok");
+    return Json.tree(
+        new Output(result, problems(), overview.omitted(), overview.startingPods(), notChecked()));
   }
 
   /// Returns the text for a terminal.
   List<String> lines(Instant now) {
     List<String> lines = new ArrayList<>();
-    for (ObjectValue problem : problems()) {
-      lines.add("%-9s %s".formatted(severity(problem).name(), heading(problem, now)));
-      problem
-          .text("message")
-          .filter(text -> !text.isEmpty())
-          .ifPresent(text -> lines.add(INDENT + text));
-      List<ObjectValue> examples = problem.objects("examples");
+    for (Problem problem : problems()) {
+      lines.add("%-9s %s".formatted(problem.severity().name(), heading(problem, now)));
+      if (!problem.message().isEmpty()) {
+        lines.add(INDENT + problem.message());
+      }
+      List<Problem> examples = problem.examples();
       examples.forEach(
-          each -> lines.add(INDENT + "- " + name(each, "object") + ": " + text(each, "message")));
-      if (examples.isEmpty() && problem.has("affected")) {
-        lines.add(INDENT + "see: " + name(problem, "affected", "example"));
+          each -> lines.add(INDENT + "- " + name(each.object()) + ": " + each.message()));
+      if (examples.isEmpty() && problem.affected().isPresent()) {
+        lines.add(INDENT + "see: " + name(problem.affected().get().example()));
       }
     }
     if (!notChecked().isEmpty()) {
@@ -119,39 +143,36 @@ record WorkloadReport(ObjectValue overview, String namespace) {
     return lines.stream().map(TerminalText::plain).toList();
   }
 
-  private static String heading(ObjectValue problem, Instant now) {
-    long objects = number(problem, "objects");
-    long restarts = number(problem, "restarts");
+  private static String heading(Problem problem, Instant now) {
+    long objects = problem.objects();
+    long restarts = problem.restarts();
     List<String> details =
         Stream.of(
-                problem
-                    .object("affected")
-                    .map(some -> counted(number(some, "count"), text(some, "example", "kind"))),
-                problem.text("state").filter(state -> !state.isEmpty()),
+                problem.affected().map(some -> counted(some.count(), kind(some.example()))),
+                Optional.of(problem.state()).filter(state -> !state.isEmpty()),
                 Optional.of(counted(restarts, "restart")).filter(_ -> restarts > 0),
                 problem
-                    .text("since")
+                    .since()
                     .flatMap(HumanDuration::parseTimestamp)
                     .filter(now::isAfter)
                     .map(since -> "for " + HumanDuration.format(Duration.between(since, now))))
             .flatMap(Optional::stream)
             .toList();
-    return text(problem, "reason")
+    return problem.reason()
         + ": "
-        + (objects > 1
-            ? counted(objects, text(problem, "object", "kind"))
-            : name(problem, "object"))
+        + (objects > 1 ? counted(objects, kind(problem.object())) : name(problem.object()))
         + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
   }
 
   private String summary() {
-    long critical = problems().stream().filter(each -> severity(each) == Severity.CRITICAL).count();
-    long omitted = number(overview, "omitted");
-    long starting = number(overview, "startingPods");
+    long critical =
+        problems().stream().filter(each -> each.severity() == Severity.CRITICAL).count();
+    long omitted = overview.omitted();
+    long starting = overview.startingPods();
     return "checked %s and %s in %s: %s%s%s"
         .formatted(
-            counted(total("workloads"), "workload"),
-            counted(total("pods"), "Pod"),
+            counted(overview.workloads().map(Counts::total).orElse(0L), "workload"),
+            counted(overview.pods().map(Counts::total).orElse(0L), "Pod"),
             scope(),
             problems().isEmpty()
                 ? "no problems"
@@ -160,20 +181,17 @@ record WorkloadReport(ObjectValue overview, String namespace) {
             starting > 0 ? "; " + counted(starting, "Pod") + " still starting" : "");
   }
 
-  private long total(String category) {
-    return Stream.of("ok", "info", "warning", "error")
-        .mapToLong(level -> number(overview, category, level))
-        .sum();
-  }
-
   /// Returns a name such as `Deployment shop/web`.
-  private static String name(ObjectValue parent, String... path) {
-    ObjectValue object = parent.object(path).orElse(ObjectValue.empty());
-    String namespace = text(object, "namespace");
-    return text(object, "kind")
+  private static String name(ObjectValue reference) {
+    String namespace = reference.text("namespace").orElse("");
+    return kind(reference)
         + " "
         + (namespace.isEmpty() ? "" : namespace + "/")
-        + text(object, "name");
+        + reference.text("name").orElse("");
+  }
+
+  private static String kind(ObjectValue reference) {
+    return reference.text("kind").orElse("");
   }
 
   private static String counted(long count, String noun) {
@@ -184,13 +202,5 @@ record WorkloadReport(ObjectValue overview, String namespace) {
         + " "
         + noun.replaceFirst("([^aeiou])y$", "$1ie").replaceFirst("(s|x|ch|sh)$", "$1e")
         + "s";
-  }
-
-  private static String text(ObjectValue object, String... path) {
-    return object.text(path).orElse("");
-  }
-
-  private static long number(ObjectValue object, String... path) {
-    return object.integer(path).orElse(0L);
   }
 }

@@ -8,6 +8,7 @@ import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
+import io.binnacle.cluster.maintenance.MemberList;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
@@ -17,7 +18,6 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,6 @@ import java.util.SequencedMap;
 public final class AddNodesCommand {
   public static final Parameter FILE = Parameter.positional("FILE", "Kubeconfig file to edit.");
 
-  private static final String MEMBERS = "/binnacle/members";
   private static final String ENDPOINTS = "/api/v1/namespaces/default/endpoints/kubernetes";
 
   private AddNodesCommand() {}
@@ -82,7 +81,7 @@ public final class AddNodesCommand {
   /// Returns the URL of each server that answers, by its name.
   private static SequencedMap<String, String> findServers(
       ApiClient client, CommandEnvironment environment) throws ClientException {
-    List<ObjectValue> members = client.get(MEMBERS).object().objects("members");
+    List<MemberList.Item> members = client.get(MemberList.PATH).as(MemberList.class).members();
     List<Long> ports =
         client.get(ENDPOINTS).object().objects("subsets").stream()
             .flatMap(subset -> subset.objects("ports").stream())
@@ -90,11 +89,10 @@ public final class AddNodesCommand {
             .distinct()
             .toList();
     SequencedMap<String, String> servers = new LinkedHashMap<>();
-    for (ObjectValue member : members) {
-      String name = member.text("name").orElse("");
-      String host = member.text("address").orElse("").replaceFirst(":\\d+$", "");
-      // The first release does not tell.
-      boolean isReachable = !member.has("reachable") || member.flag("reachable");
+    for (MemberList.Item member : members) {
+      String name = member.name();
+      String host = member.address().replaceFirst(":\\d+$", "");
+      boolean isReachable = member.reachable().orElse(true);
       Optional<String> url =
           ports.stream()
               .map(port -> "https://" + host + ":" + port)
@@ -114,7 +112,7 @@ public final class AddNodesCommand {
 
   private static boolean isServer(ApiClient client, String url, String name) {
     try (ApiClient server = client.at(url)) {
-      return server.get(MEMBERS).object().text("self").equals(Optional.of(name));
+      return server.get(MemberList.PATH).as(MemberList.class).self().equals(name);
     } catch (ClientException portOfAnotherHost) {
       return false;
     }

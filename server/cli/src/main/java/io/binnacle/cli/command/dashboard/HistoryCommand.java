@@ -2,6 +2,7 @@ package io.binnacle.cli.command.dashboard;
 
 import io.binnacle.apimachinery.client.ApiPath;
 import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
@@ -62,7 +63,8 @@ public final class HistoryCommand {
       if (isJson) {
         FormatFlag.printJson(history, environment.out());
       } else {
-        HistoryText.lines(history).forEach(environment.out()::println);
+        HistoryText.lines(ApiResponse.bind(history, HistoryText.History.class))
+            .forEach(environment.out()::println);
       }
       return ExitStatus.CLEAN;
     }

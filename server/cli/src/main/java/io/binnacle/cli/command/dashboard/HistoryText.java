@@ -1,79 +1,101 @@
 package io.binnacle.cli.command.dashboard;
 
 import io.binnacle.cli.command.TerminalText;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The history of an object for a terminal, the oldest revision first.
 final class HistoryText {
 
+  /// The parts of the dashboard's response that are printed, as any release sends them.
+  record History(
+      Position horizon,
+      Optional<Position> lostStart,
+      long omittedStatusUpdates,
+      List<Revision> revisions) {}
+
+  record Position(long revision, Optional<String> time, String reason) {
+    String text() {
+      return "revision " + revision + time.map(known -> " (" + known + ")").orElse("");
+    }
+  }
+
+  record Revision(
+      long revision,
+      Optional<String> time,
+      String type,
+      Optional<Actor> actor,
+      Optional<String> manager,
+      Optional<String> subresource,
+      Optional<String> description,
+      List<Change> changes,
+      long omittedChanges) {}
+
+  record Actor(Optional<String> name, Optional<String> evidence) {}
+
+  record Change(String path, Optional<String> before, Optional<String> after) {}
+
   private HistoryText() {}
 
-  static List<String> lines(ObjectValue history) {
-    List<ObjectValue> revisions = history.objects("revisions");
+  static List<String> lines(History history) {
+    List<Revision> revisions = history.revisions();
     List<String> lines = new ArrayList<>();
-    if (revisions.isEmpty() || !revisions.getFirst().hasTextAt("created", "type")) {
+    if (revisions.isEmpty() || !revisions.getFirst().type().equals("created")) {
       lines.add(
           lostStart(history) + (revisions.isEmpty() ? " The object has not changed since." : ""));
     }
-    if (history.integer("omittedStatusUpdates").orElse(0L) > 0) {
-      lines.add("Status updates up to " + position(history, "horizon") + " are left out.");
+    if (history.omittedStatusUpdates() > 0) {
+      lines.add("Status updates up to " + history.horizon().text() + " are left out.");
     }
-    for (ObjectValue revision : revisions) {
+    for (Revision revision : revisions) {
       if (!lines.isEmpty()) {
         lines.add("");
       }
       lines.add(heading(revision));
-      revision.text("description").ifPresent(text -> lines.add("  " + text));
-      revision.objects("changes").forEach(change -> addChange(change, lines));
-      revision
-          .integer("omittedChanges")
-          .filter(count -> count > 0)
-          .ifPresent(count -> lines.add("  and " + count + " more fields"));
+      revision.description().ifPresent(text -> lines.add("  " + text));
+      revision.changes().forEach(change -> addChange(change, lines));
+      if (revision.omittedChanges() > 0) {
+        lines.add("  and " + revision.omittedChanges() + " more fields");
+      }
     }
     return lines.stream().map(TerminalText::escaped).toList();
   }
 
   /// Servers before 0.4.0 report only the horizon.
-  private static String lostStart(ObjectValue history) {
-    String end = position(history, history.has("lostStart") ? "lostStart" : "horizon");
-    return switch (history.text("lostStart", "reason").orElse("")) {
+  private static String lostStart(History history) {
+    Position start = history.lostStart().orElse(history.horizon());
+    String end = start.text();
+    return switch (start.reason()) {
       case "compaction" -> "Changes up to " + end + " are lost: the store has compacted them.";
       case "limit" -> "Changes up to " + end + " are left out: only the newest are shown.";
       default -> "Retained history starts after " + end + ".";
     };
   }
 
-  private static String position(ObjectValue history, String member) {
-    return "revision "
-        + history.integer(member, "revision").orElse(0L)
-        + history.text(member, "time").map(time -> " (" + time + ")").orElse("");
-  }
-
-  private static String actor(ObjectValue revision) {
+  private static String actor(Revision revision) {
     return revision
-            .text("actor", "name")
-            .or(() -> revision.text("manager"))
+            .actor()
+            .flatMap(Actor::name)
+            .or(revision::manager)
             .map(name -> " by " + name)
             .orElse("")
-        + revision.text("subresource").map(name -> " (" + name + ")").orElse("")
-        + revision.text("actor", "evidence").map(text -> ", inferred: " + text).orElse("");
+        + revision.subresource().map(name -> " (" + name + ")").orElse("")
+        + revision.actor().flatMap(Actor::evidence).map(text -> ", inferred: " + text).orElse("");
   }
 
-  private static String heading(ObjectValue revision) {
+  private static String heading(Revision revision) {
     return "revision "
-        + revision.integer("revision").orElse(0L)
-        + revision.text("time").map(time -> "  " + time).orElse("")
+        + revision.revision()
+        + revision.time().map(time -> "  " + time).orElse("")
         + "  "
-        + revision.text("type").orElse("")
+        + revision.type()
         + actor(revision);
   }
 
-  private static void addChange(ObjectValue change, List<String> lines) {
-    String path = change.text("path").orElse("");
-    change.text("before").ifPresent(value -> addValue("- ", path, value, lines));
-    change.text("after").ifPresent(value -> addValue("+ ", path, value, lines));
+  private static void addChange(Change change, List<String> lines) {
+    change.before().ifPresent(value -> addValue("- ", change.path(), value, lines));
+    change.after().ifPresent(value -> addValue("+ ", change.path(), value, lines));
   }
 
   private static void addValue(String sign, String path, String yaml, List<String> lines) {

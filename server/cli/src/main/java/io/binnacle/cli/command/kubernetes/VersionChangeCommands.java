@@ -11,7 +11,10 @@ import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cluster.upgrade.CompatibilityFindings;
 import io.binnacle.cluster.upgrade.PreflightFinding;
+import io.binnacle.cluster.upgrade.VersionChange;
 import io.binnacle.cluster.upgrade.VersionChangeHandler;
+import io.binnacle.cluster.upgrade.VersionStatus;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -74,12 +77,12 @@ public final class VersionChangeCommands {
       "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=1";
 
   /// What the other version would do with the stored objects.
-  private record Scan(ObjectValue objects, List<PreflightFinding> warnings) {
+  private record Scan(CompatibilityFindings.Summary objects, List<PreflightFinding> warnings) {
     /// @param plan a server's response, whose warnings do not cover stored objects
     ObjectValue addTo(ObjectValue plan) {
       List<Value> all = new ArrayList<>(plan.items("warnings"));
-      warnings.forEach(warning -> all.add(warning.toJson()));
-      return plan.with("warnings", new ListValue(all)).with("objects", objects);
+      warnings.forEach(warning -> all.add(Json.tree(warning)));
+      return plan.with("warnings", new ListValue(all)).with("objects", Json.tree(objects));
     }
   }
 
@@ -106,7 +109,8 @@ public final class VersionChangeCommands {
       if (isJson) {
         FormatFlag.printJson(status, environment.out());
       } else {
-        VersionChangeText.printStatus(status, environment.out());
+        VersionChangeText.printStatus(
+            ApiResponse.bind(status, VersionStatus.class), environment.out());
       }
       return ExitStatus.CLEAN;
     }
@@ -129,17 +133,18 @@ public final class VersionChangeCommands {
       ObjectValue plan =
           objectOf(
               client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All", ObjectValue.empty()));
-      if (plan.hasTextAt(target, "from")) {
+      if (ApiResponse.bind(plan, VersionChange.class).from().equals(target)) {
         printResult(plan, isJson, out);
         return ExitStatus.CLEAN;
       }
       Scan scan = scanObjects(client, target);
       ObjectValue report = scan.addTo(plan);
-      Optional<String> obstacle = obstacle(report, failsOnWarnings);
+      VersionChange change = ApiResponse.bind(report, VersionChange.class);
+      Optional<String> obstacle = obstacle(change, failsOnWarnings);
       boolean proceeds = obstacle.isEmpty() && !isDryRun;
       // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
       if (!isJson || (proceeds && !isConfirmed)) {
-        VersionChangeText.printPlan(report, isJson ? environment.err() : out);
+        VersionChangeText.printPlan(change, scan.objects(), isJson ? environment.err() : out);
       }
       if (proceeds) {
         if (!isConfirmed) {
@@ -161,20 +166,21 @@ public final class VersionChangeCommands {
     }
   }
 
-  private static Optional<String> obstacle(ObjectValue report, boolean failsOnWarnings) {
-    if (!report.items("blockers").isEmpty()) {
+  private static Optional<String> obstacle(VersionChange change, boolean failsOnWarnings) {
+    if (!change.blockers().orElse(List.of()).isEmpty()) {
       return Optional.of("is blocked");
     }
-    return failsOnWarnings && !report.items("warnings").isEmpty()
+    return failsOnWarnings && !change.warnings().orElse(List.of()).isEmpty()
         ? Optional.of("has warnings, and " + FAIL_ON_WARNINGS.name() + " is set")
         : Optional.empty();
   }
 
-  private static void printResult(ObjectValue result, boolean isJson, PrintStream out) {
+  private static void printResult(ObjectValue result, boolean isJson, PrintStream out)
+      throws SpiException {
     if (isJson) {
       FormatFlag.printJson(result, out);
     } else {
-      VersionChangeText.printResult(result, out);
+      VersionChangeText.printResult(ApiResponse.bind(result, VersionChange.class), out);
     }
   }
 
@@ -208,10 +214,11 @@ public final class VersionChangeCommands {
     boolean checksCustomResources = true;
     while (position.isPresent()) {
       String query = parameter(VersionChangeHandler.CONTINUE, position.get());
-      ObjectValue part = objectOf(client.get(PATH + "/objects/" + target + "?" + query));
-      findings.addAll(part);
-      checksCustomResources &= part.flag(VersionChangeHandler.CHECKS_CUSTOM_RESOURCES);
-      position = part.text(VersionChangeHandler.CONTINUE);
+      ObjectValue json = objectOf(client.get(PATH + "/objects/" + target + "?" + query));
+      CompatibilityFindings.Part part = ApiResponse.bind(json, CompatibilityFindings.Part.class);
+      findings.addAll(part.summary());
+      checksCustomResources &= part.checksCustomResources();
+      position = part.next();
     }
     List<PreflightFinding> warnings = new ArrayList<>(findings.warnings());
     if (!checksCustomResources && mayHaveCrds(client)) {
@@ -219,7 +226,7 @@ public final class VersionChangeCommands {
           CompatibilityFindings.warning(
               "the server's release does not check custom resources; upgrade Binnacle first"));
     }
-    return new Scan(findings.toJson(), warnings);
+    return new Scan(findings.summary(), warnings);
   }
 
   private static boolean mayHaveCrds(ApiClient client) throws SpiException {

@@ -2,7 +2,12 @@ package io.binnacle.cli.command.kubernetes;
 
 import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cli.command.TextTable;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Item;
+import io.binnacle.cluster.upgrade.CompatibilityFindings.Summary;
+import io.binnacle.cluster.upgrade.PreflightFinding;
+import io.binnacle.cluster.upgrade.VersionChange;
+import io.binnacle.cluster.upgrade.VersionDifferences;
+import io.binnacle.cluster.upgrade.VersionStatus;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +20,12 @@ final class VersionChangeText {
 
   private VersionChangeText() {}
 
-  static void printPlan(ObjectValue plan, PrintStream out) {
-    out.println("Kubernetes " + text(plan, "from") + " -> " + text(plan, "to"));
-    printSection("Changes", changes(plan.object("changes").orElse(ObjectValue.empty())), out);
-    printObjects(plan.object("objects").orElse(ObjectValue.empty()), out);
-    printSection("Warnings", messages(plan.objects("warnings")), out);
-    printSection("Blockers", messages(plan.objects("blockers")), out);
+  static void printPlan(VersionChange plan, Summary objects, PrintStream out) {
+    out.println("Kubernetes " + plan.from() + " -> " + plan.to());
+    printSection("Changes", plan.changes().map(VersionChangeText::changes).orElse(List.of()), out);
+    printObjects(objects, out);
+    printSection("Warnings", messages(plan.warnings().orElse(List.of())), out);
+    printSection("Blockers", messages(plan.blockers().orElse(List.of())), out);
     out.println();
     out.flush();
   }
@@ -31,20 +36,18 @@ final class VersionChangeText {
     lines.forEach(line -> out.println("  " + TerminalText.escaped(line)));
   }
 
-  private static List<String> messages(List<ObjectValue> concerns) {
-    return concerns.stream().map(concern -> text(concern, "message")).toList();
+  private static List<String> messages(List<PreflightFinding> concerns) {
+    return concerns.stream().map(PreflightFinding::message).toList();
   }
 
-  private static List<String> changes(ObjectValue changes) {
+  private static List<String> changes(VersionDifferences changes) {
     List<String> lines = new ArrayList<>();
-    addList("added resources", changes.texts("addedResources"), lines);
-    addList("removed resources", changes.texts("removedResources"), lines);
-    addList("enabled feature gates", changes.texts("enabledGates"), lines);
-    addList("disabled feature gates", changes.texts("disabledGates"), lines);
-    for (ObjectValue addon : changes.objects("addons")) {
-      lines.add(
-          "add-on %s: %s -> %s"
-              .formatted(text(addon, "name"), text(addon, "from"), text(addon, "to")));
+    addList("added resources", changes.addedResources(), lines);
+    addList("removed resources", changes.removedResources(), lines);
+    addList("enabled feature gates", changes.enabledGates(), lines);
+    addList("disabled feature gates", changes.disabledGates(), lines);
+    for (VersionDifferences.Addon addon : changes.addons()) {
+      lines.add("add-on %s: %s -> %s".formatted(addon.name(), addon.from(), addon.to()));
     }
     return lines;
   }
@@ -55,32 +58,31 @@ final class VersionChangeText {
     }
   }
 
-  private static void printObjects(ObjectValue objects, PrintStream out) {
-    List<ObjectValue> all = objects.objects("findings");
-    List<String> lines = findings(all.stream().filter(item -> !item.flag("system")).toList());
-    objects
-        .integer("omitted")
-        .filter(count -> count > 0)
-        .ifPresent(count -> lines.add(count + " more findings are not shown"));
+  private static void printObjects(Summary objects, PrintStream out) {
+    List<Item> all = objects.findings();
+    List<String> lines = findings(all.stream().filter(item -> !item.system()).toList());
+    if (objects.omitted() > 0) {
+      lines.add(objects.omitted() + " more findings are not shown");
+    }
     printSection("Stored objects", lines, out);
-    List<String> system = findings(all.stream().filter(item -> item.flag("system")).toList());
+    List<String> system = findings(all.stream().filter(Item::system).toList());
     if (!system.isEmpty()) {
       printSection("Written by Binnacle or kubelets (no action needed)", system, out);
     }
   }
 
-  private static List<String> findings(List<ObjectValue> findings) {
+  private static List<String> findings(List<Item> findings) {
     List<String> lines = new ArrayList<>();
-    for (ObjectValue finding : findings) {
+    for (Item finding : findings) {
       lines.add(
           Stream.of(
-                  (text(finding, "resource") + " " + text(finding, "field")).strip(),
-                  text(finding, "description"),
-                  text(finding, "detail"))
+                  (finding.resource() + " " + finding.field()).strip(),
+                  finding.description(),
+                  finding.detail())
               .filter(part -> !part.isEmpty())
               .collect(Collectors.joining(": ")));
-      List<String> examples = finding.texts("examples").stream().limit(MAX_EXAMPLES).toList();
-      long more = finding.integer("count").orElse(0L) - examples.size();
+      List<String> examples = finding.examples().stream().limit(MAX_EXAMPLES).toList();
+      long more = finding.count() - examples.size();
       lines.add(
           "    "
               + String.join(", ", examples)
@@ -89,48 +91,39 @@ final class VersionChangeText {
     return lines;
   }
 
-  static void printResult(ObjectValue result, PrintStream out) {
+  static void printResult(VersionChange result, PrintStream out) {
     out.println(
-        (result.flag("changed")
-                ? "The cluster's version is now "
-                : "The cluster's version is already ")
-            + text(result, "to")
+        (result.changed() ? "The cluster's version is now " : "The cluster's version is already ")
+            + result.to()
             + ".");
-    printProgress(result.object("status").orElse(ObjectValue.empty()), out);
+    printProgress(result.status(), out);
   }
 
-  static void printStatus(ObjectValue status, PrintStream out) {
-    out.println("The cluster's version is " + text(status, "version") + ".");
+  static void printStatus(VersionStatus status, PrintStream out) {
+    out.println("The cluster's version is " + status.version() + ".");
     printProgress(status, out);
   }
 
-  private static void printProgress(ObjectValue status, PrintStream out) {
+  private static void printProgress(VersionStatus status, PrintStream out) {
     TextTable table = new TextTable();
     table.add("SERVER", "KUBERNETES", "STATE");
     boolean needsRestarts = false;
-    for (ObjectValue server : status.objects("servers")) {
-      boolean isBehind =
-          server.has("version") && !server.text("version").equals(status.text("version"));
+    for (VersionStatus.Server server : status.servers()) {
+      boolean isBehind = !server.version().orElse(status.version()).equals(status.version());
       String whileRunning = isBehind ? "needs a restart" : "running";
       table.add(
-          text(server, "name"),
-          server.text("version").orElse("-"),
-          server.flag("running") ? whileRunning : "down");
-      needsRestarts |= isBehind && server.flag("running");
+          server.name(), server.version().orElse("-"), server.running() ? whileRunning : "down");
+      needsRestarts |= isBehind && server.running();
     }
     table.print(out);
     if (needsRestarts) {
       out.println(
           "Next, restart these servers one at a time, and check with \"binnacle kubernetes status\"."
-              + (status.flag("defaultsPending") ? " Then upgrade the kubelets." : ""));
+              + (status.defaultsPending() ? " Then upgrade the kubelets." : ""));
       out.println("Until the last restart, any add-on and kubeadm controllers are paused.");
-    } else if (status.flag("defaultsPending")) {
+    } else if (status.defaultsPending()) {
       out.println("The leader is setting the new defaults in stored objects.");
     }
     out.flush();
-  }
-
-  private static String text(ObjectValue object, String name) {
-    return object.text(name).orElse("");
   }
 }

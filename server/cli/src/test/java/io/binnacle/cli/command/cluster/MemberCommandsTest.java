@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.cli.command.CommandRun;
+import io.binnacle.cluster.maintenance.MemberList;
+import io.binnacle.json.Json;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +19,7 @@ class MemberCommandsTest {
 
   /// The last member is as a server of the first release describes it.
   @Test
-  void aMemberThatCannotBeReachedIsNotShownAsLagging() {
+  void aMemberThatCannotBeReachedIsNotShownAsLagging() throws Exception {
     String members =
         """
         {"members": [
@@ -30,7 +32,8 @@ class MemberCommandsTest {
         """;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     MemberCommands.print(
-        JsonReader.readStored(members.getBytes(UTF_8)), new PrintStream(printed, true, UTF_8));
+        Json.read(members.getBytes(UTF_8), MemberList.class),
+        new PrintStream(printed, true, UTF_8));
     assertThat(printed.toString(UTF_8).lines().map(line -> line.replaceAll(" +", " ")))
         .containsExactly(
             "a leader a:1 9 0 1.2.3",

@@ -3,6 +3,7 @@ package io.binnacle.cli.command.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HistoryTextTest {
   private static List<String> lines(String history) {
-    return HistoryText.lines(JsonReader.readStored(history.getBytes(StandardCharsets.UTF_8)));
+    return HistoryText.lines(
+        Json.readStored(
+            JsonReader.readStored(history.getBytes(StandardCharsets.UTF_8)),
+            HistoryText.History.class));
   }
 
   @Test

@@ -1,0 +1,102 @@
+package io.binnacle.distribution.jar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Tier;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Binnacle is built on these libraries. Replacing one is a decision, and must not be a side
+/// effect.
+class RequiredLibrariesIT {
+  @ParameterizedTest
+  @CsvSource({
+    "io/javalin/Javalin, io/binnacle/httpserver",
+    "org/h2/, io/binnacle/backend/h2",
+    "org/mapdb/DBMaker, io/binnacle/backend/raft/snapshot",
+    "org/bouncycastle/cert/, io/binnacle/tls",
+    "tools/jackson/databind/json/JsonMapper, io/binnacle/json",
+    "io/binnacle/json/Json, io/binnacle/cluster",
+    "io/binnacle/json/Json, io/binnacle/cli/"
+  })
+  void theJarContainsAndUses(String library, String user) throws IOException {
+    try (ZipFile jar = new ZipFile(JarServer.jar().toFile())) {
+      assertThat(classes(jar, library)).as(library).isNotEmpty();
+      boolean isUsed = false;
+      for (ZipEntry entry : classes(jar, user)) {
+        isUsed = isUsed || uses(jar, entry, library);
+      }
+      assertThat(isUsed).as("%s uses %s", user, library).isTrue();
+    }
+  }
+
+  @Test
+  void theTestsUseJunit5AndArchUnit() {
+    assertThat(Test.class.getPackage().getImplementationVersion()).startsWith("5.");
+    assertThat(
+            Checkout.resolve(
+                "testing/server-tests/src/test/java/io/binnacle/servertests/ArchitectureTest.java"))
+        .content()
+        .contains("import com.tngtech.archunit.junit.ArchTest;", "@AnalyzeClasses")
+        .doesNotContain("@ArchIgnore");
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aServerLoadsJacksonOnlyAfterItIsReady(@TempDir Path folder) throws Exception {
+    // Without an AOT cache, whose classes are all loaded at once.
+    List<String> java =
+        new ArrayList<>(List.of(JarProcess.java(), "-Xlog:class+load:file=classes"));
+    java.addAll(JarServer.SHORT_LIVED);
+    Map<String, String> environment = Map.of("BINNACLE_FAST_START", "false");
+    try (JarProcess server =
+            JarProcess.launch(
+                java, folder, environment, "dev", "--secure-port=0", "--data-dir=data");
+        AdminClient admin = server.admin()) {
+      assertThat(loadedJacksonClasses(folder)).isEmpty();
+      assertThat(admin.get("/binnacle/status").statusCode()).isEqualTo(200);
+      assertThat(loadedJacksonClasses(folder)).isNotEmpty();
+    }
+  }
+
+  private static List<String> loadedJacksonClasses(Path folder) throws IOException {
+    return Files.readAllLines(folder.resolve("classes")).stream()
+        .filter(line -> line.contains(" tools.jackson."))
+        .toList();
+  }
+
+  private static List<? extends ZipEntry> classes(ZipFile jar, String prefix) {
+    return jar.stream()
+        .filter(entry -> entry.getName().startsWith(prefix) && entry.getName().endsWith(".class"))
+        .toList();
+  }
+
+  private static boolean uses(ZipFile jar, ZipEntry entry, String library) throws IOException {
+    try (InputStream in = jar.getInputStream(entry)) {
+      for (PoolEntry constant : ClassFile.of().parse(in.readAllBytes()).constantPool()) {
+        if (constant instanceof MemberRefEntry member
+            && member.owner().asInternalName().startsWith(library)) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+}
