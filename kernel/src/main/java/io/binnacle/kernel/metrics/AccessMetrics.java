@@ -1,5 +1,7 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import io.prometheus.metrics.core.metrics.Counter;
 import java.time.Duration;
 import java.util.Set;
@@ -13,13 +15,9 @@ public final class AccessMetrics {
           "admin", "client", "kube_proxy", "kubelet", "system:serviceaccount:kube-system:default");
 
   private final UnsuffixedCounter users =
-      new UnsuffixedCounter(
-          "authenticated_user_requests",
-          "Counter of authenticated requests broken out by username.",
-          "username");
+      new UnsuffixedCounter(KERNEL.get("authenticated_user_requests"));
   private final UnsuffixedCounter authentications =
-      new UnsuffixedCounter(
-          "authentication_attempts", "Counter of authenticated attempts.", "result");
+      new UnsuffixedCounter(KERNEL.get("authentication_attempts"));
   private final Histogram authenticationDuration;
   private final Counter authorizations;
   private final Histogram authorizationDuration;
@@ -29,57 +27,17 @@ public final class AccessMetrics {
   private final Histogram impersonationCheckDuration;
 
   AccessMetrics(MetricRegistry registry) {
-    authenticationDuration =
-        histogram(
-            registry,
-            "authentication_duration_seconds",
-            "Authentication duration in seconds broken out by result.",
-            "result");
-    authorizations =
-        registry.counter(
-            "authorization_attempts_total",
-            "Counter of authorization attempts broken down by result. It can be either 'allowed',"
-                + " 'denied', 'no-opinion' or 'error'.",
-            "result");
-    authorizationDuration =
-        histogram(
-            registry,
-            "authorization_duration_seconds",
-            "Authorization duration in seconds broken out by result.",
-            "result");
-    impersonations =
-        registry.counter(
-            "apiserver_impersonation_attempts_total",
-            "Total number of impersonation attempts split by mode and decision.",
-            "mode",
-            "decision");
+    authenticationDuration = registry.histogram(KERNEL.get("authentication_duration_seconds"));
+    authorizations = registry.counter(KERNEL.get("authorization_attempts_total"));
+    authorizationDuration = registry.histogram(KERNEL.get("authorization_duration_seconds"));
+    impersonations = registry.counter(KERNEL.get("apiserver_impersonation_attempts_total"));
     impersonationDuration =
-        histogram(
-            registry,
-            "apiserver_impersonation_attempts_duration_seconds",
-            "Latency of impersonation attempts in seconds split by mode and decision.",
-            "mode",
-            "decision");
+        registry.histogram(KERNEL.get("apiserver_impersonation_attempts_duration_seconds"));
     impersonationChecks =
-        registry.counter(
-            "apiserver_impersonation_authorization_attempts_total",
-            "Total number of authorization checks made by the impersonation handler split by mode"
-                + " and decision.",
-            "mode",
-            "decision");
+        registry.counter(KERNEL.get("apiserver_impersonation_authorization_attempts_total"));
     impersonationCheckDuration =
-        histogram(
-            registry,
-            "apiserver_impersonation_authorization_attempts_duration_seconds",
-            "Latency of authorization checks made by the impersonation handler in seconds split by"
-                + " mode and decision.",
-            "mode",
-            "decision");
-  }
-
-  private static Histogram histogram(
-      MetricRegistry registry, String name, String help, String... labels) {
-    return registry.histogram(name, help, MetricRegistry.doublingBuckets(0.001, 15), labels);
+        registry.histogram(
+            KERNEL.get("apiserver_impersonation_authorization_attempts_duration_seconds"));
   }
 
   /// Records that a request was authenticated.
@@ -97,7 +55,7 @@ public final class AccessMetrics {
 
   private void recordAuthentication(String result, Duration duration) {
     authentications.increment(result);
-    authenticationDuration.labelValues(result).observe(seconds(duration));
+    authenticationDuration.labelValues(result).observe(duration);
   }
 
   private static String shownUser(String name) {
@@ -110,7 +68,7 @@ public final class AccessMetrics {
   /// @param result `allowed`, `denied`, `no-opinion` or `error`
   public void recordAuthorization(String result, Duration duration) {
     authorizations.labelValues(result).inc();
-    authorizationDuration.labelValues(result).observe(seconds(duration));
+    authorizationDuration.labelValues(result).observe(duration);
   }
 
   /// Records a request that impersonates a user.
@@ -119,22 +77,18 @@ public final class AccessMetrics {
   public void recordImpersonation(String mode, boolean isAllowed, Duration duration) {
     String decision = decision(isAllowed);
     impersonations.labelValues(mode, decision).inc();
-    impersonationDuration.labelValues(mode, decision).observe(seconds(duration));
+    impersonationDuration.labelValues(mode, decision).observe(duration);
   }
 
   /// Records that a permission was checked for an impersonation.
   public void recordImpersonationCheck(String mode, boolean isAllowed, Duration duration) {
     String decision = decision(isAllowed);
     impersonationChecks.labelValues(mode, decision).inc();
-    impersonationCheckDuration.labelValues(mode, decision).observe(seconds(duration));
+    impersonationCheckDuration.labelValues(mode, decision).observe(duration);
   }
 
   private static String decision(boolean isAllowed) {
     return isAllowed ? "allowed" : "denied";
-  }
-
-  private static double seconds(Duration duration) {
-    return duration.toNanos() / 1e9;
   }
 
   /// Returns the counters that are not in the registry, in Prometheus' text format.

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import java.time.Duration;
@@ -12,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// The label `type` is `admit` for mutating admission and `validate` for validating admission;
 /// validating webhooks have `validating`.
 public final class AdmissionMetrics {
-  private static final double[] BUCKETS = {0.005, 0.025, 0.1, 0.5, 1.0, 2.5};
-  private static final double[] WEBHOOK_BUCKETS = {0.005, 0.025, 0.1, 0.5, 1.0, 2.5, 10, 25};
-  private static final double[] CONDITION_BUCKETS = {0.001, 0.005, 0.01, 0.025, 0.1, 0.2, 0.25};
-
   /// Larger status codes are counted as this one, so that a broken webhook cannot create an
   /// unlimited number of time series.
   private static final int MAX_CODE = 600;
@@ -34,103 +32,20 @@ public final class AdmissionMetrics {
 
   AdmissionMetrics(MetricRegistry registry) {
     stepDuration =
-        registry.histogram(
-            "apiserver_admission_step_admission_duration_seconds",
-            "Admission sub-step latency histogram in seconds, broken out for each operation and API"
-                + " resource and step type (validate or admit).",
-            BUCKETS,
-            "type",
-            "operation",
-            "rejected");
+        registry.histogram(KERNEL.get("apiserver_admission_step_admission_duration_seconds"));
     pluginDuration =
-        registry.histogram(
-            "apiserver_admission_controller_admission_duration_seconds",
-            "Admission controller latency histogram in seconds, identified by name and broken out"
-                + " for each operation and API resource and type (validate or admit).",
-            BUCKETS,
-            "name",
-            "type",
-            "operation",
-            "rejected");
+        registry.histogram(KERNEL.get("apiserver_admission_controller_admission_duration_seconds"));
     webhookDuration =
-        registry.histogram(
-            "apiserver_admission_webhook_admission_duration_seconds",
-            "Admission webhook latency histogram in seconds, identified by name and broken out for"
-                + " each operation and API resource and type (validate or admit).",
-            WEBHOOK_BUCKETS,
-            "name",
-            "type",
-            "operation",
-            "rejected");
+        registry.histogram(KERNEL.get("apiserver_admission_webhook_admission_duration_seconds"));
     conditionDuration =
-        registry.histogram(
-            "apiserver_admission_match_condition_evaluation_seconds",
-            "Admission match condition evaluation time in seconds, identified by name and broken"
-                + " out for each kind containing matchConditions (webhook or policy), operation and"
-                + " type (validate or admit).",
-            CONDITION_BUCKETS,
-            "name",
-            "kind",
-            "type",
-            "operation");
-    webhookRequests =
-        registry.counter(
-            "apiserver_admission_webhook_request_total",
-            "Admission webhook request total, identified by name and broken out for each"
-                + " admission type (validating or admit) and operation. Additional labels"
-                + " specify whether the request was rejected or not and an HTTP status code."
-                + " Codes greater than 600 are truncated to 600, to keep the metrics cardinality"
-                + " bounded.",
-            "name",
-            "type",
-            "operation",
-            "code",
-            "rejected");
-    // These two are gauges because the client would add `_total` to the name of a counter.
-    webhookRejections =
-        registry.gauge(
-            "apiserver_admission_webhook_rejection_count",
-            "Admission webhook rejection count, identified by name and broken out for"
-                + " each admission type (validating or admit) and operation. Additional labels"
-                + " specify an error type (calling_webhook_error or apiserver_internal_error if"
-                + " an error occurred; no_error otherwise) and optionally a non-zero rejection"
-                + " code if the webhook rejects the request with an HTTP status code (honored by"
-                + " the apiserver when the code is greater or equal to 400). Codes greater than"
-                + " 600 are truncated to 600, to keep the metrics cardinality bounded.",
-            "name",
-            "type",
-            "operation",
-            "error_type",
-            "rejection_code");
-    webhookFailOpen =
-        registry.gauge(
-            "apiserver_admission_webhook_fail_open_count",
-            "Admission webhook fail open count, identified by name and broken out for each"
-                + " admission type (validating or admit).",
-            "name",
-            "type");
+        registry.histogram(KERNEL.get("apiserver_admission_match_condition_evaluation_seconds"));
+    webhookRequests = registry.counter(KERNEL.get("apiserver_admission_webhook_request_total"));
+    webhookRejections = registry.gauge(KERNEL.get("apiserver_admission_webhook_rejection_count"));
+    webhookFailOpen = registry.gauge(KERNEL.get("apiserver_admission_webhook_fail_open_count"));
     conditionErrors =
-        registry.counter(
-            "apiserver_admission_match_condition_evaluation_errors_total",
-            "Admission match condition evaluation errors count, identified by name of"
-                + " resource containing the match condition and broken out for each kind"
-                + " containing matchConditions (webhook or policy), operation and admission type"
-                + " (validate or admit).",
-            "name",
-            "kind",
-            "type",
-            "operation");
+        registry.counter(KERNEL.get("apiserver_admission_match_condition_evaluation_errors_total"));
     conditionExclusions =
-        registry.counter(
-            "apiserver_admission_match_condition_exclusions_total",
-            "Admission match condition evaluation exclusions count, identified by name of"
-                + " resource containing the match condition and broken out for each kind"
-                + " containing matchConditions (webhook or policy), operation and admission type"
-                + " (validate or admit).",
-            "name",
-            "kind",
-            "type",
-            "operation");
+        registry.counter(KERNEL.get("apiserver_admission_match_condition_exclusions_total"));
     this.registry = registry;
   }
 
@@ -182,7 +97,7 @@ public final class AdmissionMetrics {
       String name, String type, String operation, int code, boolean rejected, Duration duration) {
     String denied = Boolean.toString(rejected);
     webhookRequests.labelValues(name, type, operation, bounded(code), denied).inc();
-    webhookDuration.labelValues(name, type, operation, denied).observe(seconds(duration));
+    webhookDuration.labelValues(name, type, operation, denied).observe(duration);
   }
 
   /// Counts a request that failed because of a webhook.
@@ -207,7 +122,7 @@ public final class AdmissionMetrics {
     return new MatchConditionMeter() {
       @Override
       public void observe(Duration duration, int failed) {
-        conditionDuration.labelValues(name, kind, type, operation).observe(seconds(duration));
+        conditionDuration.labelValues(name, kind, type, operation).observe(duration);
         if (failed > 0) {
           conditionErrors.labelValues(name, kind, type, operation).inc(failed);
         }
@@ -222,9 +137,5 @@ public final class AdmissionMetrics {
 
   private static String bounded(int code) {
     return Integer.toString(Math.min(code, MAX_CODE));
-  }
-
-  private static double seconds(Duration duration) {
-    return duration.toNanos() / 1e9;
   }
 }

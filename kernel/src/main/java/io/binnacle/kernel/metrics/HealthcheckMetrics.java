@@ -1,5 +1,7 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 
@@ -11,19 +13,8 @@ public final class HealthcheckMetrics {
   private final Counter total;
 
   public HealthcheckMetrics() {
-    last =
-        registry.gauge(
-            "kubernetes_healthcheck",
-            "This metric records the result of a single healthcheck.",
-            "name",
-            "type");
-    total =
-        registry.counter(
-            "kubernetes_healthchecks_total",
-            "This metric records the results of all healthcheck.",
-            "name",
-            "type",
-            "status");
+    last = registry.gauge(KERNEL.get("kubernetes_healthcheck"));
+    total = registry.counter(KERNEL.get("kubernetes_healthchecks_total"));
     ProcessMetrics.registerStartTime(registry);
   }
 

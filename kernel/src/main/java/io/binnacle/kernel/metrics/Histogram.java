@@ -5,28 +5,30 @@ import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.DoubleAdder;
+import java.util.stream.Stream;
 
 /// A histogram with fixed buckets. That of the Prometheus client has no weighted observations, and
 /// its time series take four times as much memory. Thread-safe.
 public final class Histogram implements Collector {
-  private final String name;
-  private final String help;
+  private final MetricDefinition metric;
   private final double[] bounds;
   private final String[] labelNames;
   private final Map<List<String>, Series> series = new ConcurrentHashMap<>();
 
-  Histogram(String name, String help, double[] buckets, String... labelNames) {
-    this.name = name;
-    this.help = help;
-    this.bounds = Arrays.copyOf(buckets, buckets.length + 1);
-    this.bounds[buckets.length] = Double.POSITIVE_INFINITY;
-    this.labelNames = labelNames;
+  Histogram(MetricDefinition metric) {
+    this.metric = metric;
+    this.bounds =
+        Stream.concat(metric.buckets().stream(), Stream.of(Double.POSITIVE_INFINITY))
+            .mapToDouble(Double::doubleValue)
+            .toArray();
+    this.labelNames = metric.labelNames();
     if (labelNames.length == 0) {
       series.put(List.of(), new Series());
     }
@@ -35,7 +37,7 @@ public final class Histogram implements Collector {
   /// Returns the time series with these label values. Callers should keep it.
   public Series labelValues(String... values) {
     if (values.length != labelNames.length) {
-      throw new IllegalArgumentException(name + " has the labels " + List.of(labelNames));
+      throw new IllegalArgumentException(metric.name() + " has the labels " + metric.labels());
     }
     Series existing = series.get(List.of(values));
     return existing == null ? series.computeIfAbsent(List.of(values), _ -> new Series()) : existing;
@@ -43,7 +45,8 @@ public final class Histogram implements Collector {
 
   @Override
   public HistogramSnapshot collect() {
-    HistogramSnapshot.Builder snapshot = HistogramSnapshot.builder().name(name).help(help);
+    HistogramSnapshot.Builder snapshot =
+        HistogramSnapshot.builder().name(metric.name()).help(metric.help());
     series.forEach((values, one) -> snapshot.dataPoint(one.collect(values)));
     return snapshot.build();
   }
@@ -54,6 +57,11 @@ public final class Histogram implements Collector {
     private final DoubleAdder sum = new DoubleAdder();
 
     private Series() {}
+
+    /// Records a duration in seconds.
+    public void observe(Duration duration) {
+      observe(duration.toNanos() / 1e9);
+    }
 
     public void observe(double value) {
       observe(value, 1);

@@ -1,12 +1,12 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import io.prometheus.metrics.core.metrics.Gauge;
 
 /// The metrics of executing and waiting requests, with kube-apiserver's names, labels and buckets.
 /// Thread-safe.
 public final class InflightMetrics {
-  private static final String KIND = "request_kind";
-
   private final Phase executing;
   private final Phase waiting;
 
@@ -21,28 +21,11 @@ public final class InflightMetrics {
 
   InflightMetrics(MetricRegistry registry) {
     Histogram utilization =
-        registry.histogram(
-            "apiserver_flowcontrol_read_vs_write_current_requests",
-            "Observations, at the end of every nanosecond, of the number of requests (as"
-                + " a fraction of the relevant limit) waiting or in regular stage of execution",
-            new double[] {
-              0, 0.001, 0.01, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.99, 1
-            },
-            "phase",
-            KIND);
+        registry.histogram(KERNEL.get("apiserver_flowcontrol_read_vs_write_current_requests"));
     executing = newPhase(utilization, "executing");
     waiting = newPhase(utilization, "waiting");
-    registerHighest(
-        registry,
-        "apiserver_current_inflight_requests",
-        "Maximal number of currently used inflight request limit of this apiserver per request"
-            + " kind in last second.",
-        executing);
-    registerHighest(
-        registry,
-        "apiserver_current_inqueue_requests",
-        "Maximal number of queued requests in this apiserver per request kind in last" + " second.",
-        waiting);
+    registerHighest(registry, "apiserver_current_inflight_requests", executing);
+    registerHighest(registry, "apiserver_current_inqueue_requests", waiting);
   }
 
   private static Phase newPhase(Histogram utilization, String name) {
@@ -51,9 +34,8 @@ public final class InflightMetrics {
         new InflightRequests(System::nanoTime, utilization.labelValues(name, "mutating")));
   }
 
-  private static void registerHighest(
-      MetricRegistry registry, String name, String help, Phase phase) {
-    Gauge highest = registry.gauge(name, help, KIND);
+  private static void registerHighest(MetricRegistry registry, String name, Phase phase) {
+    Gauge highest = registry.gauge(KERNEL.get(name));
     // Reading a counter also updates its histogram.
     registry.beforeScrape(
         () -> {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.kernel.metrics.MetricDefinition.Type;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -24,7 +25,6 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,81 +42,86 @@ public final class MetricRegistry {
   private final Map<Class<?>, Object> groups = new ConcurrentHashMap<>();
   private final Set<String> reportedDuplicates = ConcurrentHashMap.newKeySet();
 
-  /// Returns bucket bounds of which each is twice the previous one.
-  public static double[] doublingBuckets(double first, int count) {
-    return DoubleStream.iterate(first, bound -> 2 * bound).limit(count).toArray();
+  /// @param metric its name must end with `_total`
+  public Counter counter(MetricDefinition metric) {
+    Counter counter =
+        Counter.builder()
+            .name(metric.name())
+            .help(metric.help())
+            .labelNames(metric.labelNames())
+            .withoutExemplars()
+            .build();
+    add(metric, Type.COUNTER, counter);
+    return counter;
   }
 
-  /// @param name must end with `_total`
-  public Counter counter(String name, String help, String... labels) {
-    return register(
-        name,
-        Counter.builder().name(name).help(help).labelNames(labels).withoutExemplars().build());
+  public Gauge gauge(MetricDefinition metric) {
+    Gauge gauge =
+        Gauge.builder()
+            .name(metric.name())
+            .help(metric.help())
+            .labelNames(metric.labelNames())
+            .withoutExemplars()
+            .build();
+    add(metric, Type.GAUGE, gauge);
+    return gauge;
   }
 
-  public Gauge gauge(String name, String help, String... labels) {
-    return register(
-        name, Gauge.builder().name(name).help(help).labelNames(labels).withoutExemplars().build());
+  public Histogram histogram(MetricDefinition metric) {
+    Histogram histogram = new Histogram(metric);
+    add(metric, Type.HISTOGRAM, histogram);
+    return histogram;
   }
 
-  /// @param buckets the upper bounds in ascending order, without infinity
-  public Histogram histogram(String name, String help, double[] buckets, String... labels) {
-    return register(name, new Histogram(name, help, buckets, labels));
-  }
-
-  private <C extends Collector> C register(String name, C collector) {
-    add(name, collector);
-    return collector;
-  }
-
-  private void add(String name, Collector collector) {
+  private void add(MetricDefinition metric, Type type, Collector collector) {
+    String name = metric.name();
+    if (metric.type() != type) {
+      throw new IllegalArgumentException("the metric " + name + " is not a " + type);
+    }
     if (collectors.putIfAbsent(name, collector) != null) {
       throw new IllegalArgumentException("the metric " + name + " is registered already");
     }
   }
 
   /// Registers a counter without labels that each scrape reads.
-  public void counterFrom(String name, String help, DoubleSupplier total) {
-    countersFrom(name, help, Labels.EMPTY, series -> series.call(total.getAsDouble()));
+  public void counterFrom(MetricDefinition metric, DoubleSupplier total) {
+    countersFrom(metric, Labels.EMPTY, series -> series.call(total.getAsDouble()));
   }
 
   /// Registers counters that each scrape reads, like [#gaugesFrom].
   void countersFrom(
-      String name,
-      String help,
-      Labels constant,
-      Consumer<CounterWithCallback.Callback> reader,
-      String... labels) {
+      MetricDefinition metric, Labels constant, Consumer<CounterWithCallback.Callback> reader) {
     add(
-        name,
+        metric,
+        Type.COUNTER,
         () ->
             CounterWithCallback.builder()
-                .name(name)
-                .help(help)
+                .name(metric.name())
+                .help(metric.help())
                 .constLabels(constant)
-                .labelNames(labels)
+                .labelNames(metric.labelNames())
                 .callback(reader)
                 .build()
                 .collect());
   }
 
   /// Registers a gauge without labels that each scrape reads.
-  public void gaugeFrom(String name, String help, DoubleSupplier value) {
-    gaugesFrom(name, help, series -> series.call(value.getAsDouble()));
+  public void gaugeFrom(MetricDefinition metric, DoubleSupplier value) {
+    gaugesFrom(metric, series -> series.call(value.getAsDouble()));
   }
 
   /// Registers gauges that each scrape reads.
   ///
   /// @param reader reports each time series once; a duplicate fails the scrape
-  public void gaugesFrom(
-      String name, String help, Consumer<GaugeWithCallback.Callback> reader, String... labels) {
+  public void gaugesFrom(MetricDefinition metric, Consumer<GaugeWithCallback.Callback> reader) {
     add(
-        name,
+        metric,
+        Type.GAUGE,
         () ->
             GaugeWithCallback.builder()
-                .name(name)
-                .help(help)
-                .labelNames(labels)
+                .name(metric.name())
+                .help(metric.help())
+                .labelNames(metric.labelNames())
                 .callback(reader)
                 .build()
                 .collect());

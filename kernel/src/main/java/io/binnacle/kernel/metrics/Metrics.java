@@ -1,5 +1,7 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import io.binnacle.apimachinery.memory.ConnectionBudget;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.spi.Meters;
@@ -35,12 +37,6 @@ public final class Metrics implements AutoCloseable {
           .mapToObj(Duration::ofMillis)
           .toArray(Duration[]::new);
 
-  /// The buckets of `apiserver_client_certificate_expiration_seconds`: from none to a year.
-  private static final double[] LIFETIMES = {
-    0, 1800, 3600, 7200, 21600, 43200, 86400, 172800, 345600, 604800, 2592000, 7776000, 15552000,
-    31104000
-  };
-
   private final MetricRegistry registry = new MetricRegistry();
   private final PrometheusMeterRegistry micrometer =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry.prometheus(), Clock.SYSTEM);
@@ -51,11 +47,7 @@ public final class Metrics implements AutoCloseable {
   private final AdmissionMetrics admission = new AdmissionMetrics(registry);
   private final AccessMetrics access = new AccessMetrics(registry);
   private final Histogram certificateLifetimes =
-      registry.histogram(
-          "apiserver_client_certificate_expiration_seconds",
-          "Distribution of the remaining lifetime on the certificate used to authenticate a"
-              + " request.",
-          LIFETIMES);
+      registry.histogram(KERNEL.get("apiserver_client_certificate_expiration_seconds"));
   private final Map<String, Info> infos = new ConcurrentHashMap<>();
 
   /// Keeps the suppliers of counters, to which Micrometer has only weak references.
@@ -124,13 +116,8 @@ public final class Metrics implements AutoCloseable {
   /// @param changes returns how many changes of the leader this server has seen
   public void registerLeaderMetrics(BooleanSupplier hasLeader, LongSupplier changes) {
     registry.gaugeFrom(
-        "etcd_server_has_leader",
-        "Whether or not a leader exists. 1 is existence, 0 is not.",
-        () -> hasLeader.getAsBoolean() ? 1 : 0);
-    registry.counterFrom(
-        "etcd_server_leader_changes_seen_total",
-        "The number of leader changes seen.",
-        changes::getAsLong);
+        KERNEL.get("etcd_server_has_leader"), () -> hasLeader.getAsBoolean() ? 1 : 0);
+    registry.counterFrom(KERNEL.get("etcd_server_leader_changes_seen_total"), changes::getAsLong);
   }
 
   /// Shows the version of the server as `kubernetes_build_info`. To be called once.
@@ -234,11 +221,11 @@ public final class Metrics implements AutoCloseable {
         values.add(tags[i + 1]);
       }
       labels.add(label);
-      io.prometheus.metrics.core.metrics.Info metric =
+      Info metric =
           infos.computeIfAbsent(
               prefix + name,
               full ->
-                  io.prometheus.metrics.core.metrics.Info.builder()
+                  Info.builder()
                       .name(full)
                       .help(helpOf(full + "_info"))
                       .labelNames(labels.toArray(String[]::new))

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.micrometer.core.instrument.Clock;
@@ -72,38 +74,24 @@ final class ProcessMetrics {
     registerStartTime(registry);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
       registry.counterFrom(
-          "process_cpu_seconds_total",
-          "Total user and system CPU time spent in seconds.",
-          () -> system.getProcessCpuTime() / 1e9);
+          KERNEL.get("process_cpu_seconds_total"), () -> system.getProcessCpuTime() / 1e9);
     }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-      registry.gaugeFrom(
-          "process_open_fds",
-          "Number of open file descriptors.",
-          system::getOpenFileDescriptorCount);
-      registry.gaugeFrom(
-          "process_max_fds",
-          "Maximum number of open file descriptors.",
-          system::getMaxFileDescriptorCount);
+      registry.gaugeFrom(KERNEL.get("process_open_fds"), system::getOpenFileDescriptorCount);
+      registry.gaugeFrom(KERNEL.get("process_max_fds"), system::getMaxFileDescriptorCount);
     }
-    registerMemory(
-        registry, "process_resident_memory_bytes", "Resident memory size in bytes.", "VmRSS:");
-    registerMemory(
-        registry, "process_virtual_memory_bytes", "Virtual memory size in bytes.", "VmSize:");
+    registerMemory(registry, "process_resident_memory_bytes", "VmRSS:");
+    registerMemory(registry, "process_virtual_memory_bytes", "VmSize:");
   }
 
   static void registerStartTime(MetricRegistry registry) {
     double started = ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3;
-    registry.gaugeFrom(
-        "process_start_time_seconds",
-        "Start time of the process since unix epoch in seconds.",
-        () -> started);
+    registry.gaugeFrom(KERNEL.get("process_start_time_seconds"), () -> started);
   }
 
   /// Registers a metric from `/proc`, which only Linux has; elsewhere it has no value.
-  private static void registerMemory(
-      MetricRegistry registry, String name, String help, String line) {
-    registry.gaugesFrom(name, help, series -> readBytes(line).ifPresent(series::call));
+  private static void registerMemory(MetricRegistry registry, String name, String line) {
+    registry.gaugesFrom(KERNEL.get(name), series -> readBytes(line).ifPresent(series::call));
   }
 
   private static OptionalLong readBytes(String line) {

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -7,6 +9,7 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,26 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The metrics `apiserver_request_*` and what belongs to them, with kube-apiserver's names, labels
 /// and buckets. Thread-safe.
 public final class RequestMetrics {
-  static final double[] DURATIONS = {
-    0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
-    60
-  };
-  private static final double[] SLI_DURATIONS = {
-    0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60
-  };
-  private static final double[] RESPONSE_SIZES = {1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
-  private static final double[] EVENT_SIZES = {
-    1 << 10, 2 << 10, 4 << 10, 8 << 10, 16 << 10, 32 << 10, 64 << 10, 128 << 10
-  };
-
   private static final Set<String> READING = Set.of("GET", "LIST");
-
-  private static final String[] LABELS = {
-    "component", "group", "resource", "scope", "subresource", "verb", "version"
-  };
-  private static final String[] LABELS_WITH_DRY_RUN = {
-    "component", "dry_run", "group", "resource", "scope", "subresource", "verb", "version"
-  };
 
   /// More label combinations than the resources and verbs of any cluster need. Further ones are
   /// counted as [#OVERFLOW], so that no client can fill the memory.
@@ -71,92 +55,20 @@ public final class RequestMetrics {
       Optional<Histogram.Series> responseSizes) {}
 
   RequestMetrics(MetricRegistry registry) {
-    total =
-        registry.counter(
-            "apiserver_request_total",
-            "Counter of apiserver requests broken out for each verb, dry run value, group, version,"
-                + " resource, scope, component, and HTTP response code.",
-            "code",
-            "component",
-            "dry_run",
-            "group",
-            "resource",
-            "scope",
-            "subresource",
-            "verb",
-            "version");
-    duration =
-        registry.histogram(
-            "apiserver_request_duration_seconds",
-            "Response latency distribution in seconds for each verb, dry run value, group, version,"
-                + " resource, subresource, scope and component.",
-            DURATIONS,
-            LABELS_WITH_DRY_RUN);
-    sliDuration =
-        registry.histogram(
-            "apiserver_request_sli_duration_seconds",
-            "Response latency distribution (not counting webhook duration and priority & fairness"
-                + " queue wait times) in seconds for each verb, group, version, resource,"
-                + " subresource, scope and component.",
-            SLI_DURATIONS,
-            LABELS);
-    responseSizes =
-        registry.histogram(
-            "apiserver_response_sizes",
-            "Response size distribution in bytes for each group, version, verb, resource,"
-                + " subresource, scope and component.",
-            RESPONSE_SIZES,
-            LABELS);
-    longRunning =
-        registry.gauge(
-            "apiserver_longrunning_requests",
-            "Gauge of all active long-running apiserver requests broken out by verb, group,"
-                + " version, resource, scope and component. Not all requests are tracked this way.",
-            LABELS);
-    terminations =
-        registry.counter(
-            "apiserver_request_terminations_total",
-            "Number of requests which apiserver terminated in self-defense.",
-            "code",
-            "component",
-            "group",
-            "resource",
-            "scope",
-            "subresource",
-            "verb",
-            "version");
-    deprecated =
-        registry.gauge(
-            "apiserver_requested_deprecated_apis",
-            "Gauge of deprecated APIs that have been requested, broken out by API group,"
-                + " version, resource, subresource, and removed_release.",
-            "group",
-            "removed_release",
-            "resource",
-            "subresource",
-            "version");
-    watchEvents =
-        registry.counter(
-            "apiserver_watch_events_total",
-            "Number of events sent in watch clients",
-            "group",
-            "resource",
-            "version");
-    watchEventSizes =
-        registry.histogram(
-            "apiserver_watch_events_sizes",
-            "Watch event size distribution in bytes",
-            EVENT_SIZES,
-            "group",
-            "resource",
-            "version");
+    total = registry.counter(KERNEL.get("apiserver_request_total"));
+    duration = registry.histogram(KERNEL.get("apiserver_request_duration_seconds"));
+    sliDuration = registry.histogram(KERNEL.get("apiserver_request_sli_duration_seconds"));
+    responseSizes = registry.histogram(KERNEL.get("apiserver_response_sizes"));
+    longRunning = registry.gauge(KERNEL.get("apiserver_longrunning_requests"));
+    terminations = registry.counter(KERNEL.get("apiserver_request_terminations_total"));
+    deprecated = registry.gauge(KERNEL.get("apiserver_requested_deprecated_apis"));
+    watchEvents = registry.counter(KERNEL.get("apiserver_watch_events_total"));
+    watchEventSizes = registry.histogram(KERNEL.get("apiserver_watch_events_sizes"));
     registry.gaugesFrom(
-        "apiserver_request_duration_seconds_max",
-        "The longest response latency in the last minutes, in seconds.",
+        KERNEL.get("apiserver_request_duration_seconds_max"),
         series ->
             longest.forEach(
-                (labels, maximum) -> series.call(maximum.read(), labels.toArray(String[]::new))),
-        LABELS_WITH_DRY_RUN);
+                (labels, maximum) -> series.call(maximum.read(), labels.toArray(String[]::new))));
   }
 
   /// Records a request that has been answered.
@@ -215,17 +127,7 @@ public final class RequestMetrics {
   /// Records a request that was refused to protect the server, or that took too long.
   public void countTermination(RequestLabels requested) {
     RequestLabels labels = bounded(requested);
-    terminations
-        .labelValues(
-            Integer.toString(labels.code()),
-            labels.component(),
-            labels.group(),
-            labels.resource(),
-            labels.scope(),
-            labels.subresource(),
-            labels.verb(),
-            labels.version())
-        .inc();
+    terminations.labelValues(valuesOf(labels, Integer.toString(labels.code()))).inc();
   }
 
   /// Records that a deprecated API was requested.
@@ -254,31 +156,21 @@ public final class RequestMetrics {
   }
 
   private RequestSeries newSeries(RequestLabels labels) {
-    String[] common = {
-      labels.component(),
-      labels.dryRun(),
-      labels.group(),
-      labels.resource(),
-      labels.scope(),
-      labels.subresource(),
-      labels.verb(),
-      labels.version()
-    };
-    String[] withCode = new String[common.length + 1];
-    withCode[0] = Integer.toString(labels.code());
-    System.arraycopy(common, 0, withCode, 1, common.length);
+    String[] withDryRun = valuesOf(labels, labels.dryRun());
+    String[] withCode = valuesOf(labels, labels.dryRun(), Integer.toString(labels.code()));
     return new RequestSeries(
         total.labelValues(withCode),
-        duration.labelValues(common),
-        longest.computeIfAbsent(List.of(common), _ -> new RecentMaximum()),
-        sliDuration.labelValues(withoutDryRun(labels)),
+        duration.labelValues(withDryRun),
+        longest.computeIfAbsent(List.of(withDryRun), _ -> new RecentMaximum()),
+        sliDuration.labelValues(valuesOf(labels)),
         READING.contains(labels.verb())
-            ? Optional.of(responseSizes.labelValues(withoutDryRun(labels)))
+            ? Optional.of(responseSizes.labelValues(valuesOf(labels)))
             : Optional.empty());
   }
 
-  private static String[] withoutDryRun(RequestLabels labels) {
-    return new String[] {
+  /// Returns the values of the labels that all metrics of requests start with, and further ones.
+  private static String[] valuesOf(RequestLabels labels, String... more) {
+    String[] common = {
       labels.component(),
       labels.group(),
       labels.resource(),
@@ -287,12 +179,15 @@ public final class RequestMetrics {
       labels.verb(),
       labels.version()
     };
+    String[] all = Arrays.copyOf(common, common.length + more.length);
+    System.arraycopy(more, 0, all, common.length, more.length);
+    return all;
   }
 
   /// Counts a long-running request, such as a watch, until the result is closed.
   public LongRunning beginLongRunning(RequestLabels requested) {
     RequestLabels labels = bounded(requested);
-    GaugeDataPoint active = longRunning.labelValues(withoutDryRun(labels));
+    GaugeDataPoint active = longRunning.labelValues(valuesOf(labels));
     active.inc();
     return active::dec;
   }

@@ -1,5 +1,7 @@
 package io.binnacle.kernel.metrics;
 
+import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
+
 import io.binnacle.spi.model.GroupVersionResource;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -19,10 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// The metrics of the watch cache and of requests to the store, with kube-apiserver's names, labels
 /// and buckets. Thread-safe.
 public final class StorageMetrics {
-  private static final double[] WAITS = {
-    0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3
-  };
-
   private final Histogram requestDuration;
   private final Counter requests;
   private final Counter requestErrors;
@@ -55,152 +53,64 @@ public final class StorageMetrics {
   }
 
   public StorageMetrics(MetricRegistry registry) {
-    requestDuration =
-        registry.histogram(
-            "etcd_request_duration_seconds",
-            "Etcd request latency in seconds for each operation and object type.",
-            RequestMetrics.DURATIONS,
-            "group",
-            "operation",
-            "resource");
-    requests =
-        registry.counter(
-            "etcd_requests_total",
-            "Etcd request counts for each operation and object type.",
-            "group",
-            "operation",
-            "resource");
-    requestErrors =
-        registry.counter(
-            "etcd_request_errors_total",
-            "Etcd failed request counts for each operation and object type.",
-            "group",
-            "operation",
-            "resource");
+    requestDuration = registry.histogram(KERNEL.get("etcd_request_duration_seconds"));
+    requests = registry.counter(KERNEL.get("etcd_requests_total"));
+    requestErrors = registry.counter(KERNEL.get("etcd_request_errors_total"));
     registerCount(
-        registry,
-        "apiserver_watch_cache_events_received_total",
-        "Counter of events received in watch cache broken by resource type.",
-        Labels.EMPTY,
-        Count.EVENTS);
+        registry, "apiserver_watch_cache_events_received_total", Labels.EMPTY, Count.EVENTS);
+    registerCount(registry, "apiserver_storage_events_received_total", Labels.EMPTY, Count.EVENTS);
     registerCount(
-        registry,
-        "apiserver_storage_events_received_total",
-        "Number of etcd events received split by kind.",
-        Labels.EMPTY,
-        Count.EVENTS);
-    registerCount(
-        registry,
-        "apiserver_watch_cache_events_dispatched_total",
-        "Counter of events dispatched in watch cache broken by resource type.",
-        Labels.EMPTY,
-        Count.EVENTS);
+        registry, "apiserver_watch_cache_events_dispatched_total", Labels.EMPTY, Count.EVENTS);
     registerCount(
         registry,
         "apiserver_watch_cache_initializations_total",
-        "Counter of watch cache initializations broken by resource type.",
         Labels.EMPTY,
         Count.INITIALIZATIONS);
-    readWait =
-        registry.histogram(
-            "apiserver_watch_cache_read_wait_seconds",
-            "Histogram of time spent waiting for a watch cache to become fresh.",
-            WAITS,
-            "group",
-            "resource");
+    readWait = registry.histogram(KERNEL.get("apiserver_watch_cache_read_wait_seconds"));
     registerCount(
         registry,
         "apiserver_watch_cache_consistent_read_total",
-        "Counter for consistent reads from cache.",
         Labels.of("fallback", "false", "success", "true"),
         Count.CONSISTENT_READS);
-    registerCount(
-        registry,
-        "apiserver_cache_list_total",
-        "Number of LIST requests served from watch cache",
-        Labels.of("index", ""),
-        Count.LISTS);
+    registerCount(registry, "apiserver_cache_list_total", Labels.of("index", ""), Count.LISTS);
     registerCount(
         registry,
         "apiserver_cache_list_fetched_objects_total",
-        "Number of objects read from watch cache in the course of serving a LIST request",
         Labels.of("index", ""),
         Count.EXAMINED_OBJECTS);
     registerCount(
         registry,
         "apiserver_cache_list_returned_objects_total",
-        "Number of objects returned for a LIST request from watch cache",
         Labels.EMPTY,
         Count.RETURNED_OBJECTS);
-    storeLists =
-        byResource(
-            registry,
-            "apiserver_storage_list_total",
-            "Number of LIST requests served from storage");
-    fetchedObjects =
-        byResource(
-            registry,
-            "apiserver_storage_list_fetched_objects_total",
-            "Number of objects read from storage in the course of serving a LIST request");
-    initialEvents =
-        byResource(
-            registry,
-            "apiserver_init_events_total",
-            "Counter of init events processed in watch cache broken by resource type.");
-    terminatedWatchers =
-        byResource(
-            registry,
-            "apiserver_terminated_watchers_total",
-            "Counter of watchers closed due to unresponsiveness broken by resource type.");
+    storeLists = registry.counter(KERNEL.get("apiserver_storage_list_total"));
+    fetchedObjects = registry.counter(KERNEL.get("apiserver_storage_list_fetched_objects_total"));
+    initialEvents = registry.counter(KERNEL.get("apiserver_init_events_total"));
+    terminatedWatchers = registry.counter(KERNEL.get("apiserver_terminated_watchers_total"));
     registry.gaugesFrom(
-        "apiserver_storage_objects",
-        "[DEPRECATED, consider using apiserver_resource_objects instead] Number of stored"
-            + " objects at the time of last check split by kind. In case of a fetching error,"
-            + " the value will be -1.",
-        series -> shownCaches().forEach((name, cache) -> series.call(cache.objects(), name)),
-        "resource");
-    registerState(
-        registry,
-        "apiserver_resource_objects",
-        "Number of stored objects at the time of last check split by kind. In case of"
-            + " a fetching error, the value will be -1.",
-        CacheState::objects);
-    registerState(
-        registry,
-        "apiserver_watch_cache_resource_version",
-        "Current resource version of watch cache broken by resource type. This is"
-            + " truncated to the 15 least significant digits.",
-        CacheState::revision);
+        KERNEL.get("apiserver_storage_objects"),
+        series -> shownCaches().forEach((name, cache) -> series.call(cache.objects(), name)));
+    registerState(registry, "apiserver_resource_objects", CacheState::objects);
+    registerState(registry, "apiserver_watch_cache_resource_version", CacheState::revision);
   }
 
-  private static Counter byResource(MetricRegistry registry, String name, String help) {
-    return registry.counter(name, help, "group", "resource");
-  }
-
-  private void registerCount(
-      MetricRegistry registry, String name, String help, Labels constant, Count count) {
+  private void registerCount(MetricRegistry registry, String name, Labels constant, Count count) {
     registry.countersFrom(
-        name,
-        help,
+        KERNEL.get(name),
         constant,
-        series -> metersByName.values().forEach(meter -> meter.report(count, series)),
-        "group",
-        "resource");
+        series -> metersByName.values().forEach(meter -> meter.report(count, series)));
   }
 
   private void registerState(
-      MetricRegistry registry, String name, String help, ToDoubleFunction<CacheState> value) {
+      MetricRegistry registry, String name, ToDoubleFunction<CacheState> value) {
     registry.gaugesFrom(
-        name,
-        help,
+        KERNEL.get(name),
         series -> {
           for (CacheState cache : shownCaches().values()) {
             series.call(
                 value.applyAsDouble(cache), cache.resource().group(), cache.resource().resource());
           }
-        },
-        "group",
-        "resource");
+        });
   }
 
   private Map<String, CacheState> shownCaches() {

@@ -8,16 +8,12 @@ import java.util.concurrent.atomic.LongAdder;
 /// A counter with one label, whose name does not end with `_total`: the Prometheus library adds
 /// that to the names of its counters, and some of kube-apiserver's lack it. Thread-safe.
 final class UnsuffixedCounter {
-  private final String name;
-  private final String help;
-  private final String label;
+  private final MetricDefinition metric;
   private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
 
-  /// @param label the name of the label, whose values need no escaping
-  UnsuffixedCounter(String name, String help, String label) {
-    this.name = name;
-    this.help = help;
-    this.label = label;
+  /// @param metric has one label, whose values need no escaping
+  UnsuffixedCounter(MetricDefinition metric) {
+    this.metric = metric;
   }
 
   void increment(String value) {
@@ -29,20 +25,15 @@ final class UnsuffixedCounter {
     if (counts.isEmpty()) {
       return "";
     }
+    String name = metric.name();
+    String label = metric.labels().getFirst();
     StringBuilder text = new StringBuilder();
-    text.append("# HELP ").append(name).append(' ').append(help).append('\n');
-    text.append("# TYPE ").append(name).append(" counter\n");
+    text.append("# HELP " + name + " " + metric.help() + "\n");
+    text.append("# TYPE " + name + " counter\n");
     new TreeMap<>(counts)
         .forEach(
             (value, count) ->
-                text.append(name)
-                    .append('{')
-                    .append(label)
-                    .append("=\"")
-                    .append(value)
-                    .append("\"} ")
-                    .append(count.sum())
-                    .append('\n'));
+                text.append(name + "{" + label + "=\"" + value + "\"} " + count + "\n"));
     return text.toString();
   }
 }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class InflightRequestsTest {
   private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
   private final MetricRegistry registry = new MetricRegistry();
-  private final Histogram utilization = registry.histogram("u", "", new double[] {0, 0.5}, "l");
+  private final Histogram utilization =
+      registry.histogram(
+          new MetricDefinition(
+              MetricDefinition.Type.HISTOGRAM, "u", List.of("l"), List.of(0.0, 0.5), ""));
   private final InflightRequests peak =
       new InflightRequests(now::get, utilization.labelValues("k"));
 

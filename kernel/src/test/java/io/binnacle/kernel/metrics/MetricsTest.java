@@ -2,6 +2,7 @@ package io.binnacle.kernel.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.metrics.MetricDefinition.Type;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.testing.Tier;
@@ -48,6 +49,10 @@ class MetricsTest {
               throw new AssertionError("more than one line of " + name);
             })
         .orElseThrow(() -> new AssertionError("no line of " + name + " in\n" + scrape()));
+  }
+
+  private static MetricDefinition metric(Type type, String name, String... labels) {
+    return new MetricDefinition(type, name, List.of(labels), List.of(), "Help.");
   }
 
   private static RequestLabels labels(int code) {
@@ -97,8 +102,8 @@ class MetricsTest {
 
   @Test
   void aChildRegistryAllowsACounterNamedLikeAGauge() {
-    metrics.registry().gauge("x", "Help.").set(1);
-    metrics.registry().newChild().counter("x_total", "Help.").inc(2);
+    metrics.registry().gauge(metric(Type.GAUGE, "x")).set(1);
+    metrics.registry().newChild().counter(metric(Type.COUNTER, "x_total")).inc(2);
     assertThat(scrape())
         .contains("# TYPE x gauge\nx 1.0\n", "# TYPE x_total counter\nx_total 2.0\n");
   }
@@ -109,10 +114,8 @@ class MetricsTest {
     metrics
         .registry()
         .gaugesFrom(
-            "g",
-            "Help.",
-            series -> values.forEach((name, value) -> series.call(value, name)),
-            "name");
+            metric(Type.GAUGE, "g", "name"),
+            series -> values.forEach((name, value) -> series.call(value, name)));
     assertThat(scrape()).contains("# HELP g Help.\n# TYPE g gauge\ng{name=\"\\\"a\"} 255.0\n");
     values.clear();
     assertThat(scrape()).doesNotContain("# TYPE g ");

@@ -2,6 +2,7 @@ package io.binnacle.admissionpolicy;
 
 import io.binnacle.kernel.metrics.Histogram;
 import io.binnacle.kernel.metrics.MetricRegistry;
+import io.binnacle.kernel.metrics.MetricTable;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.time.Duration;
 
@@ -9,7 +10,7 @@ import java.time.Duration;
 /// `apiserver_mutating_admission_policy_*`, with kube-apiserver's names, labels and buckets.
 /// Thread-safe.
 final class PolicyMetrics {
-  private static final double[] BUCKETS = {0.0000005, 0.001, 0.01, 0.1, 1.0};
+  private static final MetricTable TABLE = new MetricTable(PolicyMetrics.class);
 
   private final Counter validations;
   private final Histogram validationDuration;
@@ -17,47 +18,13 @@ final class PolicyMetrics {
   private final Histogram mutationDuration;
 
   PolicyMetrics(MetricRegistry registry) {
-    String[] validationLabels = {"policy", "policy_binding", "error_type", "enforcement_action"};
-    validations =
-        counter(
-            registry,
-            "validating",
-            "Validation admission policy check total, labeled by policy and further identified by"
-                + " binding and enforcement action taken.",
-            validationLabels);
+    validations = registry.counter(TABLE.get("apiserver_validating_admission_policy_check_total"));
     validationDuration =
-        histogram(
-            registry,
-            "validating",
-            "Validation admission latency for individual validation expressions in seconds, labeled"
-                + " by policy and further including binding and enforcement action taken.",
-            validationLabels);
-    String[] mutationLabels = {"policy", "policy_binding", "error_type"};
-    mutations =
-        counter(
-            registry,
-            "mutating",
-            "Mutation admission policy check total, labeled by policy and further identified by"
-                + " binding.",
-            mutationLabels);
+        registry.histogram(
+            TABLE.get("apiserver_validating_admission_policy_check_duration_seconds"));
+    mutations = registry.counter(TABLE.get("apiserver_mutating_admission_policy_check_total"));
     mutationDuration =
-        histogram(
-            registry,
-            "mutating",
-            "Mutation admission latency for individual mutation expressions in seconds, labeled by"
-                + " policy and binding.",
-            mutationLabels);
-  }
-
-  private static Counter counter(
-      MetricRegistry registry, String type, String help, String... labels) {
-    return registry.counter("apiserver_" + type + "_admission_policy_check_total", help, labels);
-  }
-
-  private static Histogram histogram(
-      MetricRegistry registry, String type, String help, String... labels) {
-    return registry.histogram(
-        "apiserver_" + type + "_admission_policy_check_duration_seconds", help, BUCKETS, labels);
+        registry.histogram(TABLE.get("apiserver_mutating_admission_policy_check_duration_seconds"));
   }
 
   /// Records a validation that a request did not meet, or that failed.
@@ -67,9 +34,7 @@ final class PolicyMetrics {
   void observeValidation(
       String policy, String binding, String errorType, String action, Duration duration) {
     validations.labelValues(policy, binding, errorType, action).inc();
-    validationDuration
-        .labelValues(policy, binding, errorType, action)
-        .observe(duration.toNanos() / 1e9);
+    validationDuration.labelValues(policy, binding, errorType, action).observe(duration);
   }
 
   /// Records a mutation.
@@ -77,6 +42,6 @@ final class PolicyMetrics {
   /// @param errorType `no_error` if it succeeded
   void observeMutation(String policy, String binding, String errorType, Duration duration) {
     mutations.labelValues(policy, binding, errorType).inc();
-    mutationDuration.labelValues(policy, binding, errorType).observe(duration.toNanos() / 1e9);
+    mutationDuration.labelValues(policy, binding, errorType).observe(duration);
   }
 }

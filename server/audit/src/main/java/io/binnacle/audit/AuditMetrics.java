@@ -1,35 +1,23 @@
 package io.binnacle.audit;
 
 import io.binnacle.kernel.metrics.MetricRegistry;
+import io.binnacle.kernel.metrics.MetricTable;
 import io.prometheus.metrics.core.metrics.Counter;
 
 /// The metrics of the audit log, with kube-apiserver's names and labels. Thread-safe.
 public final class AuditMetrics {
+  private static final MetricTable TABLE = new MetricTable(AuditMetrics.class);
+
   private final Counter events;
   private final Counter errors;
   private final Counter levels;
   private final Counter rejectedRequests;
 
   public AuditMetrics(MetricRegistry registry) {
-    events =
-        registry.counter(
-            "apiserver_audit_event_total",
-            "Counter of audit events generated and sent to the audit backend.");
-    errors =
-        registry.counter(
-            "apiserver_audit_error_total",
-            "Counter of audit events that failed to be audited properly. Plugin identifies the"
-                + " plugin affected by the error.",
-            "plugin");
-    levels =
-        registry.counter(
-            "apiserver_audit_level_total",
-            "Counter of policy levels for audit events (1 per request).",
-            "level");
-    rejectedRequests =
-        registry.counter(
-            "apiserver_audit_requests_rejected_total",
-            "Counter of apiserver requests rejected due to an error in audit logging backend.");
+    events = registry.counter(TABLE.get("apiserver_audit_event_total"));
+    errors = registry.counter(TABLE.get("apiserver_audit_error_total"));
+    levels = registry.counter(TABLE.get("apiserver_audit_level_total"));
+    rejectedRequests = registry.counter(TABLE.get("apiserver_audit_requests_rejected_total"));
   }
 
   /// Counts an event that is handed to the backends.

@@ -2,6 +2,7 @@ package io.binnacle.controllermanager;
 
 import io.binnacle.kernel.metrics.Histogram;
 import io.binnacle.kernel.metrics.MetricRegistry;
+import io.binnacle.kernel.metrics.MetricTable;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.time.Duration;
@@ -14,10 +15,7 @@ import java.util.function.ToDoubleFunction;
 /// The metrics of the controllers' work queues and of their Leases, with the names and labels of
 /// kube-controller-manager. Thread-safe.
 public final class WorkQueueMetrics {
-  /// From 10 nanoseconds to 1000 seconds, as upstream.
-  private static final double[] BUCKETS = {
-    1e-8, 1e-7, 1e-6, 1e-5, 1e-4, 1e-3, 1e-2, 0.1, 1, 10, 100, 1000
-  };
+  private static final MetricTable TABLE = new MetricTable(WorkQueueMetrics.class);
 
   private final Map<String, Supplier<QueueState>> queues = new ConcurrentHashMap<>();
   private final Map<String, Boolean> leases = new ConcurrentHashMap<>();
@@ -62,64 +60,35 @@ public final class WorkQueueMetrics {
 
     /// Records how long a key has waited for a worker.
     public void recordWait(Duration time) {
-      waits.observe(time.toNanos() / 1e9);
+      waits.observe(time);
     }
 
     /// Records how long a worker has had a key.
     public void recordWork(Duration time) {
-      work.observe(time.toNanos() / 1e9);
+      work.observe(time);
     }
   }
 
   public WorkQueueMetrics(MetricRegistry registry) {
-    additions =
-        registry.counter(
-            "workqueue_adds_total", "Total number of adds handled by workqueue", "name");
-    retries =
-        registry.counter(
-            "workqueue_retries_total", "Total number of retries handled by workqueue", "name");
-    waits =
-        registry.histogram(
-            "workqueue_queue_duration_seconds",
-            "How long in seconds an item stays in workqueue before being requested.",
-            BUCKETS,
-            "name");
-    work =
-        registry.histogram(
-            "workqueue_work_duration_seconds",
-            "How long in seconds processing an item from workqueue takes.",
-            BUCKETS,
-            "name");
-    registerState(registry, "workqueue_depth", "Current depth of workqueue", QueueState::depth);
+    additions = registry.counter(TABLE.get("workqueue_adds_total"));
+    retries = registry.counter(TABLE.get("workqueue_retries_total"));
+    waits = registry.histogram(TABLE.get("workqueue_queue_duration_seconds"));
+    work = registry.histogram(TABLE.get("workqueue_work_duration_seconds"));
+    registerState(registry, "workqueue_depth", QueueState::depth);
+    registerState(registry, "workqueue_unfinished_work_seconds", QueueState::unfinishedSeconds);
     registerState(
-        registry,
-        "workqueue_unfinished_work_seconds",
-        "How many seconds of work has done that is in progress and hasn't been observed"
-            + " by work_duration. Large values indicate stuck threads. One can deduce the number"
-            + " of stuck threads by observing the rate at which this increases.",
-        QueueState::unfinishedSeconds);
-    registerState(
-        registry,
-        "workqueue_longest_running_processor_seconds",
-        "How many seconds has the longest running processor for workqueue been running.",
-        QueueState::longestSeconds);
+        registry, "workqueue_longest_running_processor_seconds", QueueState::longestSeconds);
     registry.gaugesFrom(
-        "leader_election_master_status",
-        "Gauge of if the reporting system is master of the relevant lease, 0 indicates"
-            + " backup, 1 indicates master. 'name' is the string used to identify the lease."
-            + " Please make sure to group by name.",
-        series -> leases.forEach((name, held) -> series.call(held ? 1 : 0, name)),
-        "name");
+        TABLE.get("leader_election_master_status"),
+        series -> leases.forEach((name, held) -> series.call(held ? 1 : 0, name)));
   }
 
   private void registerState(
-      MetricRegistry registry, String name, String help, ToDoubleFunction<QueueState> value) {
+      MetricRegistry registry, String name, ToDoubleFunction<QueueState> value) {
     registry.gaugesFrom(
-        name,
-        help,
+        TABLE.get(name),
         series ->
-            queues.forEach((queue, state) -> series.call(value.applyAsDouble(state.get()), queue)),
-        "name");
+            queues.forEach((queue, state) -> series.call(value.applyAsDouble(state.get()), queue)));
   }
 
   /// Returns the recorder of a queue.

@@ -2,6 +2,7 @@ package io.binnacle.encryption;
 
 import io.binnacle.kernel.metrics.Histogram;
 import io.binnacle.kernel.metrics.MetricRegistry;
+import io.binnacle.kernel.metrics.MetricTable;
 import io.binnacle.spi.SpiException;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -12,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The metrics of encryption at rest, with kube-apiserver's names and labels. Thread-safe.
 public final class EncryptionMetrics {
+  static final MetricTable TABLE = new MetricTable(EncryptionMetrics.class);
+
   /// Begins the code of failures of key providers; gRPC's name of the error follows.
   public static final String GRPC = "GRPC_";
 
@@ -45,39 +48,13 @@ public final class EncryptionMetrics {
 
   public EncryptionMetrics(MetricRegistry registry) {
     this.registry = registry;
-    operations =
-        registry.counter(
-            "apiserver_storage_transformation_operations_total",
-            "Total number of transformations. Successful transformation will have a"
-                + " status 'OK' and a varied status string when the transformation fails. The"
-                + " status, resource, and transformation_type fields can be used for alerting"
-                + " purposes. For example, you can monitor for encryption/decryption failures"
-                + " using the transformation_type (e.g., from_storage for decryption and"
-                + " to_storage for encryption). Additionally, these fields can be used to ensure"
-                + " that the correct transformers are applied to each resource.",
-            "resource",
-            "transformation_type",
-            "transformer_prefix",
-            "status");
-    durations =
-        registry.histogram(
-            "apiserver_storage_transformation_duration_seconds",
-            "Latencies in seconds of value transformation operations.",
-            MetricRegistry.doublingBuckets(5e-6, 25),
-            "transformation_type",
-            "transformer_prefix");
+    operations = registry.counter(TABLE.get("apiserver_storage_transformation_operations_total"));
+    durations = registry.histogram(TABLE.get("apiserver_storage_transformation_duration_seconds"));
     cacheMisses =
-        registry.counter(
-            "apiserver_storage_envelope_transformation_cache_misses_total",
-            "Total number of cache misses while accessing key decryption key(KEK).");
+        registry.counter(TABLE.get("apiserver_storage_envelope_transformation_cache_misses_total"));
     providerCalls =
         registry.histogram(
-            "apiserver_envelope_encryption_kms_operations_latency_seconds",
-            "KMS operation duration with gRPC error code status total.",
-            MetricRegistry.doublingBuckets(0.0001, 20),
-            "provider_name",
-            "method_name",
-            "grpc_status_code");
+            TABLE.get("apiserver_envelope_encryption_kms_operations_latency_seconds"));
   }
 
   /// Registers the metrics of the keys of key services. To be called once.

@@ -1,5 +1,7 @@
 package io.binnacle.encryption;
 
+import static io.binnacle.encryption.EncryptionMetrics.TABLE;
+
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.encryption.EncryptionMetrics.Direction;
 import io.binnacle.kernel.metrics.MetricRegistry;
@@ -12,10 +14,6 @@ import java.util.SequencedMap;
 /// Which keys of key services are used, with kube-apiserver's names and labels. Thread-safe.
 public final class EnvelopeMetrics {
   private static final String PREFIX = "apiserver_envelope_encryption_";
-  private static final String PROVIDER = "provider_name";
-  private static final String KEY = "key_id_hash";
-  private static final String SERVER = "apiserver_id_hash";
-  private static final String[] USE_LABELS = {"transformation_type", PROVIDER, KEY, SERVER};
 
   /// A service may have a new key every minute. The series of those used longest ago are removed.
   private static final int MAX_SERIES = 100;
@@ -40,38 +38,11 @@ public final class EnvelopeMetrics {
   EnvelopeMetrics(MetricRegistry registry, String server, Clock clock) {
     this.server = hash(server);
     this.clock = clock;
-    uses =
-        registry.counter(
-            PREFIX + "key_id_hash_total",
-            "Number of times a keyID is used split by transformation type, provider, and"
-                + " apiserver identity.",
-            USE_LABELS);
-    lastUses =
-        registry.gauge(
-            PREFIX + "key_id_hash_last_timestamp_seconds",
-            "The last time in seconds when a keyID was used.",
-            USE_LABELS);
-    lastStatuses =
-        registry.gauge(
-            PREFIX + "key_id_hash_status_last_timestamp_seconds",
-            "The last time in seconds when a keyID was returned by the Status RPC call.",
-            PROVIDER,
-            KEY,
-            SERVER);
-    invalidIds =
-        registry.counter(
-            PREFIX + "invalid_key_id_from_status_total",
-            "Number of times an invalid keyID is returned by the Status RPC call split by"
-                + " error.",
-            PROVIDER,
-            "error");
-    cacheSizes =
-        registry.gauge(
-            PREFIX + "dek_source_cache_size",
-            "Number of records in data encryption key (DEK) source cache. On a restart,"
-                + " this value is an approximation of the number of decrypt RPC calls the server"
-                + " will make to the KMS plugin.",
-            PROVIDER);
+    uses = registry.counter(TABLE.get(PREFIX + "key_id_hash_total"));
+    lastUses = registry.gauge(TABLE.get(PREFIX + "key_id_hash_last_timestamp_seconds"));
+    lastStatuses = registry.gauge(TABLE.get(PREFIX + "key_id_hash_status_last_timestamp_seconds"));
+    invalidIds = registry.counter(TABLE.get(PREFIX + "invalid_key_id_from_status_total"));
+    cacheSizes = registry.gauge(TABLE.get(PREFIX + "dek_source_cache_size"));
   }
 
   private static String hash(String text) {
