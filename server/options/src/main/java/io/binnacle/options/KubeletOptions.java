@@ -1,6 +1,7 @@
 package io.binnacle.options;
 
 import io.binnacle.apis.proxy.ProxySettings;
+import io.binnacle.options.CertificateOptions.KeyPairPaths;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.OutboundTls;
 import io.binnacle.tls.Pki;
@@ -21,10 +22,7 @@ public record KubeletOptions(
     List<String> addressTypes,
     Optional<Path> authority,
     boolean trustsClusterAuthority,
-    Optional<Client> client) {
-
-  /// A certificate and its key, as files.
-  public record Client(Path certificate, Path key) {}
+    Optional<KeyPairPaths> client) {
 
   public KubeletOptions {
     addressTypes = List.copyOf(addressTypes);
@@ -53,7 +51,8 @@ public record KubeletOptions(
 
   /// Returns the files with certificates.
   public List<Path> certificateFiles() {
-    return Stream.concat(authority.stream(), client.stream().map(Client::certificate)).toList();
+    return Stream.concat(authority.stream(), client.stream().map(KeyPairPaths::certificate))
+        .toList();
   }
 
   /// @param clusterAuthority the file of the cluster CA, which holds both CAs during a rotation

@@ -2,7 +2,9 @@ package io.binnacle.settings;
 
 import io.binnacle.files.PathParser;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.options.CertificateOptions.KeyPairPaths;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -20,9 +22,9 @@ public final class Configuration {
   private static final Map<Setting<?>, String> REAL_NODE_DEFAULTS =
       Map.of(
           Setting.BIND_ADDRESS, "0.0.0.0",
-          Setting.AUTHORIZATION_MODE, "Node,RBAC",
-          Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH, "true",
-          Setting.KUBELET_PREFERRED_ADDRESS_TYPES, "InternalIP,ExternalIP,Hostname");
+          Setting.AUTHORIZATION.mode, "Node,RBAC",
+          Setting.AUTHENTICATION.bootstrapTokenAuth, "true",
+          Setting.KUBELETS.preferredAddressTypes, "InternalIP,ExternalIP,Hostname");
 
   private final Map<Setting<?>, SettingValue> values;
   private final Optional<ConfigurationFile> file;
@@ -56,8 +58,8 @@ public final class Configuration {
       values.put(setting, SettingValidator.validate(setting, value));
     }
     Configuration configuration = new Configuration(values, file);
-    if (configuration.isSet(Setting.ETCD_SERVERS) && !configuration.isSet(Setting.STORE)) {
-      values.put(Setting.STORE, new SettingValue("etcd", SettingValue.DEFAULT));
+    if (configuration.isSet(Setting.ETCD_STORE.servers) && !configuration.isSet(Setting.STORE)) {
+      values.put(Setting.STORE, new SettingValue(EtcdStoreSettings.STORE, SettingValue.DEFAULT));
     }
     return new Configuration(values, file);
   }
@@ -183,6 +185,24 @@ public final class Configuration {
     return parse(setting);
   }
 
+  /// Returns the plugins' names in a list that may have Kubernetes' names.
+  public List<String> pluginNames(Setting<List<String>> setting) {
+    return list(setting).stream().map(KebabCase::of).toList();
+  }
+
+  /// Returns the files of a certificate and its key, which must be configured together.
+  Optional<KeyPairPaths> keyPair(Setting<Path> certificateSetting, Setting<Path> keySetting)
+      throws ConfigurationException {
+    Optional<Path> certificate = path(certificateSetting);
+    Optional<Path> key = path(keySetting);
+    if (certificate.isPresent() != key.isPresent()) {
+      throw error(
+          certificate.isPresent() ? keySetting : certificateSetting,
+          "a certificate and its key must be specified together");
+    }
+    return certificate.map(file -> new KeyPairPaths(file, key.orElseThrow()));
+  }
+
   /// Returns the files that a setting lists.
   ///
   /// @throws ConfigurationException when no file can have such a name
@@ -224,6 +244,18 @@ public final class Configuration {
         throw error(setting, why);
       }
     }
+  }
+
+  /// Returns an extension that a setting selects, with its section.
+  public ExtensionChoice choice(ExtensionPoint<?> point, String name, Setting<?> chosenBy) {
+    Optional<ObjectValue> section = section(point, name);
+    String key = point.key() + "." + name;
+    String path = section.isPresent() ? fileName() + ": " + key : key;
+    ExtensionChoice choice =
+        new ExtensionChoice(name, section.orElse(ObjectValue.empty()), path, sourceOf(chosenBy));
+    return point.equals(ExtensionPoint.STORAGE)
+        ? Setting.ETCD_STORE.configure(this, choice)
+        : choice;
   }
 
   /// The section of an extension, if the file has one.

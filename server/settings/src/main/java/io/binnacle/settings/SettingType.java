@@ -37,10 +37,6 @@ record SettingType<T>(
       of(Kind.BYTES, "BYTES", text -> ByteCount.parse(text).orElseThrow());
   static final SettingType<Long> SECONDS = of(Kind.SECONDS, "SECONDS", Long::valueOf);
   static final SettingType<Double> RATE = of(Kind.RATE, "RATE", Double::valueOf);
-  static final SettingType<String> AUDIT_MODE =
-      oneOf("MODE", "batch", "blocking", "blocking-strict");
-  static final SettingType<String> AUDIT_VERSION =
-      oneOf("VERSION", "audit.k8s.io/v1").orElse("audit.k8s.io/v1");
 
   /// @param message returns the error for the text of a value that is not valid
   record Rule<T>(BiPredicate<T, Configuration> isValid, UnaryOperator<String> message) {}

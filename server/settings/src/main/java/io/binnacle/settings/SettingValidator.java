@@ -125,7 +125,6 @@ final class SettingValidator {
             .isPresent();
   }
 
-  /// Whether a text is an IPv4 range with 2 to 20 host bits.
   private static boolean isIpv4Range(String text) {
     return Cidr.parseIpv4(text)
         .filter(range -> range.prefixLength() >= 12 && range.prefixLength() <= 30)

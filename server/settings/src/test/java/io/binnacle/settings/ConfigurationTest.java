@@ -85,9 +85,9 @@ class ConfigurationTest {
 
   @Test
   void listsAreWrittenWithCommasOrAsYamlLists() throws Exception {
-    assertThat(fromFile("authorization-mode: [RBAC, AlwaysAllow]").list(Setting.AUTHORIZATION_MODE))
+    assertThat(fromFile("authorization-mode: [RBAC, AlwaysAllow]").list(Setting.AUTHORIZATION.mode))
         .containsExactly("RBAC", "AlwaysAllow");
-    assertThat(fromFile("authorization-mode: RBAC, AlwaysAllow").list(Setting.AUTHORIZATION_MODE))
+    assertThat(fromFile("authorization-mode: RBAC, AlwaysAllow").list(Setting.AUTHORIZATION.mode))
         .containsExactly("RBAC", "AlwaysAllow");
   }
 

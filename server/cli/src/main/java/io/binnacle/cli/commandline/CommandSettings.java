@@ -1,7 +1,6 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.server.EtcdStoreSettings;
 import io.binnacle.settings.server.KubernetesSettings;
 import java.util.HashSet;
 import java.util.Set;
@@ -46,11 +45,15 @@ record CommandSettings(Set<Setting<?>> listed) {
 
   /// For the command that creates tokens.
   static final CommandSettings TOKENS =
-      of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT, Setting.TOKEN_AUTH_FILE);
+      of(
+          Setting.DATA_DIR,
+          Setting.KUBECONFIG,
+          Setting.CONTEXT,
+          Setting.AUTHENTICATION.tokenAuthFile);
 
   /// For commands that read or write a store while no server uses it.
   static final CommandSettings OFFLINE_STORE =
-      of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR, Setting.ENCRYPTION_PROVIDER_CONFIG);
+      of(Setting.DATA_DIR, Setting.STORE, Setting.PLUGINS_DIR, Setting.ENCRYPTION.providerConfig);
 
   /// For commands that replace the store which they find in the data directory.
   static final CommandSettings STOPPED_STORE = of(Setting.DATA_DIR, Setting.PLUGINS_DIR);
@@ -63,7 +66,7 @@ record CommandSettings(Set<Setting<?>> listed) {
           Setting.PLUGINS_DIR,
           Setting.STORE_ONLY,
           Setting.KUBERNETES_VERSION,
-          Setting.ENCRYPTION_PROVIDER_CONFIG);
+          Setting.ENCRYPTION.providerConfig);
 
   /// For the command that builds the AOT cache, of which ephemeral servers have their own.
   static final CommandSettings AOT_CACHE = of(Setting.EPHEMERAL);
@@ -82,11 +85,11 @@ record CommandSettings(Set<Setting<?>> listed) {
       of(
           Setting.PLUGINS_DIR,
           Setting.STORE,
-          Setting.AUTHENTICATORS,
-          Setting.AUTHORIZATION_MODE,
-          Setting.ENABLE_ADMISSION_PLUGINS,
-          Setting.DISABLE_ADMISSION_PLUGINS,
-          Setting.AUDIT_SINKS);
+          Setting.AUTHENTICATION.authenticators,
+          Setting.AUTHORIZATION.mode,
+          Setting.ADMISSION.enable,
+          Setting.ADMISSION.disable,
+          Setting.AUDIT.sinkNames);
 
   CommandSettings {
     listed = Set.copyOf(listed);
@@ -105,7 +108,7 @@ record CommandSettings(Set<Setting<?>> listed) {
   /// Adds the flags of the store `etcd`, for a command that can fill it.
   CommandSettings withEtcdStore() {
     Set<Setting<?>> all = new HashSet<>(listed);
-    all.addAll(EtcdStoreSettings.ALL);
+    all.addAll(Setting.ETCD_STORE.all());
     return new CommandSettings(all);
   }
 

@@ -15,7 +15,6 @@ import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
-import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.LastGoodState;
@@ -84,9 +83,7 @@ public final class StoppedStore implements AutoCloseable {
     try {
       String name = DataDirectory.storeIn(data, configuration.text(Setting.STORE));
       return new StoppedStore(
-          directory,
-          EnabledExtensions.choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE),
-          plugins);
+          directory, configuration.choice(ExtensionPoint.STORAGE, name, Setting.STORE), plugins);
     } catch (StartException e) {
       release(directory);
       throw e;

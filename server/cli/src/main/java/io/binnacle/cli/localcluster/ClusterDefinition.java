@@ -93,7 +93,7 @@ record ClusterDefinition(
 
   private static boolean namesFiles(Setting<?> setting) {
     return setting.kind() == Setting.Kind.PATH
-        || Set.of(Setting.MANIFESTS, Setting.SERVICE_ACCOUNT_KEY_FILE, Setting.TLS_SNI_CERT_KEY)
+        || Set.of(Setting.MANIFESTS, Setting.SERVICE_ACCOUNTS.keyFile, Setting.TLS.sniCertKey)
             .contains(setting);
   }
 

@@ -102,7 +102,7 @@ class DirectoryTrustTest {
     String key = data.relativize(inside).toString();
 
     assertThat(backedUp(Map.of())).containsExactly(key);
-    assertThat(backedUp(Map.of(Setting.TOKEN_AUTH_FILE, outside.toString())))
+    assertThat(backedUp(Map.of(Setting.AUTHENTICATION.tokenAuthFile, outside.toString())))
         .containsExactly(key, name);
     makePrivate();
     assertThat(backedUp(Map.of())).containsExactly(key, name);

@@ -160,7 +160,7 @@ class ClusterCommandsTest {
   void flagsAndVariablesAreKeptForTheNextStart() throws Exception {
     Configuration configuration =
         Configuration.of(
-            Map.of(Setting.NAME, "a", Setting.TOKEN_AUTH_FILE, "my tokens.csv"),
+            Map.of(Setting.NAME, "a", Setting.AUTHENTICATION.tokenAuthFile, "my tokens.csv"),
             Map.of("BINNACLE_NODES", "4", "BINNACLE_DATA_DIR", "ignored"),
             Optional.empty());
     LocalCluster cluster = new LocalCluster("a", folder);

@@ -36,8 +36,7 @@ public final class ControlPlaneFlags {
   private static final Set<Setting<?>> LOGGING = Set.of(Setting.LOG_LEVEL, Setting.LOGGING_FORMAT);
 
   private static final Set<Setting<?>> OUTPUTS =
-      Set.of(
-          Setting.AUDIT_LOG_PATH, Setting.AUDIT_WEBHOOK_CONFIG_FILE, Setting.TRACING_CONFIG_FILE);
+      Set.of(Setting.AUDIT.logPath, Setting.AUDIT.webhookConfigFile, Setting.TRACING_CONFIG_FILE);
 
   /// Words that the parser of the command line accepts, but that set nothing by themselves.
   private static final Pattern NO_SETTING =
@@ -131,9 +130,9 @@ public final class ControlPlaneFlags {
       throw new ConfigurationException(
           Setting.MANIFESTS.flag(), "cannot be set here; send the text in the field manifests");
     }
-    if ("-".equals(parsed.values().get(Setting.AUDIT_LOG_PATH))) {
+    if ("-".equals(parsed.values().get(Setting.AUDIT.logPath))) {
       throw new ConfigurationException(
-          Setting.AUDIT_LOG_PATH.flag(), "must be a file: standard output belongs to the command");
+          Setting.AUDIT.logPath.flag(), "must be a file: standard output belongs to the command");
     }
     return parsed.values();
   }

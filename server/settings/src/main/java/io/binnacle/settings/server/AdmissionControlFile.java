@@ -7,6 +7,7 @@ import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.settings.Configuration;
+import io.binnacle.settings.KebabCase;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -69,7 +70,7 @@ record AdmissionControlFile(Map<String, Section> sections) {
 
   /// Reads the file that the configuration names; without one there are no sections.
   static AdmissionControlFile of(Configuration configuration) throws ConfigurationException {
-    Optional<Path> file = configuration.path(Setting.ADMISSION_CONTROL_CONFIG_FILE);
+    Optional<Path> file = configuration.path(Setting.ADMISSION.configFile);
     return file.isEmpty() ? new AdmissionControlFile(Map.of()) : read(file.get());
   }
 
@@ -127,7 +128,7 @@ record AdmissionControlFile(Map<String, Section> sections) {
         throw new ConfigurationException(path, "must have the name of a plugin");
       }
       refuseUnknown(plugin, Set.of("name", "path", "configuration"), path);
-      String name = EnabledExtensions.kebabCase(plugin.text("name").get());
+      String name = KebabCase.of(plugin.text("name").get());
       Optional<Section> section = section(file, plugin, path);
       if (section.isPresent()) {
         checkKind(name, section.get());
@@ -234,7 +235,7 @@ record AdmissionControlFile(Map<String, Section> sections) {
       case ObjectValue object -> {
         ObjectValue.Builder renamed = ObjectValue.builder(object.size());
         for (int i = 0; i < object.size(); i++) {
-          renamed.put(EnabledExtensions.kebabCase(object.nameAt(i)), withKeys(object.valueAt(i)));
+          renamed.put(KebabCase.of(object.nameAt(i)), withKeys(object.valueAt(i)));
         }
         yield renamed.build();
       }

@@ -164,7 +164,7 @@ final class ControllerSettings {
             .put("count", Value.of(count))
             .put("yield-to-real-nodes", Value.of(!isRequested));
     configuration
-        .path(Setting.CLIENT_CA_FILE)
+        .path(Setting.AUTHENTICATION.clientCaFile)
         .ifPresent(file -> settings.put("client-ca-file", file.toString()));
     List<IpFamily> families =
         configuration.list(Setting.SERVICE_CLUSTER_IP_RANGE).stream()
@@ -253,7 +253,7 @@ final class ControllerSettings {
   private ObjectValue derivedSettings(String name) throws ConfigurationException {
     if (name.equals("serviceaccount-token-controller")) {
       return configuration
-          .path(Setting.SERVICE_ACCOUNT_SIGNING_KEY_FILE)
+          .path(Setting.SERVICE_ACCOUNTS.signingKeyFile)
           .map(key -> ObjectValue.of("service-account-private-key-file", Value.of(key.toString())))
           .orElse(ObjectValue.empty());
     }
@@ -272,7 +272,7 @@ final class ControllerSettings {
   /// default: pods then need their tokens.
   private List<ExtensionChoice> admissionByDefault() {
     return runsByDefault(ControllerOptions.SERVICE_ACCOUNTS)
-        ? EnabledExtensions.unlessSpecified(
+        ? Setting.ADMISSION.unlessSpecified(
             configuration, SERVICE_ACCOUNT_ADMISSION, Setting.CONTROLLERS)
         : List.of();
   }

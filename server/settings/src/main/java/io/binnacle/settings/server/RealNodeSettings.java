@@ -55,11 +55,11 @@ final class RealNodeSettings {
       configuration.rejectChanged(Setting.of(Topic.REAL_NODES), "requires --real-nodes");
       return List.of();
     }
-    if (!AuthorizerSettings.usesNodeAuthorizer(configuration)) {
+    if (!Setting.AUTHORIZATION.usesNodeAuthorizer(configuration)) {
       throw configuration.error(
-          configuration.isSet(Setting.AUTHORIZATION_CONFIG)
-              ? Setting.AUTHORIZATION_CONFIG
-              : Setting.AUTHORIZATION_MODE,
+          configuration.isSet(Setting.AUTHORIZATION.configFile)
+              ? Setting.AUTHORIZATION.configFile
+              : Setting.AUTHORIZATION.mode,
           "must include the Node authorizer with --real-nodes, because kubelets get their"
               + " permissions from it");
     }
@@ -74,7 +74,7 @@ final class RealNodeSettings {
   private static List<String> warnings(Configuration configuration) {
     List<String> warnings = new ArrayList<>();
     for (Setting<Boolean> needed :
-        List.of(Setting.ANONYMOUS_AUTH, Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH)) {
+        List.of(Setting.AUTHENTICATION.anonymousAuth, Setting.AUTHENTICATION.bootstrapTokenAuth)) {
       if (!configuration.isTrue(needed)) {
         warnings.add(
             configuration.sourceOf(needed)

@@ -62,7 +62,7 @@ public final class SettingsRecorder {
       throws ConfigurationException {
     Map<String, String> settings = settings(configuration);
     // A restored server uses the store that `restore` has filled, not the original's.
-    EtcdStoreSettings.ALL.forEach(setting -> settings.remove(setting.key()));
+    Setting.ETCD_STORE.all().forEach(setting -> settings.remove(setting.key()));
     try {
       new RecordedSettings(settings, files(settings), sections(configuration), versions(plugins))
           .writeTo(data);
@@ -86,15 +86,15 @@ public final class SettingsRecorder {
   public static boolean isRecorded(Setting<?> setting) {
     return !setting.isSecret()
         && !OMITTED.contains(setting)
-        && !EtcdStoreSettings.ALL.contains(setting);
+        && !Setting.ETCD_STORE.all().contains(setting);
   }
 
   /// Returns the paths in the value of a setting; none if it is not a path or a list of paths.
   public static List<String> paths(Setting<?> setting, String value) {
-    if (setting == Setting.SERVICE_ACCOUNT_KEY_FILE || setting == Setting.MANIFESTS) {
+    if (setting == Setting.SERVICE_ACCOUNTS.keyFile || setting == Setting.MANIFESTS) {
       return setting.split(value);
     }
-    boolean isStandardOutput = setting == Setting.AUDIT_LOG_PATH && value.equals("-");
+    boolean isStandardOutput = setting == Setting.AUDIT.logPath && value.equals("-");
     return setting.kind() == Setting.Kind.PATH && !value.isEmpty() && !isStandardOutput
         ? List.of(value)
         : List.of();
@@ -102,7 +102,7 @@ public final class SettingsRecorder {
 
   /// Whether the server creates the file or directory of a setting.
   public static boolean isOutput(Setting<?> setting) {
-    return setting == Setting.AUDIT_LOG_PATH || setting == Setting.BACKUP_DIR;
+    return setting == Setting.AUDIT.logPath || setting == Setting.BACKUP_DIR;
   }
 
   /// Returns the settings that are not defaults, by configuration key and with absolute paths.

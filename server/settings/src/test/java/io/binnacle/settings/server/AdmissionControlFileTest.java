@@ -30,9 +30,7 @@ class AdmissionControlFileTest {
     Path file = Files.writeString(folder.resolve("admission.yaml"), content);
     return EnabledExtensions.of(
         Configuration.of(
-            Map.of(Setting.ADMISSION_CONTROL_CONFIG_FILE, file.toString()),
-            Map.of(),
-            Optional.empty()));
+            Map.of(Setting.ADMISSION.configFile, file.toString()), Map.of(), Optional.empty()));
   }
 
   private static ExtensionChoice podSecurity(EnabledExtensions extensions) {
@@ -63,9 +61,9 @@ class AdmissionControlFileTest {
         EnabledExtensions.of(
                 Configuration.of(
                     Map.of(
-                        Setting.ADMISSION_CONTROL_CONFIG_FILE,
+                        Setting.ADMISSION.configFile,
                         file.toString(),
-                        Setting.ENABLE_ADMISSION_PLUGINS,
+                        Setting.ADMISSION.enable,
                         "ImagePolicyWebhook"),
                     Map.of(),
                     Optional.empty()))

@@ -8,6 +8,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.settings.Configuration;
+import io.binnacle.settings.KebabCase;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.value.ObjectValue;
@@ -43,7 +44,7 @@ class EnabledExtensionsTest {
             admission(
                 choices(
                     Map.of(
-                        Setting.DISABLE_ADMISSION_PLUGINS,
+                        Setting.ADMISSION.disable,
                         "CertificateApproval,certificate-signing,CertificateSubjectRestriction"))))
         .isNotEmpty()
         .doesNotContainAnyElementsOf(CERTIFICATES);
@@ -69,7 +70,7 @@ class EnabledExtensionsTest {
     return Files.readAllLines(file).stream()
         .map(line -> line.split(" ", -1))
         .filter(words -> !words[0].equals("#") && words[1].matches(defaults))
-        .map(words -> EnabledExtensions.kebabCase(words[0]))
+        .map(words -> KebabCase.of(words[0]))
         .toList();
   }
 
@@ -101,7 +102,7 @@ class EnabledExtensionsTest {
   }
 
   static List<Setting<?>> admissionSettings() {
-    return List.of(Setting.ENABLE_ADMISSION_PLUGINS, Setting.DISABLE_ADMISSION_PLUGINS);
+    return List.of(Setting.ADMISSION.enable, Setting.ADMISSION.disable);
   }
 
   @ParameterizedTest

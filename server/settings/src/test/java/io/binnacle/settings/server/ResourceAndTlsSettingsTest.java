@@ -8,6 +8,7 @@ import io.binnacle.httpserver.TlsPolicy;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.options.ResourceOptions;
 import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +19,7 @@ class ResourceAndTlsSettingsTest {
     Configuration defaults = configuration("secure-port: 0");
 
     assertThat(ResourceSettings.of(defaults)).isEqualTo(ResourceOptions.DEFAULTS);
-    assertThat(TlsSettings.of(defaults)).isEqualTo(TlsPolicy.DEFAULT);
+    assertThat(Setting.TLS.policy(defaults)).isEqualTo(TlsPolicy.DEFAULT);
   }
 
   @ParameterizedTest
@@ -33,7 +34,7 @@ class ResourceAndTlsSettingsTest {
             () -> {
               Configuration configuration = configuration(key + ": " + value);
               var _ = ResourceSettings.of(configuration);
-              var _ = TlsSettings.of(configuration);
+              var _ = Setting.TLS.policy(configuration);
             })
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContainingAll(key, error);

@@ -76,10 +76,10 @@ final class DirectoryChecks {
   List<Finding> ofFiles() {
     List<Path> certificates =
         Stream.of(
-                Setting.TLS_CERT_FILE,
-                Setting.CLIENT_CA_FILE,
-                Setting.KUBELET_CERTIFICATE_AUTHORITY,
-                Setting.KUBELET_CLIENT_CERTIFICATE)
+                Setting.TLS.certFile,
+                Setting.AUTHENTICATION.clientCaFile,
+                Setting.KUBELETS.certificateAuthority,
+                Setting.KUBELETS.clientCertificate)
             .flatMap(setting -> configuration.path(setting).stream())
             .toList();
     List<Finding> findings = new ArrayList<>(FileChecks.of(data, certificates, now));

@@ -78,11 +78,11 @@ public final class CreateTokenCommand implements Command {
       throws SpiException {
     Path file =
         configuration
-            .path(Setting.TOKEN_AUTH_FILE)
+            .path(Setting.AUTHENTICATION.tokenAuthFile)
             .orElseThrow(
                 () ->
                     new ConfigurationException(
-                        Setting.TOKEN_AUTH_FILE.flag(),
+                        Setting.AUTHENTICATION.tokenAuthFile.flag(),
                         "is required; specify the static token file that the server reads"));
     return new StaticTokens(file, random).add(arguments.get(USER), arguments.list(GROUP));
   }

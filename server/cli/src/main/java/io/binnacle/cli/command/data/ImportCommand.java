@@ -21,7 +21,6 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
-import io.binnacle.settings.server.EncryptionSettings;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
@@ -136,7 +135,7 @@ public final class ImportCommand implements Command {
     KubernetesRelease release =
         KubernetesSettings.release(configuration, environment::warn)
             .orElse(KubernetesRelease.DEFAULT);
-    EncryptionOptions options = EncryptionSettings.of(configuration);
+    EncryptionOptions options = Setting.ENCRYPTION.read(configuration);
     if (options.encryptsSecrets() || options.keyProvider().isPresent()) {
       // Otherwise Secrets would be stored in plain text against the operator's wish.
       throw SpiException.misconfigured(

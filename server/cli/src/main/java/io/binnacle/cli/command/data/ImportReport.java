@@ -8,7 +8,6 @@ import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.server.EtcdStoreSettings;
 import io.binnacle.tls.ImportedPki;
 import java.io.PrintStream;
 import java.util.List;
@@ -57,7 +56,7 @@ final class ImportReport {
     out.println("start the server with");
     printFlag(Setting.DATA_DIR, List.of(configuration.text(Setting.DATA_DIR)));
     printFlag(Setting.STORE, List.of(store));
-    EtcdStoreSettings.ALL.stream()
+    Setting.ETCD_STORE.all().stream()
         .filter(configuration::isSet)
         .forEach(setting -> printFlag(setting, List.of(configuration.text(setting))));
     if (objects.isEmpty()) {
@@ -85,16 +84,16 @@ final class ImportReport {
 
   private void printFlags(ClusterSettings settings) {
     printRequiredFlag(Setting.SERVICE_CLUSTER_IP_RANGE, settings.serviceRanges());
-    printRequiredFlag(Setting.SERVICE_ACCOUNT_ISSUER, settings.issuers());
-    printFlag(Setting.API_AUDIENCES, settings.audiences());
+    printRequiredFlag(Setting.SERVICE_ACCOUNTS.issuer, settings.issuers());
+    printFlag(Setting.SERVICE_ACCOUNTS.apiAudiences, settings.audiences());
     printFlag(Setting.TLS_SAN, pki.map(ImportedPki::servingNames).orElse(List.of()));
     printFlag(
-        Setting.ENCRYPTION_PROVIDER_CONFIG,
-        configuration.path(Setting.ENCRYPTION_PROVIDER_CONFIG).map(String::valueOf).stream()
+        Setting.ENCRYPTION.providerConfig,
+        configuration.path(Setting.ENCRYPTION.providerConfig).map(String::valueOf).stream()
             .toList());
     // As kubeadm starts kube-apiserver: kubelets depend on both.
-    printFlag(Setting.AUTHORIZATION_MODE, List.of("Node", "RBAC"));
-    out.println("  " + Setting.ENABLE_BOOTSTRAP_TOKEN_AUTH.flag());
+    printFlag(Setting.AUTHORIZATION.mode, List.of("Node", "RBAC"));
+    out.println("  " + Setting.AUTHENTICATION.bootstrapTokenAuth.flag());
   }
 
   private void printRequiredFlag(Setting<?> setting, List<String> values) {

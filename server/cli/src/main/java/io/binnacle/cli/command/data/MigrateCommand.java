@@ -11,7 +11,6 @@ import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Salvage;
@@ -84,8 +83,7 @@ public final class MigrateCommand {
     if (name.isEmpty()) {
       throw SpiException.misconfigured(TO.name() + " STORE is required, such as raft-mapdb or h2");
     }
-    ExtensionChoice configured =
-        EnabledExtensions.choice(configuration, ExtensionPoint.STORAGE, name, Setting.STORE);
+    ExtensionChoice configured = configuration.choice(ExtensionPoint.STORAGE, name, Setting.STORE);
     return new ExtensionChoice(name, configured.section(), configured.path(), TO.name());
   }
 

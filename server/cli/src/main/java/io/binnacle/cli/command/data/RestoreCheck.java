@@ -119,7 +119,7 @@ final class RestoreCheck {
   private void checkSettings(RecordedSettings settings) {
     for (Setting<?> setting : Setting.values()) {
       String value = settings.settings().getOrDefault(setting.key(), "");
-      if (setting == Setting.TLS_SNI_CERT_KEY && !value.isEmpty()) {
+      if (setting == Setting.TLS.sniCertKey && !value.isEmpty()) {
         reportExternal(
             "the files of " + setting.flag() + " " + value, configuration.isSet(setting));
       }
@@ -167,7 +167,7 @@ final class RestoreCheck {
   }
 
   private Optional<Bytes> encryptionConfiguration() throws SpiException {
-    Setting<Path> setting = Setting.ENCRYPTION_PROVIDER_CONFIG;
+    Setting<Path> setting = Setting.ENCRYPTION.providerConfig;
     Optional<Path> specified = configuration.path(setting);
     if (specified.isPresent()) {
       return Optional.of(Bytes.wrap(ObjectFile.readBytes(specified.get())));

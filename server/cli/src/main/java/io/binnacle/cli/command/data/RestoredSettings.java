@@ -50,7 +50,7 @@ record RestoredSettings(Map<String, String> active, Map<String, String> disabled
     if (setting == Setting.BACKUP_HOOK || setting == Setting.PLUGINS_DIR) {
       return value.isEmpty();
     }
-    if (setting == Setting.AUDIT_LOG_PATH) {
+    if (setting == Setting.AUDIT.logPath) {
       // Requests would append their text to a file such as ~/.profile, which a shell runs.
       return value.matches("|-|/dev/std(out|err)|.*\\.(log|jsonl?)");
     }

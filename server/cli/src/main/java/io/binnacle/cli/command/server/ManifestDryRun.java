@@ -30,9 +30,9 @@ final class ManifestDryRun {
   /// The settings that decide whether an object is accepted.
   private static final List<Setting<?>> KEPT =
       List.of(
-          Setting.ENABLE_ADMISSION_PLUGINS,
-          Setting.DISABLE_ADMISSION_PLUGINS,
-          Setting.ADMISSION_CONTROL_CONFIG_FILE,
+          Setting.ADMISSION.enable,
+          Setting.ADMISSION.disable,
+          Setting.ADMISSION.configFile,
           Setting.SERVICE_CLUSTER_IP_RANGE,
           Setting.SERVICE_NODE_PORT_RANGE);
 

@@ -14,7 +14,6 @@ import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.server.AuthenticatorSettings;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.FreePortCheck;
 import io.binnacle.settings.server.PluginFolder;
@@ -77,7 +76,7 @@ final class ServerRun {
             .addKeyValue("problem", problem.message())
             .log("plugin not loaded");
       }
-      if (AuthenticatorSettings.overrulesAnonymous(configuration)) {
+      if (Setting.AUTHENTICATION.overrulesAnonymous(configuration)) {
         LOG.atWarn()
             .log(
                 "anonymous requests are rejected because the AlwaysAllow authorizer is enabled; use"

@@ -242,7 +242,9 @@ class ApiServerFlagsTest {
 
   static Stream<Setting<?>> settingsExceptThoseOfTheEtcdStore() {
     return Setting.values().stream()
-        .filter(setting -> setting.topic() != Topic.ETCD_STORE || setting == Setting.ETCD_SERVERS);
+        .filter(
+            setting ->
+                setting.topic() != Topic.ETCD_STORE || setting == Setting.ETCD_STORE.servers);
   }
 
   @ParameterizedTest

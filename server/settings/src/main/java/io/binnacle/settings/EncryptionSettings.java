@@ -1,31 +1,47 @@
-package io.binnacle.settings.server;
+package io.binnacle.settings;
+
+import static io.binnacle.settings.Setting.flag;
+import static io.binnacle.settings.SettingType.FILE;
+import static io.binnacle.settings.SettingType.OFF;
 
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.options.EncryptionOptions;
-import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Reads from the configuration the options for the encryption of stored objects.
+/// The settings for the encryption of stored objects.
 public final class EncryptionSettings {
-  private EncryptionSettings() {}
+  final Setting<Boolean> encryptSecrets =
+      flag(Topic.ENCRYPTION, "encrypt-secrets", OFF)
+          .help(
+              "Encrypt Secrets at rest with a key that is generated in the data directory. Cannot"
+                  + " be combined with --encryption-provider-config.");
+  public final Setting<Path> providerConfig =
+      flag(Topic.ENCRYPTION, "encryption-provider-config", FILE)
+          .help(
+              "EncryptionConfiguration file, as for kube-apiserver. It defines which resources are"
+                  + " encrypted at rest, and how.");
+  final Setting<Boolean> automaticReload =
+      flag(Topic.ENCRYPTION, "encryption-provider-config-automatic-reload", OFF)
+          .requiring(providerConfig)
+          .help("Reload the EncryptionConfiguration file when it changes.");
+
+  EncryptionSettings() {}
 
   /// @throws ConfigurationException naming the settings that exclude each other
-  public static EncryptionOptions of(Configuration configuration) throws ConfigurationException {
-    Optional<Path> file = configuration.path(Setting.ENCRYPTION_PROVIDER_CONFIG);
-    boolean encryptsSecrets = configuration.isTrue(Setting.ENCRYPT_SECRETS);
+  public EncryptionOptions read(Configuration configuration) throws ConfigurationException {
+    Optional<Path> file = configuration.path(providerConfig);
+    boolean encryptsSecrets = configuration.isTrue(encryptSecrets);
     if (file.isPresent() && encryptsSecrets) {
       throw configuration.error(
-          Setting.ENCRYPT_SECRETS,
+          encryptSecrets,
           "cannot be used together with --encryption-provider-config, which defines how Secrets are"
               + " encrypted");
     }
-    boolean automaticReload =
-        configuration.get(Setting.ENCRYPTION_PROVIDER_CONFIG_AUTOMATIC_RELOAD);
+    boolean reloads = configuration.get(automaticReload);
     Optional<ExtensionChoice> keyProvider = keyProvider(configuration);
     if (keyProvider.isPresent() && encryptsSecrets) {
       throw new ConfigurationException(
@@ -33,11 +49,11 @@ public final class EncryptionSettings {
           "cannot be used together with --encrypt-secrets; remove that flag; the Secrets that it"
               + " encrypted stay readable");
     }
-    return new EncryptionOptions(file, automaticReload, encryptsSecrets, keyProvider);
+    return new EncryptionOptions(file, reloads, encryptsSecrets, keyProvider);
   }
 
   /// Returns the key provider that has a section in the configuration file.
-  static Optional<ExtensionChoice> keyProvider(Configuration configuration)
+  private static Optional<ExtensionChoice> keyProvider(Configuration configuration)
       throws ConfigurationException {
     ObjectValue sections = configuration.sections(ExtensionPoint.ENCRYPTION);
     if (sections.size() > 1) {

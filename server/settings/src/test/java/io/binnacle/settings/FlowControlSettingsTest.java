@@ -1,11 +1,9 @@
-package io.binnacle.settings.server;
+package io.binnacle.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.options.FlowControlOptions;
-import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,19 +11,19 @@ import org.junit.jupiter.api.Test;
 class FlowControlSettingsTest {
   private static FlowControlOptions options(String reading, String writing, String fair)
       throws Exception {
-    return FlowControlSettings.of(
+    return Setting.FLOW_CONTROL.read(
         Configuration.of(
             Map.of(
-                Setting.MAX_REQUESTS_INFLIGHT, reading,
-                Setting.MAX_MUTATING_REQUESTS_INFLIGHT, writing,
-                Setting.ENABLE_PRIORITY_AND_FAIRNESS, fair),
+                Setting.FLOW_CONTROL.maxRequests, reading,
+                Setting.FLOW_CONTROL.maxMutatingRequests, writing,
+                Setting.FLOW_CONTROL.priorityAndFairness, fair),
             Map.of(),
             Optional.empty()));
   }
 
   @Test
   void theDefaultsAreThoseOfKubeApiserver() throws Exception {
-    assertThat(FlowControlSettings.of(Configuration.of(Map.of(), Map.of(), Optional.empty())))
+    assertThat(Setting.FLOW_CONTROL.read(Configuration.of(Map.of(), Map.of(), Optional.empty())))
         .isEqualTo(FlowControlOptions.defaults());
   }
 

@@ -1,9 +1,7 @@
-package io.binnacle.settings.server;
+package io.binnacle.settings;
 
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
-import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.binnacle.settings.server;
+package io.binnacle.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.EnabledExtensions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -54,7 +53,7 @@ class AuthenticatorSettingsTest {
           --authenticators=oidc,client-certificate --oidc-issuer-url=https://i --oidc-client-id=c | oidc client-certificate anonymous
           """)
   void flagsEnableAuthenticators(String flags, String names) throws Exception {
-    assertThat(AuthenticatorSettings.of(configuration(flags)))
+    assertThat(Setting.AUTHENTICATION.read(configuration(flags)))
         .extracting(ExtensionChoice::name)
         .containsExactly(names.split(" ", -1));
   }
@@ -65,7 +64,7 @@ class AuthenticatorSettingsTest {
       String content, String last, @TempDir Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("authentication.yaml"), content);
     String flags = "--authorization-mode=AlwaysAllow --authentication-config=" + file;
-    assertThat(AuthenticatorSettings.of(configuration(flags)).getLast().name()).isEqualTo(last);
+    assertThat(Setting.AUTHENTICATION.read(configuration(flags)).getLast().name()).isEqualTo(last);
   }
 
   @ParameterizedTest
@@ -80,7 +79,7 @@ class AuthenticatorSettingsTest {
           --oidc-client-id=c --oidc-issuer-url=https://i --oidc-required-claim=a | --oidc-required-claim: "a" is not CLAIM=VALUE
           """)
   void refusesFlagsThatContradictEachOther(String flags, String message) {
-    assertThatThrownBy(() -> AuthenticatorSettings.of(configuration(flags)))
+    assertThatThrownBy(() -> Setting.AUTHENTICATION.read(configuration(flags)))
         .isInstanceOf(ConfigurationException.class)
         .hasMessage(message);
   }
@@ -102,7 +101,7 @@ class AuthenticatorSettingsTest {
         PluginRegistry.load(AuthenticatorSettingsTest.class.getClassLoader(), Optional.empty())) {
       EnabledExtensions.of(configuration).check(plugins);
     }
-    assertThat(AuthenticatorSettings.of(configuration))
+    assertThat(Setting.AUTHENTICATION.read(configuration))
         .filteredOn(choice -> choice.name().equals("oidc"))
         .singleElement()
         .satisfies(

@@ -1,12 +1,10 @@
-package io.binnacle.settings.server;
+package io.binnacle.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -39,13 +37,13 @@ class AuthorizerSettingsTest {
             "--authorization-mode=Node,RBAC,ABAC,Webhook,AlwaysAllow,AlwaysDeny,custom"
                 + " --authorization-policy-file=p --authorization-webhook-config-file=k"
                 + " --authorization-webhook-cache-authorized-ttl=0s");
-    assertThat(AuthorizerSettings.choices(configuration))
+    assertThat(Setting.AUTHORIZATION.choices(configuration))
         .extracting(ExtensionChoice::name)
         .containsExactly(
             "node", "rbac", "abac", "webhook", "always-allow", "always-deny", "custom");
-    assertThat(AuthorizerSettings.choices(configuration).get(3).section().text("authorized-ttl"))
+    assertThat(Setting.AUTHORIZATION.choices(configuration).get(3).section().text("authorized-ttl"))
         .contains("0s");
-    assertThat(AuthorizerSettings.file(configuration)).isEmpty();
+    assertThat(Setting.AUTHORIZATION.file(configuration)).isEmpty();
   }
 
   @ParameterizedTest
@@ -65,7 +63,8 @@ class AuthorizerSettingsTest {
   void contradictionsAreNamed(String flags, String message) {
     assertThat(
             catchThrowableOfType(
-                ConfigurationException.class, () -> AuthorizerSettings.file(configuration(flags))))
+                ConfigurationException.class,
+                () -> Setting.AUTHORIZATION.file(configuration(flags))))
         .hasMessage(message);
   }
 
@@ -78,13 +77,15 @@ class AuthorizerSettingsTest {
             {apiVersion: apiserver.config.k8s.io/v1, kind: AuthorizationConfiguration,
              authorizers: [{type: Node, name: node}]}
             """);
-    assertThat(AuthorizerSettings.usesNodeAuthorizer(configuration("--authorization-mode=RBAC")))
+    assertThat(Setting.AUTHORIZATION.usesNodeAuthorizer(configuration("--authorization-mode=RBAC")))
         .isFalse();
     assertThat(
-            AuthorizerSettings.usesNodeAuthorizer(configuration("--authorization-mode=RBAC,Node")))
+            Setting.AUTHORIZATION.usesNodeAuthorizer(
+                configuration("--authorization-mode=RBAC,Node")))
         .isTrue();
     assertThat(
-            AuthorizerSettings.usesNodeAuthorizer(configuration("--authorization-config=" + file)))
+            Setting.AUTHORIZATION.usesNodeAuthorizer(
+                configuration("--authorization-config=" + file)))
         .isTrue();
   }
 }

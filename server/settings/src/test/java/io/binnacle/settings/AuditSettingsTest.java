@@ -1,10 +1,8 @@
-package io.binnacle.settings.server;
+package io.binnacle.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
@@ -33,7 +31,7 @@ class AuditSettingsTest {
   void errorsNameTheFlag(String flag, String error) {
     assertThatThrownBy(
             () ->
-                AuditSettings.of(
+                Setting.AUDIT.read(
                     SettingFlags.parse(
                             "binnacle dev",
                             List.of("--audit-log-path=" + folder.resolve("log"), flag))
@@ -45,8 +43,9 @@ class AuditSettingsTest {
   @Test
   void ignoresInvalidChoiceOfDisabledLog() throws Exception {
     Configuration configuration =
-        Configuration.of(Map.of(Setting.AUDIT_LOG_MODE, "soon"), Map.of(), Optional.empty());
+        Configuration.of(
+            Map.of(Setting.AUDIT.logDelivery.mode, "soon"), Map.of(), Optional.empty());
 
-    assertThat(AuditSettings.of(configuration).log()).isEmpty();
+    assertThat(Setting.AUDIT.read(configuration).log()).isEmpty();
   }
 }

@@ -1,0 +1,113 @@
+package io.binnacle.settings;
+
+import static io.binnacle.settings.Setting.flag;
+import static io.binnacle.settings.SettingType.FILE;
+import static io.binnacle.settings.SettingType.NAMES;
+import static io.binnacle.settings.SettingType.repeated;
+import static io.binnacle.settings.SettingType.text;
+
+import io.binnacle.httpserver.TlsPolicy;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.options.CertificateOptions;
+import io.binnacle.options.CertificateOptions.KeyPairPaths;
+import io.binnacle.options.CertificateOptions.NamedCertificate;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// The certificates, TLS versions and cipher suites of the API port.
+public final class TlsSettings {
+  /// The suites that kube-apiserver knows. Hardening guides list some that are never offered here.
+  private static final Pattern SUITE =
+      Pattern.compile(
+          """
+          TLS_(AES_128_GCM_SHA256 | AES_256_GCM_SHA384 | CHACHA20_POLY1305_SHA256)
+          | TLS_(ECDHE_ECDSA | ECDHE_RSA | RSA)_WITH_
+            (AES_128_GCM_SHA256 | AES_256_GCM_SHA384 | AES_128_CBC_SHA256 | AES_(128|256)_CBC_SHA
+              | RC4_128_SHA)
+          | TLS_ECDHE_(ECDSA | RSA)_WITH_CHACHA20_POLY1305(_SHA256)?
+          | TLS_(ECDHE_RSA | RSA)_WITH_3DES_EDE_CBC_SHA
+          """,
+          Pattern.COMMENTS);
+
+  public final Setting<Path> certFile =
+      flag(Topic.TLS, "tls-cert-file", FILE)
+          .help(
+              "Serving certificate, followed by its intermediate CAs. If unset, the cluster CA"
+                  + " issues one.");
+  public final Setting<Path> privateKeyFile =
+      flag(Topic.TLS, "tls-private-key-file", FILE).help("Private key for --tls-cert-file.");
+  public final Setting<List<String>> sniCertKey =
+      flag(Topic.TLS, "tls-sni-cert-key", repeated("CERT,KEY[:NAMES]"))
+          .help(
+              "Certificate and key for clients that request one of NAMES through SNI, such as"
+                  + " *.example.com. NAMES defaults to the names in the certificate.");
+  private final Setting<String> minVersion =
+      flag(Topic.TLS, "tls-min-version", text("VERSION").orElse("VersionTLS12"))
+          .expecting(version -> version.matches("VersionTLS1[0-3]"), "VersionTLS12 or VersionTLS13")
+          .help(
+              "Lowest TLS version of the API port: VersionTLS12 or VersionTLS13. Earlier versions"
+                  + " are never offered.");
+  private final Setting<List<String>> cipherSuites =
+      flag(Topic.TLS, "tls-cipher-suites", NAMES)
+          .help(
+              "Cipher suites that the API port allows with TLS 1.2. Suites with SHA-1 or RSA key"
+                  + " exchange are never offered.");
+
+  TlsSettings() {}
+
+  public TlsPolicy policy(Configuration configuration) throws ConfigurationException {
+    String version = configuration.get(minVersion);
+    Set<String> suites = new HashSet<>();
+    for (String suite : configuration.list(cipherSuites)) {
+      if (!SUITE.matcher(suite).matches()) {
+        throw configuration.error(
+            cipherSuites,
+            "\""
+                + suite
+                + "\" is not a cipher suite such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
+      }
+      // Go has short aliases for these names.
+      suites.add(suite.endsWith("_POLY1305") ? suite + "_SHA256" : suite);
+    }
+    return new TlsPolicy(!version.equals("VersionTLS13"), suites);
+  }
+
+  /// Returns the administrator's own certificates and keys.
+  ///
+  /// @throws ConfigurationException naming the setting that is missing or invalid
+  public CertificateOptions certificates(Configuration configuration)
+      throws ConfigurationException {
+    return new CertificateOptions(
+        configuration.path(Setting.AUTHENTICATION.clientCaFile),
+        configuration.keyPair(certFile, privateKeyFile),
+        namedCertificates(configuration),
+        configuration.path(Setting.SERVICE_ACCOUNTS.signingKeyFile),
+        configuration.paths(Setting.SERVICE_ACCOUNTS.keyFile));
+  }
+
+  private List<NamedCertificate> namedCertificates(Configuration configuration)
+      throws ConfigurationException {
+    List<NamedCertificate> certificates = new ArrayList<>();
+    for (String value : configuration.list(sniCertKey)) {
+      int colon = value.indexOf(':');
+      String[] files = (colon < 0 ? value : value.substring(0, colon)).split(",", -1);
+      List<String> names =
+          colon < 0 ? List.of() : Setting.Kind.LIST.split(value.substring(colon + 1));
+      if (files.length != 2 || (colon >= 0 && names.isEmpty())) {
+        throw configuration.error(
+            sniCertKey, "\"" + value + "\" is not CERT,KEY or CERT,KEY:NAME,NAME");
+      }
+      certificates.add(
+          new NamedCertificate(
+              new KeyPairPaths(
+                  configuration.parsePath(sniCertKey, files[0].strip()),
+                  configuration.parsePath(sniCertKey, files[1].strip())),
+              names));
+    }
+    return certificates;
+  }
+}
