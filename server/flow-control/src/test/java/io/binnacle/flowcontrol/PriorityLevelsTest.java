@@ -155,7 +155,7 @@ final class PriorityLevelsTest {
         List.of(PriorityLevelSpec.DEFAULT_EXEMPT, PriorityLevelSpec.DEFAULT_CATCH_ALL, vast));
     assertThat(seats()).containsEntry("vast", 600);
     LevelSeats level = levels.find("vast").orElseThrow().seats();
-    assertThat(level.<Integer>view(view -> view.queues().all().size())).isEqualTo(4096);
+    assertThat(level.<Integer>view(view -> view.queues().size())).isEqualTo(4096);
     assertThat(begin("vast", 1).getFirst().state()).isEqualTo(SeatRequest.State.HANDLED);
   }
 
