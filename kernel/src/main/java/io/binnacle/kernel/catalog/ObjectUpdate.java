@@ -23,4 +23,8 @@ public record ObjectUpdate(
   public static ObjectUpdate unchanged(ObjectValue stored) {
     return new ObjectUpdate("", stored, stored, stored, stored, ObjectValue.empty());
   }
+
+  public ObjectUpdate knowingValid(ObjectValue known) {
+    return new ObjectUpdate(subresource, object, shown, comparable, old, known);
+  }
 }

@@ -51,7 +51,7 @@ record WriteRequest(
   KnownGoodObject result(ObjectValue validated) {
     // Updates accept invalid values that were stored before. Empty fields are not stored, but rules
     // can see them.
-    boolean isValid = (creates() || !passes.valid().isEmpty()) && submitted.emptyFields().isEmpty();
+    boolean isValid = (creates() || passes.knowsValidObject()) && submitted.emptyFields().isEmpty();
     return passes.result(isValid ? validated : ObjectValue.empty());
   }
 

@@ -259,13 +259,13 @@ public final class WriteSteps {
     WriteContext context = write.context();
     ObjectValue forMessages = write.submitted().emptyFields().restoreForMessages(object);
     ServedResource resource = write.resource();
+    List<FieldError> strategyErrors = target.strategy().validate(object, context);
     throwIfAny(
         target,
-        resource.validateCreate(
-            object,
-            forMessages,
-            write.passes().valid(),
-            target.strategy().validate(object, context)));
+        write
+            .passes()
+            .validate(
+                valid -> resource.validateCreate(object, forMessages, valid, strategyErrors)));
     throwIfAny(target, resource.validateNameAfterOtherRules(object));
     target.warnings().addAll(target.strategy().warnings(object, context));
     target.warnings().addAll(resource.createWarnings(object));
@@ -305,15 +305,20 @@ public final class WriteSteps {
     ObjectValue forMessages = write.submitted().emptyFields().restoreForMessages(object);
     ObjectUpdate update =
         new ObjectUpdate(
-            subresource, object, forMessages, before, write.old(), write.passes().valid());
+            subresource, object, forMessages, before, write.old(), ObjectValue.empty());
+    List<FieldError> strategyErrors = updateStrategy.validate(object, before, context);
+    ServedResource resource = write.resource();
     throwIfAny(
         // Admission may have changed the name.
         target.withName(Metadata.name(object)),
-        write.resource().validateUpdate(update, updateStrategy.validate(object, before, context)));
+        write
+            .passes()
+            .validate(
+                valid -> resource.validateUpdate(update.knowingValid(valid), strategyErrors)));
     if (updateStrategy.usesMainStrategy()) {
       target.warnings().addAll(target.strategy().warnings(object, context));
     }
-    target.warnings().addAll(write.resource().updateWarnings(update));
+    target.warnings().addAll(resource.updateWarnings(update));
   }
 
   /// Runs the validating admission plugins.

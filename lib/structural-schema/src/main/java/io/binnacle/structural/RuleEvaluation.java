@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.GoStrings;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.apimachinery.schema.SkippedValidation;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.cel.step.Evaluation;
 import io.binnacle.cel.step.Evaluator;
@@ -117,7 +118,7 @@ final class RuleEvaluation {
   private boolean checkShared(RuleSubject subject, CelResultCache cache) {
     OptionalLong cost = cache.cost(subject.node(), subject.value());
     if (cost.isPresent() && cost.getAsLong() < budget) {
-      budget -= cost.getAsLong();
+      budget -= SkippedValidation.verified(cost, () -> costIfPassing(subject)).orElseThrow();
       return true;
     }
     long budgetBefore = budget;
@@ -130,6 +131,12 @@ final class RuleEvaluation {
       cache.add(subject.node(), subject.value(), budgetBefore - budget);
     }
     return isWithinLimits;
+  }
+
+  private OptionalLong costIfPassing(RuleSubject subject) {
+    RuleEvaluation apart = new RuleEvaluation(budget, _ -> {});
+    boolean passes = apart.evaluate(subject) && apart.errors.isEmpty() && apart.warningCount == 0;
+    return passes ? OptionalLong.of(budget - apart.budget) : OptionalLong.empty();
   }
 
   private boolean evaluate(RuleSubject subject) {

@@ -10,9 +10,4 @@ import io.binnacle.spi.value.ObjectValue;
 public record KnownGoodObject(ObjectValue complete, boolean isValid) {
   public static final KnownGoodObject NONE =
       new KnownGoodObject(ObjectValue.empty(), /* isValid= */ false);
-
-  /// Returns the object if it is known to be valid; otherwise an empty one.
-  public ObjectValue valid() {
-    return isValid ? complete : ObjectValue.empty();
-  }
 }

@@ -2,6 +2,8 @@ package io.binnacle.apimachinery.schema;
 
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The passes that one attempt to write makes over its object. Each pass remembers an object that
 /// it leaves unchanged, and skips the subtrees that its input shares with it. Confined to the
@@ -29,9 +31,16 @@ public final class NormalizationPasses {
     this.roundTripped = known.complete();
   }
 
-  /// Returns an object whose subtrees need no validation; empty if there is none.
-  public ObjectValue valid() {
-    return known.valid();
+  public boolean knowsValidObject() {
+    return known.isValid();
+  }
+
+  /// @param rules takes an object whose subtrees need no validation; an empty one if there is none
+  public <T> T validate(Function<ObjectValue, T> rules) {
+    Supplier<T> inFull = () -> rules.apply(ObjectValue.empty());
+    return known.isValid()
+        ? SkippedValidation.verified(rules.apply(known.complete()), inFull)
+        : inFull.get();
   }
 
   public ObjectValue normalize(ObjectValue object) {
