@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -68,7 +69,7 @@ public final class ObjectStore implements AutoCloseable {
             pending,
             storedOnly(resources),
             timer,
-            new RepresentationCache(timer),
+            new DerivedFormsCache(timer),
             recentChanges,
             metrics);
     ObjectCommitter committer =
@@ -164,9 +165,11 @@ public final class ObjectStore implements AutoCloseable {
     /// The object is stored; the store gives it its resourceVersion.
     ///
     /// @param related what is written in the same commit
-    record Put(ObjectValue object, List<RelatedWrite> related) implements UpdateAction {
+    /// @param onStored gets the new version if this action is committed
+    record Put(ObjectValue object, List<RelatedWrite> related, Consumer<ObjectVersion> onStored)
+        implements UpdateAction {
       public Put(ObjectValue object) {
-        this(object, List.of());
+        this(object, List.of(), _ -> {});
       }
     }
 

@@ -232,14 +232,15 @@ final class ObjectStoreWriter {
     long expected = revision(current);
     return switch (action) {
       case UpdateAction.None _ -> new UpdateOutcome.Done(current);
-      case UpdateAction.Put(ObjectValue object, List<RelatedWrite> related) -> {
-        EncodedWrite encoded = committer.encode(resource, key, object, related);
+      case UpdateAction.Put put -> {
+        EncodedWrite encoded = committer.encode(resource, key, put.object(), put.related());
         yield switch (committer.commit(encoded, expected, deadline)) {
           case CommitResult.Committed committed -> {
             reportWrite(resource.address(), committed.revision());
-            yield new UpdateOutcome.Done(
-                Optional.of(
-                    encoded.write().version(committed.revision()).toServed(conversion(resource))));
+            ObjectVersion written =
+                encoded.write().version(committed.revision()).toServed(conversion(resource));
+            put.onStored().accept(written);
+            yield new UpdateOutcome.Done(Optional.of(written));
           }
           case CommitResult.Conflict conflict ->
               handleConflict(resource, key, expected, conflict, deadline);

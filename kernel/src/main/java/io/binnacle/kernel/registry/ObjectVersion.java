@@ -9,9 +9,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.storage.DeltaBytes;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
-import io.binnacle.kernel.registry.RepresentationCache.Representations;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,27 +19,25 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One version of a stored object. Keeps its JSON, whose bytes it shares with the store, and the
-/// fields that selectors read of every object of a collection. The parsed value and the encodings
-/// are created from the JSON when needed, and cached for a short time ([RepresentationCache]).
+/// fields that selectors read of every object of a collection. Everything else is in its
+/// [DerivedForms].
 ///
 /// Immutable and thread-safe.
 public final class ObjectVersion implements ObjectHandle {
   private static final int LARGE_BYTES = 64 << 10;
-  private static final int RECENT_SECONDS = 10;
   private static final String LIST_ITEM = "list item";
 
   private final ObjectKey key;
   private final long revision;
 
   /// The object as JSON, without a resourceVersion. The array behind it is never kept, since the
-  /// store may free its memory. Only [#shareWithStore] changes it, to equal bytes.
-  private volatile Bytes stored;
+  /// store may free its memory.
+  private final Bytes stored;
 
   private final ParsedObjectCache parsedCache;
 
@@ -57,21 +53,7 @@ public final class ObjectVersion implements ObjectHandle {
 
   private final boolean outdated;
   private final VersionContext context;
-  private volatile @Nullable Representations representations;
-
-  /// Whether [#value] has parsed the JSON, and when it last did. Not synchronized: a lost update
-  /// costs one more parse.
-  private boolean wasParsed;
-
-  private int parsedAt;
-
-  /// 0 until it is needed. Not synchronized: every thread computes the same.
-  private int heapSize;
-
-  // The resources under which the object is known to be complete and valid. Not synchronized: after
-  // a lost update it is only checked again.
-  private @Nullable ServedResource completeUnder;
-  private @Nullable ServedResource validUnder;
+  private final DerivedForms forms;
 
   /// @param value the object that `stored` encodes
   /// @param json the array of `stored`, which the caller has loaded
@@ -94,21 +76,24 @@ public final class ObjectVersion implements ObjectHandle {
     this.firstField = context.textAt(0, value);
     this.secondField = context.textAt(1, value);
     this.outdated = outdated;
+    this.forms = new DerivedForms();
     this.context = context;
   }
 
   /// @param context differs from that of `other` only if it converts the stored JSON on read
-  private ObjectVersion(ObjectVersion other, long revision, VersionContext context) {
+  /// @param stored equal to that of `other`
+  private ObjectVersion(ObjectVersion other, long revision, VersionContext context, Bytes stored) {
     boolean isSameForm = context.equals(other.context);
     this.key = other.key;
     this.revision = revision;
-    this.stored = other.stored;
+    this.stored = stored;
     this.parsedCache = isSameForm ? other.parsedCache : ParsedObjectCache.NONE;
     this.metadataStart = isSameForm ? other.metadataStart : StoredJson.OTHER_LAYOUT;
     this.labels = other.labels;
     this.firstField = other.firstField;
     this.secondField = other.secondField;
     this.outdated = other.outdated;
+    this.forms = isSameForm && revision == other.revision ? other.forms : new DerivedForms();
     this.context = context;
   }
 
@@ -127,7 +112,7 @@ public final class ObjectVersion implements ObjectHandle {
             ParsedObjectCache.NONE,
             /* outdated= */ false,
             context);
-    context.representationCache().keepValue(version, withResourceVersion(value, revision));
+    version.keep(withResourceVersion(value, revision));
     return version;
   }
 
@@ -135,7 +120,7 @@ public final class ObjectVersion implements ObjectHandle {
   static ObjectVersion decode(ObjectKey key, long revision, Bytes stored, VersionContext context) {
     byte[] json = readableJson(stored);
     return of(key, revision, JsonReader.readStored(json), Bytes.wrap(json), context)
-        .shareWithStore(stored);
+        .withStored(stored);
   }
 
   /// As [#decode], but parses only the fields that the constructor needs: for loading very many
@@ -165,21 +150,20 @@ public final class ObjectVersion implements ObjectHandle {
     return json;
   }
 
-  /// Replaces the JSON with the store's own copy, which may leave the heap, and returns this
-  /// version. A new instance would lack the encodings and the results of validation.
-  ObjectVersion shareWithStore(Bytes equalJson) {
-    stored = equalJson;
-    return this;
+  /// Returns this version with the store's own copy of the JSON, which may leave the heap. Both
+  /// have the same [DerivedForms].
+  ObjectVersion withStored(Bytes equalJson) {
+    return new ObjectVersion(this, revision, context, equalJson);
   }
 
   /// Returns the same content with a later revision, for the watch event of a deletion.
   ObjectVersion atRevision(long later) {
-    return new ObjectVersion(this, later, context);
+    return new ObjectVersion(this, later, context, stored);
   }
 
   /// As [#toServed], but keeps the stored JSON, which `converting` converts whenever it is parsed.
   ObjectVersion toServedOnRead(VersionContext converting) {
-    return new ObjectVersion(this, revision, converting);
+    return new ObjectVersion(this, revision, converting, stored);
   }
 
   /// Whether [#stored] is in another version than the object, so that each encoding must parse it.
@@ -228,11 +212,7 @@ public final class ObjectVersion implements ObjectHandle {
 
   @Override
   public long heapSize() {
-    if (heapSize == 0) {
-      long size = HeapSize.ofText(stored.unsafeArray(), /* isJson= */ true);
-      heapSize = Math.clamp(size, 1, Integer.MAX_VALUE);
-    }
-    return heapSize;
+    return forms.heapSize(stored);
   }
 
   private static List<ObjectVersion> convert(
@@ -292,65 +272,32 @@ public final class ObjectVersion implements ObjectHandle {
     return parsedCache;
   }
 
-  @Nullable Representations representations() {
-    return representations;
-  }
-
-  /// Called by [RepresentationCache] alone.
-  void setRepresentations(@Nullable Representations changed) {
-    representations = changed;
-  }
-
   @Override
   public ObjectValue value() {
-    ObjectValue cached = cachedValue();
+    ObjectValue cached = forms.value();
     if (cached != null) {
       return cached;
     }
     ObjectValue parsed = parse();
-    if (!parsedCache.isShared() && isReadAgain()) {
-      context.representationCache().keepValue(this, parsed);
+    // A pass over a large cluster reads each object once. Cached, these values would live just long
+    // enough to fill the old generation faster than the collector can clean it.
+    if (!parsedCache.isShared() && forms.isParsedAgain()) {
+      keep(parsed);
     }
     return parsed;
   }
 
-  /// Records a read that had to parse the JSON, and returns whether there was another one recently.
-  /// A pass over a large cluster reads each object once. Cached, these values would live just long
-  /// enough to fill the old generation faster than the collector can clean it.
-  private boolean isReadAgain() {
-    int now = (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
-    boolean isAgain = wasParsed && now - parsedAt <= RECENT_SECONDS;
-    wasParsed = true;
-    parsedAt = now;
-    return isAgain;
+  private void keep(ObjectValue value) {
+    context.formsCache().keepValue(forms, value, stored.length());
+  }
+
+  public DerivedForms forms() {
+    return forms;
   }
 
   /// Returns [#value] if it is in memory.
   public Optional<ObjectValue> valueIfParsed() {
-    return Optional.ofNullable(cachedValue());
-  }
-
-  /// Whether this process has found the object [complete][ServedResource#isComplete].
-  public boolean isComplete(ServedResource resource) {
-    return resource.equals(completeUnder);
-  }
-
-  public void markComplete(ServedResource resource) {
-    completeUnder = resource;
-  }
-
-  /// Whether the resource's validation in this process has accepted each subtree of the object.
-  public boolean isValid(ServedResource resource) {
-    return resource.equals(validUnder);
-  }
-
-  public void markValid(ServedResource resource) {
-    validUnder = resource;
-  }
-
-  private @Nullable ObjectValue cachedValue() {
-    Representations cached = representations;
-    return cached == null ? null : cached.value();
+    return Optional.ofNullable(forms.value());
   }
 
   private ObjectValue parse() {
@@ -441,18 +388,17 @@ public final class ObjectVersion implements ObjectHandle {
         () -> {
           // A value that was parsed only for this encoding is not cached: the next request needs
           // the encoding, not the value.
-          ObjectValue cached = cachedValue();
+          ObjectValue cached = forms.value();
           return encoder.apply(cached == null ? parse() : cached);
         });
   }
 
   /// As [#encoded], for an encoder that has the object's value already or does not need it.
   public byte[] shared(Object name, Supplier<byte[]> encoder) {
-    Representations cached = representations;
-    byte[] encoding = cached == null ? null : cached.encoding(name);
+    byte[] encoding = forms.encoding(name);
     if (encoding == null) {
       encoding = encoder.get();
-      context.representationCache().keepEncoding(this, name, encoding);
+      context.formsCache().keepEncoding(forms, name, encoding);
     }
     return encoding;
   }
@@ -461,7 +407,7 @@ public final class ObjectVersion implements ObjectHandle {
   /// for a moment, so only what is cached of large objects is dropped at once.
   void replaced() {
     if (stored.length() > LARGE_BYTES) {
-      context.representationCache().drop(this);
+      context.formsCache().drop(forms);
     }
   }
 

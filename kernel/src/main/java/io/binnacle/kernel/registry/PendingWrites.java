@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The writes of this server that the watch cache has not received yet. When the store reports one
 /// of them, the cache finds its object here and need not decode it. So the cache and the response
-/// to the write share one [ObjectVersion]. Thread-safe.
+/// to the write share their [DerivedForms]. Thread-safe.
 final class PendingWrites {
   /// Limits the JSON of the committed writes, in case the cache falls behind.
   static final int MAX_COMMITTED_BYTES = 2 << 20;
@@ -99,7 +99,7 @@ final class PendingWrites {
     Write running = writes.get(storageKey);
     Write write = findCommitted(storageKey, revision).orElse(running);
     return write != null && write.stored.equals(stored)
-        ? Optional.of(write.version(revision).shareWithStore(stored))
+        ? Optional.of(write.version(revision).withStored(stored))
         : Optional.empty();
   }
 

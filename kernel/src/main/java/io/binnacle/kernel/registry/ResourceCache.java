@@ -100,7 +100,7 @@ final class ResourceCache {
       StoredResource resource,
       LongSupplier reportedRevision,
       WatchTimer timer,
-      RepresentationCache representationCache,
+      DerivedFormsCache formsCache,
       RecentChanges recentChanges,
       ResourceMeter meter,
       Consumer<ResourceCache> reload) {
@@ -111,10 +111,10 @@ final class ResourceCache {
     this.recentChanges = recentChanges;
     this.meter = meter;
     StorageTraits traits = resource.definition().storage();
-    this.versionContext = new VersionContext(traits, representationCache, StorageConversion.none());
+    this.versionContext = new VersionContext(traits, formsCache, StorageConversion.none());
     if (traits.bypassesWatchCache() && !conversion.equals(StorageConversion.none())) {
       // Most of these short-lived objects expire before anybody reads them in this version.
-      VersionContext converting = new VersionContext(traits, representationCache, conversion);
+      VersionContext converting = new VersionContext(traits, formsCache, conversion);
       this.converter = object -> object.toServedOnRead(converting);
     } else {
       this.converter = object -> object.toServed(conversion);

@@ -20,7 +20,7 @@ final class VersionContext {
   private static final WeakValueCache<List<String>, PartialJsonReader> READERS =
       new WeakValueCache<>();
 
-  private final RepresentationCache representationCache;
+  private final DerivedFormsCache formsCache;
   private final StorageConversion conversionOnRead;
 
   /// See [StorageTraits#indexedFields].
@@ -29,8 +29,8 @@ final class VersionContext {
   private final List<String[]> paths;
   private final PartialJsonReader selectorReader;
 
-  VersionContext(StorageTraits traits, RepresentationCache cache, StorageConversion onRead) {
-    this.representationCache = cache;
+  VersionContext(StorageTraits traits, DerivedFormsCache cache, StorageConversion onRead) {
+    this.formsCache = cache;
     this.conversionOnRead = onRead;
     this.fields = traits.indexedFields();
     this.paths = fields.stream().map(field -> field.split("\\.", -1)).toList();
@@ -39,8 +39,8 @@ final class VersionContext {
         READERS.get(fields, () -> PartialJsonReader.only(selected.toArray(String[]::new)));
   }
 
-  RepresentationCache representationCache() {
-    return representationCache;
+  DerivedFormsCache formsCache() {
+    return formsCache;
   }
 
   boolean convertsOnRead() {

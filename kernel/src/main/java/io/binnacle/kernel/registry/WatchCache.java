@@ -57,7 +57,7 @@ final class WatchCache implements AutoCloseable, StoreProgress, StoreFollower.Ta
   private final Watermark applied = new Watermark(0);
   private final LatestRevisionReader latestRevision;
   private final WatchTimer timer;
-  private final RepresentationCache representationCache;
+  private final DerivedFormsCache formsCache;
   private final RecentChanges recentChanges;
   private final StorageMetrics metrics;
   private volatile LongConsumer commitListener = _ -> {};
@@ -76,14 +76,14 @@ final class WatchCache implements AutoCloseable, StoreProgress, StoreFollower.Ta
       PendingWrites pending,
       Collection<StoredResource> fixed,
       WatchTimer timer,
-      RepresentationCache representationCache,
+      DerivedFormsCache formsCache,
       RecentChanges recentChanges,
       StorageMetrics metrics) {
     this.store = store;
     this.metrics = metrics;
     this.pending = pending;
     this.timer = timer;
-    this.representationCache = representationCache;
+    this.formsCache = formsCache;
     this.recentChanges = recentChanges;
     this.latestRevision = new LatestRevisionReader(store);
     this.resources = CachedResources.of(fixed, this::newCache);
@@ -97,7 +97,7 @@ final class WatchCache implements AutoCloseable, StoreProgress, StoreFollower.Ta
         resource,
         applied::get,
         timer,
-        representationCache,
+        formsCache,
         recentChanges,
         metrics.of(resource.definition().address()),
         cache -> reloadResource(prefix, List.of(cache)));

@@ -1,24 +1,20 @@
 package io.binnacle.kernel.write;
 
-import java.util.Objects;
-import static io.binnacle.kernel.registry.ObjectVersion.withoutResourceVersion;
-
 import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
-import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.DerivedForms;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 
-/// Finds the [KnownGoodObject] for a write, and records what writes have established about the
-/// versions that they stored. Thread-safe.
+/// Finds the [KnownGoodObject] for a write that has not read its stored object. Thread-safe.
 public final class KnownGoodObjects {
   /// More than the number of workloads for which controllers create pods at the same time.
   private static final int MAX_NAME_PREFIXES = 256;
@@ -27,8 +23,10 @@ public final class KnownGoodObjects {
 
   /// The object that was last created with each `generateName`, such as a pod of a ReplicaSet. By
   /// hash code: some kinds accept a prefix of any length, and a collision only costs time.
-  private final Map<Integer, WeakReference<ObjectVersion>> lastCreated =
+  private final Map<Integer, Created> lastCreated =
       Collections.synchronizedMap(new LruMap<>(MAX_NAME_PREFIXES));
+
+  private record Created(String namespace, WeakReference<DerivedForms> forms) {}
 
   public KnownGoodObjects(ObjectStore store) {
     this.store = store;
@@ -42,7 +40,7 @@ public final class KnownGoodObjects {
     }
     return store
         .cachedReadable(target.definition(), target.key())
-        .map(version -> ifParsed(target.resource(), version))
+        .map(version -> version.forms().knownIfParsed(target.resource()))
         .orElse(KnownGoodObject.NONE);
   }
 
@@ -51,61 +49,21 @@ public final class KnownGoodObjects {
   KnownGoodObject createdLike(RequestTarget target, ObjectValue submitted) {
     String namespace = target.key().namespace();
     String prefix = Metadata.text(submitted, "generateName");
-    WeakReference<ObjectVersion> last =
-        prefix.isEmpty() ? null : lastCreated.get(Objects.hash(namespace, prefix));
-    ObjectVersion version = last == null ? null : last.get();
-    return version != null && version.key().namespace().equals(namespace)
-        ? ifParsed(target.resource(), version)
-        : KnownGoodObject.NONE;
+    Created last = prefix.isEmpty() ? null : lastCreated.get(Objects.hash(namespace, prefix));
+    DerivedForms forms =
+        last != null && last.namespace().equals(namespace) ? last.forms().get() : null;
+    return forms == null ? KnownGoodObject.NONE : forms.knownIfParsed(target.resource());
   }
 
-  /// Returns what is known of a stored version whose value is in memory.
-  private static KnownGoodObject ifParsed(ServedResource resource, ObjectVersion version) {
-    Optional<ObjectValue> value =
-        version.isComplete(resource) ? version.valueIfParsed() : Optional.empty();
-    return value.map(parsed -> of(resource, version, parsed)).orElse(KnownGoodObject.NONE);
-  }
-
-  /// Returns what is known of a stored version, after checking it unless this process has done so.
-  ///
-  /// @param value the value of `version`
-  static KnownGoodObject of(ServedResource resource, ObjectVersion version, ObjectValue value) {
-    // A stored value has its resourceVersion last in its metadata, which is not the normal order.
-    ObjectValue object = withoutResourceVersion(value);
-    if (!version.isComplete(resource)) {
-      if (!resource.isComplete(object, ObjectValue.empty())) {
-        return KnownGoodObject.NONE;
-      }
-      version.markComplete(resource);
-    }
-    return new KnownGoodObject(object, version.isValid(resource));
-  }
-
-  /// Records a version that a creation has stored, as [#recordStored] does.
+  /// Records a version that a creation has stored.
   void recordCreated(ServedResource resource, ObjectVersion version, KnownGoodObject written) {
-    recordStored(resource, version, written);
+    version.forms().recordWrite(resource, written);
     String prefix = Metadata.text(written.complete(), "generateName");
     if (!prefix.isEmpty()) {
+      String namespace = version.key().namespace();
       lastCreated.put(
-          Objects.hash(version.key().namespace(), prefix), new WeakReference<>(version));
-    }
-  }
-
-  /// Records the version that a write has returned. It may differ from the object that was passed
-  /// to the store, for example after a conversion.
-  static void recordStored(
-      ServedResource resource, ObjectVersion version, KnownGoodObject written) {
-    Optional<ObjectValue> value = version.valueIfParsed();
-    if (value.isEmpty() || written.complete().isEmpty()) {
-      return;
-    }
-    ObjectValue known = withoutResourceVersion(written.complete());
-    ObjectValue stored = Subtrees.share(withoutResourceVersion(value.get()), known);
-    if (resource.isComplete(stored, known)) {
-      version.markComplete(resource);
-      if (written.isValid() && Subtrees.isSame(stored, known)) {
-        version.markValid(resource);
-      }
+          Objects.hash(namespace, prefix),
+          new Created(namespace, new WeakReference<>(version.forms())));
     }
   }
 }

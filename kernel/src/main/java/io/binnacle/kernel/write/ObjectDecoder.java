@@ -54,10 +54,6 @@ public final class ObjectDecoder {
   /// The maximum number of strict decoding errors that Go's JSON decoder reports.
   private static final int MAX_STRICT_ERRORS = 100;
 
-  /// The end of upstream's messages about unknown kinds. They name the scheme by the source line
-  /// that creates it.
-  private static final String IN_SCHEME = " in scheme \"pkg/runtime/scheme.go:111\"";
-
   /// The kinds of `meta/v1` that upstream registers in every group and version.
   private static final Set<String> KINDS_OF_ALL_GROUPS =
       Set.of("Status", "APIVersions", "APIGroupList", "APIGroup", "APIResourceList");

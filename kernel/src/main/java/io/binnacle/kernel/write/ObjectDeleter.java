@@ -61,7 +61,6 @@ public final class ObjectDeleter {
     private final DeletionStrategy strategy;
     private final DeleteOptions options;
     private final boolean needsAdmission;
-    private final UnvalidatedUpdate marking;
 
     /// The options that admission plugins see, as the latest attempt found them.
     private DeleteOptions admittedOptions;
@@ -78,15 +77,12 @@ public final class ObjectDeleter {
       this.options = options;
       this.admittedOptions = options;
       this.needsAdmission = needsAdmission;
-      this.marking = new UnvalidatedUpdate(target.resource());
     }
 
     DeletionResult run() {
       // A removed object has the revision of its removal.
       ObjectVersion written = write();
-      if (plan instanceof DeletionPlan.Mark) {
-        marking.recordStored(written, /* isChangeValid= */ false);
-      }
+
       return switch (plan) {
         case DeletionPlan.Remove(ObjectValue last) ->
             new DeletionResult(outcome(last, () -> written), /* wasDeleted= */ true);
@@ -152,8 +148,9 @@ public final class ObjectDeleter {
                     && !store.isOutdated(
                         target.definition(), current.get(), target.request().deadline())
                 ? new UpdateAction.None()
-                : marking.put(current.get(), object, marked);
-        case DeletionPlan.MarkAndRemove(ObjectValue marked) -> new UpdateAction.Put(marked);
+                : ServerUpdate.put(target.resource(), current.get(), object, marked);
+        case DeletionPlan.MarkAndRemove(ObjectValue marked) ->
+            ServerUpdate.put(target.resource(), current.get(), object, marked);
         case DeletionPlan.NoChange _ -> new UpdateAction.None();
       };
     }

@@ -251,7 +251,7 @@ public final class ObjectWriter {
       KnownGoodObject known =
           stored.isEmpty()
               ? KnownGoodObject.NONE
-              : KnownGoodObjects.of(resource, current.get(), stored.get());
+              : current.get().forms().check(resource, stored.get());
       ObjectValue old =
           (known.complete().isEmpty() ? stored.map(resource::completeStored) : stored)
               .orElse(ObjectValue.empty());
@@ -306,7 +306,7 @@ public final class ObjectWriter {
           target.relatedWrites(current, deletes ? Optional.empty() : Optional.of(object));
       return deletes
           ? new UpdateAction.Delete(object, related)
-          : new UpdateAction.Put(object, related);
+          : new UpdateAction.Put(object, related, _ -> {});
     }
 
     private boolean isOutdated(Optional<ObjectVersion> current) {
@@ -318,7 +318,7 @@ public final class ObjectWriter {
 
     WriteResult result(Optional<ObjectVersion> version) {
       if (notPersisted.isEmpty()) {
-        KnownGoodObjects.recordStored(target.resource(), version.orElseThrow(), written);
+        version.orElseThrow().forms().recordWrite(target.resource(), written);
       }
       return notPersisted
           .<WriteResult>map(object -> new WriteResult.NotPersisted(object, created))

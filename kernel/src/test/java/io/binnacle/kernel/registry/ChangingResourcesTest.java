@@ -18,6 +18,7 @@ import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.StorageTraits;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
@@ -300,6 +301,26 @@ class ChangingResourcesTest {
     assertThat(list(fixture, GADGETS)).containsExactly("ns/one=2");
     assertThat(events(watcher, 2))
         .containsExactly("ADDED ns/one=1 @" + first, "MODIFIED ns/one=2 @" + second);
+  }
+
+  @Test
+  void aGetFailsOnlyForTheObjectThatCannotBeConverted() throws Exception {
+    TestConversion conversion = new TestConversion();
+    conversion.refused = object -> object.text("data", "text").orElse("").equals("bad");
+    long good = put(fixture, GADGETS, "ns/good", "good");
+    put(fixture, GADGETS, "ns/bad", "bad");
+    fixture.store.serve(List.of(stored(GADGETS, conversion)));
+
+    assertThat(getGadget("good").revision()).isEqualTo(good);
+    assertThat(failure(() -> getGadget("bad")).message())
+        .isEqualTo("conversion webhook failed: refused");
+  }
+
+  private ObjectVersion getGadget(String name) {
+    return fixture
+        .store
+        .get(GADGETS, new ObjectKey("ns", name), ResourceVersions.NEWEST, Deadline.usual())
+        .orElseThrow();
   }
 
   /// The webhook refuses one object for ever: the others are back when it is gone.

@@ -108,8 +108,8 @@ class FileValuesTest {
     ObjectVersion written = fixture.create("ns/a", "one");
     fixture.backend.releaseFeed();
 
-    assertThat(cached(GIZMOS, "ns/a")).isSameAs(written);
-    assertThat(written.stored().source()).containsInstanceOf(FileValue.class);
+    assertThat(cached(GIZMOS, "ns/a").forms()).isSameAs(written.forms());
+    assertThat(cached(GIZMOS, "ns/a").stored().source()).containsInstanceOf(FileValue.class);
   }
 
   @Test

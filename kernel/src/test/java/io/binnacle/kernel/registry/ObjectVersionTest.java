@@ -27,7 +27,7 @@ class ObjectVersionTest {
   private static final long LIMIT = 10_000;
 
   private final WatchTimer timer = new WatchTimer(ServerTime.system());
-  private final RepresentationCache representationCache = new RepresentationCache(timer, LIMIT);
+  private final DerivedFormsCache formsCache = new DerivedFormsCache(timer, LIMIT);
 
   @AfterEach
   void stop() {
@@ -42,7 +42,7 @@ class ObjectVersionTest {
         ParsedObjectCache.NONE,
         new VersionContext(
             StorageTraits.indexedBy("spec.owner", "status.state"),
-            representationCache,
+            formsCache,
             StorageConversion.none()));
   }
 
@@ -89,7 +89,7 @@ class ObjectVersionTest {
     assertThat(object.selectorField("status.state")).hasValue("");
     assertThat(object.selectorField("spec.nodeName")).isEmpty();
     assertThat(load("{\"spec\":{\"owner\":5}}", 1).selectorField("spec.owner")).isEmpty();
-    assertThat(representationCache.bytes()).isZero();
+    assertThat(formsCache.bytes()).isZero();
   }
 
   @Test
@@ -122,7 +122,7 @@ class ObjectVersionTest {
     ObjectVersion served =
         stored.toServedOnRead(
             new VersionContext(
-                StorageTraits.shortLived(), representationCache, new CountingConversion(calls)));
+                StorageTraits.shortLived(), formsCache, new CountingConversion(calls)));
 
     assertThat(calls).hasValue(0);
     assertThat(served.stored()).isSameAs(stored.stored());
@@ -140,15 +140,13 @@ class ObjectVersionTest {
     AtomicInteger calls = new AtomicInteger();
     ObjectVersion served =
         load("{\"kind\":\"A\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\"}}", 7)
-            .toServedOnRead(
-                new VersionContext(traits, representationCache, new CountingConversion(calls)));
+            .toServedOnRead(new VersionContext(traits, formsCache, new CountingConversion(calls)));
     ObjectValue last = served.value();
     Polling.eventually(() -> served.value().equals(last) && served.valueIfParsed().isPresent());
 
     ObjectVersion deleted =
-        served.deleted(
-            8, last, new VersionContext(traits, representationCache, StorageConversion.none()));
-    representationCache.drop(deleted);
+        served.deleted(8, last, new VersionContext(traits, formsCache, StorageConversion.none()));
+    formsCache.drop(deleted.forms());
     calls.set(0);
 
     ObjectValue expected = last.withAt(Value.of("8"), "metadata", "resourceVersion");
@@ -162,9 +160,9 @@ class ObjectVersionTest {
     ObjectVersion object = load("{\"data\":{\"a\":\"b\"}}", 1);
 
     ObjectValue first = object.value();
-    assertThat(representationCache.bytes()).isZero();
+    assertThat(formsCache.bytes()).isZero();
 
-    Polling.eventually(() -> object.value().equals(first) && representationCache.bytes() > 0);
+    Polling.eventually(() -> object.value().equals(first) && formsCache.bytes() > 0);
   }
 
   @Test
@@ -175,11 +173,11 @@ class ObjectVersionTest {
       ObjectVersion other = load("{\"data\":{\"a\":\"" + "x".repeat(100) + "\"}}", i);
       var _ = other.value();
       assertThat(other.value().text("data", "a")).hasValue("x".repeat(100));
-      assertThat(representationCache.bytes()).isLessThanOrEqualTo(LIMIT);
+      assertThat(formsCache.bytes()).isLessThanOrEqualTo(LIMIT);
       assertThat(hot.encoded("bytes", _ -> new byte[] {(byte) encoded.incrementAndGet()}))
           .containsExactly(1);
     }
-    representationCache.drop(hot);
+    formsCache.drop(hot.forms());
     assertThat(hot.encoded("bytes", _ -> new byte[] {(byte) encoded.incrementAndGet()}))
         .containsExactly(2);
   }

@@ -21,7 +21,7 @@ class RecentChangesTest {
   private static final ObjectKey KEY = new ObjectKey("ns", "a");
 
   private final WatchTimer timer = new WatchTimer(ServerTime.system());
-  private final RepresentationCache representationCache = new RepresentationCache(timer);
+  private final DerivedFormsCache formsCache = new DerivedFormsCache(timer);
   private final RecentChanges changes = new RecentChanges(20_000);
   private long revision;
 
@@ -40,7 +40,7 @@ class RecentChangesTest {
             stored,
             () -> revision,
             timer,
-            representationCache,
+            formsCache,
             changes,
             new StorageMetrics(new MetricRegistry()).of(stored.definition().address()),
             _ -> {});

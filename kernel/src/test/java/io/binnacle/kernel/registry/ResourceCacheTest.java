@@ -21,7 +21,7 @@ class ResourceCacheTest {
             new StoredResource(RegistryFixture.GIZMOS, StorageConversion.none()),
             () -> 1,
             timer,
-            new RepresentationCache(timer),
+            new DerivedFormsCache(timer),
             new RecentChanges(),
             new StorageMetrics(new MetricRegistry()).of(RegistryFixture.GIZMOS.address()),
             _ -> {});

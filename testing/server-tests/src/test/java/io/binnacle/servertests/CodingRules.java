@@ -1,10 +1,13 @@
 package io.binnacle.servertests;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -25,6 +28,9 @@ import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.thread.ContextValue;
 import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.write.ObjectWriter;
+import io.binnacle.kernel.write.ServerUpdate;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.time.Clock;
@@ -186,6 +192,17 @@ final class CodingRules {
           .should()
           .accessTargetWhere(startsThreads())
           .because("a thread needs an owner that ends it");
+
+  @ArchTest
+  static final ArchRule theServerChangesObjectsThroughServerUpdate =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(ObjectStore.class, ObjectWriter.class, ServerUpdate.class)
+          // It replaces a whole allocation, which for a node port is not a served object.
+          .and()
+          .doNotHaveSimpleName("ServiceAllocationRepair")
+          .should()
+          .callConstructorWhere(target(owner(equivalentTo(ObjectStore.UpdateAction.Put.class))));
 
   @ArchTest
   static final ArchRule sharesOfTheHeapAreInTheHeapPlan =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import io.binnacle.kernel.registry.ObjectVersion;
@@ -96,18 +97,23 @@ class KnownGoodObjectsTest {
   }
 
   @Test
-  void aPodStaysKnownUntilItIsGone() {
+  void aPodIsKnownAsValidUntilItIsBoundAndAsCompleteUntilItIsGone() {
     createPod("{'name':'life'}", CONTAINERS);
-    assertThat(storedPod("life").isValid(pods)).isTrue();
+    assertThat(known("life").isValid()).isTrue();
 
     send("POST " + PODS + "/life/binding", "{'metadata':{'name':'life'},'target':{'name':'n'}}");
-    assertThat(storedPod("life").isValid(pods)).isTrue();
+    assertThat(known("life").isValid()).isFalse();
 
     patch(PODS + "/life/status", "{'status':{'podIP':'10.0.0.1'}}");
-    assertThat(storedPod("life").isValid(pods)).isTrue();
+    assertThat(known("life").complete().isEmpty()).isFalse();
 
     send("DELETE " + PODS + "/life", "");
-    assertThat(storedPod("life").isComplete(pods)).isTrue();
+    assertThat(known("life").complete().isEmpty()).isFalse();
+  }
+
+  private KnownGoodObject known(String name) {
+    ObjectVersion pod = storedPod(name);
+    return pod.forms().known(pods, pod.value());
   }
 
   @Test

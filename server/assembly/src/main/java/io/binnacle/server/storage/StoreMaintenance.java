@@ -116,7 +116,8 @@ public final class StoreMaintenance {
   }
 
   /// Returns the objects that a write without changes encrypts again, as storage version migrations
-  /// need after a key rotation.
+  /// need after a key rotation. The versions before 1.37 were released without this, and their
+  /// clients may rely on an unchanged `resourceVersion`.
   StaleStoredValues outdatedValues(KubernetesVersion version) {
     return VersionChange.UNCHANGED_UPDATE_REENCRYPTS.isIn(version)
         ? new Reencryption(storage.store(), encryption)::isOutdated

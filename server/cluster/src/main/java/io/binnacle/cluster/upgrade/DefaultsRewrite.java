@@ -8,6 +8,7 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceSnapshot;
+import io.binnacle.kernel.write.ServerUpdate;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
@@ -143,7 +144,7 @@ public final class DefaultsRewrite {
           ObjectValue stored = object.value();
           return resource.withDefaults(stored).equals(stored)
               ? new UpdateAction.None()
-              : new UpdateAction.Put(resource.completeStored(stored));
+              : ServerUpdate.put(resource, object, stored, resource.completeStored(stored));
         });
   }
 }

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
-import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.PodDefaults;
@@ -24,7 +23,7 @@ import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.write.CreateRequest;
 import io.binnacle.kernel.write.ObjectDecoder;
-import io.binnacle.kernel.write.UnvalidatedUpdate;
+import io.binnacle.kernel.write.ServerUpdate;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -33,7 +32,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// POST of a Binding: assigns a pod to a node.
@@ -77,31 +75,20 @@ final class BindingOperation implements Operation {
     validate(binding);
     steps.validateUnstored(target.withName(name), options, binding);
     ServedResource pods = catalog.get().findServed(PODS).orElseThrow(ApiErrors::resourceNotServed);
-    UnvalidatedUpdate update = new UnvalidatedUpdate(pods);
-    Optional<ObjectVersion> written =
-        store.update(
-            pods.definition(),
-            new ObjectKey(target.key().namespace(), name),
-            current -> {
-              ObjectVersion pod = current.orElseThrow(() -> ApiErrors.notFound(PODS, name));
-              ObjectValue unbound = pod.value();
-              ObjectValue bound = assign(pods.definition(), unbound, name, binding);
-              UpdateAction put = update.put(pod, unbound, bound);
-              return options.dryRun() ? new UpdateAction.None() : put;
-            },
-            target.request().deadline());
-    written.ifPresent(version -> update.recordStored(version, keepsPodValid(binding)));
-    return rendering.creationStatus(format);
-  }
 
-  /// Whether the values that a binding copies to its pod are certainly valid there. Like upstream,
-  /// the server accepts bindings with invalid ones.
-  private static boolean keepsPodValid(ObjectValue binding) {
-    return NameRules.dnsSubdomain(binding.text("target", "name").orElse("")).isEmpty()
-        && binding.at("metadata", "annotations").isEmpty()
-        && ObjectMetaRules.labelErrors(
-                binding.object("metadata", "labels").orElse(ObjectValue.empty()))
-            .isEmpty();
+    store.update(
+        pods.definition(),
+        new ObjectKey(target.key().namespace(), name),
+        current -> {
+          ObjectVersion pod = current.orElseThrow(() -> ApiErrors.notFound(PODS, name));
+          ObjectValue unbound = pod.value();
+          ObjectValue bound = assign(pods.definition(), unbound, name, binding);
+          UpdateAction put = ServerUpdate.put(pods, pod, unbound, bound);
+          return options.dryRun() ? new UpdateAction.None() : put;
+        },
+        target.request().deadline());
+
+    return rendering.creationStatus(format);
   }
 
   private void validate(ObjectValue binding) {

@@ -13,6 +13,7 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.write.ServerUpdate;
 import io.binnacle.kernel.write.WriteSteps;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -28,7 +29,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Checks whether the PodDisruptionBudget of a pod allows an eviction, and decrements its
-/// `disruptionsAllowed`. Thread-safe.
+/// `disruptionsAllowed`. Unlike kube-apiserver, sends no request for that: the store repeats the
+/// check after a conflict, so concurrent evictions need no limit on their retries. Thread-safe.
 final class DisruptionBudgets {
   private static final GroupVersionResource BUDGETS =
       new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
@@ -169,17 +171,15 @@ final class DisruptionBudgets {
     }
     ObjectValue updated =
         allowed == 1 ? withDisruptionsForbidden(decremented, generation) : decremented;
-    return new UpdateAction.Put(withFieldManagers(budget, updated));
-  }
-
-  /// Records the server itself as the manager of the status fields that it changes.
-  private ObjectValue withFieldManagers(ObjectValue budget, ObjectValue updated) {
     ServedResource budgets =
         catalog.get().findServed(BUDGETS).orElseThrow(ApiErrors::resourceNotServed);
-    return budgets
-        .fieldManagers()
-        .of("status")
-        .update(budget, updated, RawRequest.SERVER_USER_AGENT, steps.now());
+    // The server itself is the manager of the status fields that it changes.
+    ObjectValue managed =
+        budgets
+            .fieldManagers()
+            .of("status")
+            .update(budget, updated, RawRequest.SERVER_USER_AGENT, steps.now());
+    return ServerUpdate.put(budgets, current.orElseThrow(), budget, managed);
   }
 
   private static String whyNoneAllowed(ObjectValue budget, String name) {

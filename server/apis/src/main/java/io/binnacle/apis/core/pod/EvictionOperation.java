@@ -19,6 +19,7 @@ import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.kernel.write.CreateRequest;
 import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.ObjectDeleter;
+import io.binnacle.kernel.write.ServerUpdate;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
 import io.binnacle.spi.value.ListValue;
@@ -187,6 +188,8 @@ final class EvictionOperation implements Operation {
             .put("message", "Eviction API: evicting")
             .build();
     ObjectValue marked = PodConditions.withTrue(pod, "DisruptionTarget", reason, steps.now());
-    return marked.equals(pod) ? new UpdateAction.None() : new UpdateAction.Put(marked);
+    return marked.equals(pod)
+        ? new UpdateAction.None()
+        : ServerUpdate.put(target.resource(), current.orElseThrow(), pod, marked);
   }
 }

@@ -1,0 +1,48 @@
+package io.binnacle.kernel.write;
+
+import io.binnacle.apimachinery.codec.NestingDepth;
+import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.KnownGoodObject;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
+/// The one way in which the server changes an object without [ObjectWriter], so without admission
+// and validation: for a binding, a deletion, an eviction or the defaults of a new version.
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.List;
+
+/// The new version stays known as complete if it is, but never as valid.
+public final class ServerUpdate {
+  private ServerUpdate() {}
+
+  /// Returns the action that stores a changed object, with its fields in their normal order.
+  ///
+  /// @param value the value of `current`
+  /// @throws ApiException 413 if the change adds too many labels
+  public static UpdateAction put(
+      ServedResource resource, ObjectVersion current, ObjectValue value, ObjectValue changed) {
+    WriteSteps.requireLabelLimit(changed, value);
+    // Normalizing a deeply nested object would overflow the stack of the request's thread.
+    if (resource.goType().isEmpty() || NestingDepth.mayBeDeep(current.stored().unsafeArray())) {
+      return new UpdateAction.Put(changed);
+    }
+    KnownGoodObject known = current.forms().known(resource, value);
+    return new UpdateAction.Put(
+        normalized(resource, changed, known),
+        List.of(),
+        stored -> stored.forms().recordWrite(resource, known));
+  }
+
+  /// Keeps the fields that a server with another schema has written.
+  private static ObjectValue normalized(
+      ServedResource resource, ObjectValue changed, KnownGoodObject known) {
+    try {
+      NormalizedObject decoded = resource.decode(changed, known.complete());
+      return decoded.unknownFields().isEmpty() ? decoded.object() : changed;
+    } catch (IllTypedException illTyped) {
+      return changed;
+    }
+  }
+}
