@@ -57,6 +57,16 @@ class ScaleSubresourceTest {
   }
 
   @Test
+  void aWriteRemovesManagersWithoutFields() {
+    ObjectValue object =
+        json(
+            "{'metadata':{'managedFields':[{'manager':'one','operation':'Apply',"
+                + "'apiVersion':'example.com/v1','fieldsType':'FieldsV1','fieldsV1':{}}]},"
+                + "'spec':{'size':3}}");
+    assertThat(managers(SCALE.merge(SCALE.showWithFieldManagers(object), object))).isEmpty();
+  }
+
+  @Test
   void fieldsOfTheWrongTypeAreNamed() {
     assertThatThrownBy(() -> SCALE.show(json("{'spec':{'size':'3'}}")))
         .hasMessageContaining(".spec.size accessor error: 3 is of the type string, expected int64");

@@ -90,8 +90,8 @@ public final class ManagedFields {
     byManager.compute(entry.id(), (_, _) -> entry.fields().isEmpty() ? null : entry);
   }
 
-  @Nullable ManagerEntry remove(ManagerId id) {
-    return byManager.remove(id);
+  void remove(ManagerId id) {
+    byManager.remove(id);
   }
 
   /// Has [#encode] write all field sets anew. A client may have sent them in another order, or with

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// - A write to the Scale revokes the field from the owners that it drops, and grants it to those
 ///   that it adds. An Update manager is identified with its API version, which differs in a Scale,
 ///   so it counts as dropped and added.
-/// - Such a write records no time, and removes the managers of versions that the kind does not
-///   have.
+/// - Such a write records no time, and removes the managers without fields and those of versions
+///   that the kind does not have.
 ///
 /// @param apiVersion the version of the object
 /// @param paths the path of the number in each version of the kind; empty for a version without the
@@ -41,7 +41,7 @@ public record ReplicasOwners(String apiVersion, Map<String, List<String>> paths)
     ManagedFields managers = new ManagedFields();
     stored.all().stream()
         .filter(entry -> paths.containsKey(entry.apiVersion()))
-        .forEach(managers::put);
+        .forEach(managers::putOrRemove);
     List<ManagerEntry> before = managers.all().stream().filter(this::isOwner).toList();
     List<ManagerEntry> after = managersOf(writtenScale).all();
     difference(before, after).map(this::revoke).forEach(managers::putOrRemove);
