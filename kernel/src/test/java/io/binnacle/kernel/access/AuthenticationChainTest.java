@@ -77,7 +77,7 @@ class AuthenticationChainTest {
   }
 
   @Test
-  void theFirstWhoKnowsTheCredentialsDecides() {
+  void theFirstAuthenticatorThatAcceptsDecides() {
     UserInfo user =
         authenticate(
             Map.of(),
@@ -90,13 +90,13 @@ class AuthenticationChainTest {
   }
 
   @Test
-  void theGroupOfAllIsAddedOnce() {
+  void theAuthenticatedGroupIsAddedOnce() {
     UserInfo user = UserInfo.of("u", "system:authenticated", "g");
     assertThat(authenticate(Map.of(), knowing(user))).isEqualTo(user);
   }
 
   @Test
-  void credentialsThatNobodyKnowsAreUnauthorized() {
+  void unknownCredentialsAreUnauthorized() {
     for (Status status :
         List.of(
             refusal(Map.of()),
@@ -108,7 +108,7 @@ class AuthenticationChainTest {
   }
 
   @Test
-  void whoShowsNothingIsAnonymousButWhoShowsSomethingWrongIsNot() {
+  void missingCredentialsAreAnonymousButInvalidOnesAreNot() {
     assertThat(authenticate(Map.of(), SILENT, ANONYMOUS))
         .isEqualTo(UserInfo.of("system:anonymous", "system:unauthenticated"));
     assertThat(refusal(Map.of(), REJECTING, ANONYMOUS).code()).isEqualTo(401);
@@ -119,7 +119,7 @@ class AuthenticationChainTest {
   }
 
   @Test
-  void whenTheStoreKeepsOneFromTellingTheRequestCanBeRepeated() {
+  void aStoreFailureDuringAuthenticationIsRetryable() {
     ApiException unserved = ApiErrors.unavailable("the store is unavailable: no leader", 1);
     Authenticator reading =
         credentials -> {
@@ -264,7 +264,7 @@ class AuthenticationChainTest {
   }
 
   @Test
-  void headersThatIdentifyTheClientGoNoFurther() {
+  void credentialHeadersAreRemoved() {
     Authenticator proxied =
         new Authenticator() {
           @Override

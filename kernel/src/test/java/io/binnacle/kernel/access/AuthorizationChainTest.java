@@ -50,7 +50,7 @@ class AuthorizationChainTest {
   }
 
   @Test
-  void whenTheStoreKeepsOneFromDecidingTheRequestCanBeRepeated() {
+  void aStoreFailureDuringAuthorizationIsRetryable() {
     ApiException unserved = ApiErrors.unavailable("the store is unavailable: no leader", 1);
     Authorizer reading =
         request -> {
@@ -69,7 +69,7 @@ class AuthorizationChainTest {
   }
 
   @Test
-  void whatCannotBeEvaluatedFailsUnlessAnotherAllowsIt() {
+  void anEvaluationErrorFailsTheRequestUnlessAnotherAuthorizerAllowsIt() {
     Authorizer open = failingWith(false);
     Authorizer closed = failingWith(true);
     assertThat(decide(open, answering(ALLOW))).isEqualTo(ALLOW);
@@ -112,7 +112,7 @@ class AuthorizationChainTest {
   }
 
   @Test
-  void refusalsAreInUpstreamsWords() {
+  void denialsHaveUpstreamsMessages() {
     assertThat(refusal(GET, Decision.noOpinion()).message())
         .isEqualTo(
             "deployments.apps \"d\" is forbidden: User \"u\" cannot get resource \"deployments\""
@@ -134,7 +134,7 @@ class AuthorizationChainTest {
   }
 
   @Test
-  void refusalsHoldNothingThatABrowserTakesForHtml() {
+  void denialsEscapeHtml() {
     AccessRequest request = new AccessRequest.PathAccess(UserInfo.of("<b>&"), "get", "/<script>");
     assertThat(refusal(request, Decision.noOpinion()).message())
         .isEqualTo("forbidden: User \"&lt;b&gt;&amp;\" cannot get path \"/&lt;script&gt;\"");

@@ -61,14 +61,14 @@ class ImpersonationTest {
   }
 
   @Test
-  void whoAsksForNobodyIsHimselfAndNothingIsAsked() {
+  void aRequestWithoutHeadersKeepsItsUserAndNeedsNoPermission() {
     FakeAuthorizer authorizer = new FakeAuthorizer();
     assertThat(impersonate(authorizer, Map.of("X-Other", List.of("x")))).isSameAs(ALICE);
     assertThat(authorizer.asked).isEmpty();
   }
 
   @Test
-  void theVerbImpersonateAllowsEveryPartThatIsAskedFor() {
+  void theVerbImpersonateAllowsEveryRequestedAttribute() {
     FakeAuthorizer authorizer =
         new FakeAuthorizer(
             "impersonate - users - bob",
@@ -92,7 +92,7 @@ class ImpersonationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"user", "uid", "group", "extra"})
-  void onePartThatIsNotAllowedIsEnoughToRefuse(String missing) {
+  void oneForbiddenAttributeRejectsTheRequest(String missing) {
     Map<String, String> all =
         Map.of(
             "user", "impersonate - users - bob",
@@ -109,7 +109,7 @@ class ImpersonationTest {
 
   /// The constrained way is tried first, so its refusal is the one that is told.
   @Test
-  void theRefusalNamesWhatWasToBeDone() {
+  void theDenialNamesTheRequestedAction() {
     Status status = refusal(new FakeAuthorizer(), as("bob"));
     assertThat(status.reason()).isEqualTo("Forbidden");
     assertThat(status.message())
@@ -126,7 +126,7 @@ class ImpersonationTest {
   }
 
   @Test
-  void theConstrainedWayNeedsBothTheActAndTheUser() {
+  void constrainedImpersonationNeedsPermissionForActionAndUser() {
     String act = "impersonate-on:user-info:get - pods ns p";
     String user = "impersonate:user-info authentication.k8s.io users - bob";
     assertThat(impersonate(new FakeAuthorizer(act, user), as("bob")).name()).isEqualTo("bob");
@@ -157,7 +157,7 @@ class ImpersonationTest {
   }
 
   @Test
-  void mastersCanBeHadOnlyTheOldWay() {
+  void onlyLegacyImpersonationAllowsMasters() {
     String act = "impersonate-on:user-info:get - pods ns p";
     String user = "impersonate:user-info authentication.k8s.io users - bob";
     String group = "impersonate:user-info authentication.k8s.io groups - system:masters";
@@ -177,7 +177,7 @@ class ImpersonationTest {
 
   /// By `%46` a client can write a key with a capital, which nobody is allowed by mistake.
   @Test
-  void anExtraKeyWithCapitalsIsRefusedInTheConstrainedWay() {
+  void constrainedImpersonationRejectsAnUppercaseExtraKey() {
     Status status =
         refusal(
             new FakeAuthorizer(
@@ -191,7 +191,7 @@ class ImpersonationTest {
   }
 
   @Test
-  void aServiceAccountHasItsGroupsUnlessOthersAreAskedFor() {
+  void aServiceAccountHasItsGroupsUnlessOthersAreRequested() {
     String account = "system:serviceaccount:ns:builder";
     FakeAuthorizer authorizer =
         new FakeAuthorizer(
@@ -221,7 +221,7 @@ class ImpersonationTest {
         "system:serviceaccount:NS:builder",
         "system:serviceaccount:ns:",
       })
-  void whatOnlyLooksLikeAServiceAccountIsAUser(String name) {
+  void anInvalidServiceAccountNameIsAUser(String name) {
     FakeAuthorizer accounts =
         new FakeAuthorizer(
             "impersonate - serviceaccounts - builder",
@@ -234,7 +234,7 @@ class ImpersonationTest {
   }
 
   @Test
-  void aNodeIsItselfInTheConstrainedWays() {
+  void constrainedImpersonationSupportsNodes() {
     FakeAuthorizer any =
         new FakeAuthorizer(
             "impersonate-on:arbitrary-node:get - pods ns p",

@@ -125,7 +125,7 @@ class AdmissionChainTest {
   }
 
   @Test
-  void pluginsAreAskedInTheirOrderEachWithTheResultOfTheOneBefore() {
+  void pluginsAreCalledInOrderWithThePreviousResult() {
     AdmissionChain chain =
         chain(
             List.of(
@@ -159,7 +159,7 @@ class AdmissionChainTest {
   }
 
   @Test
-  void aPluginIsAskedOnceWhetherItHandlesATarget() {
+  void handlesIsCalledOncePerTarget() {
     AdmissionPlugin statusOnly =
         new ValidatingAdmission() {
           @Override
@@ -214,7 +214,7 @@ class AdmissionChainTest {
   }
 
   @Test
-  void aReadThatTheStoreDoesNotServeIsNoDefectOfThePlugin() {
+  void aFailedStoreReadIsNotAPluginFailure() {
     ApiException unserved = ApiErrors.unavailable("the store is unavailable: no leader", 1);
     SpiException read = new SpiException(ErrorKind.UNAVAILABLE, "NOT_READY", "no", unserved);
     SpiException wrapped = new SpiException(ErrorKind.INTERNAL, "MINE", "cannot tell", read);
@@ -244,7 +244,7 @@ class AdmissionChainTest {
   }
 
   @Test
-  void whatAPluginDoesNotHandleItIsNotAsked() {
+  void aPluginIsNotCalledForOtherTargets() {
     AdmissionChain chain = chain(List.of(new OrderedPlugin("a", 1, plugin("a"))));
     AdmissionRequest request = request("status", false);
     assertThat(chain.mutate(request, scope)).isEqualTo(request.object());

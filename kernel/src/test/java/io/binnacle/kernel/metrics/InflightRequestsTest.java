@@ -23,7 +23,7 @@ class InflightRequestsTest {
   }
 
   @Test
-  void theMostOfTheLastWholeSecondIsTold() {
+  void reportsThePeakOfTheLastFullSecond() {
     peak.enter();
     peak.enter();
     peak.leave();

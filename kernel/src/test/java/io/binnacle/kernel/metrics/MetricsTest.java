@@ -216,7 +216,7 @@ class MetricsTest {
   }
 
   @Test
-  void theLeaderIsToldOfAsEtcdDoes() {
+  void reportsTheLeaderAsEtcdDoes() {
     metrics.registerLeaderMetrics(() -> true, () -> 3);
     assertThat(value("etcd_server_has_leader")).isEqualTo(1);
     assertThat(value("etcd_server_leader_changes_seen_total")).isEqualTo(3);

@@ -29,7 +29,7 @@ class RecentRequestsTest {
   }
 
   @Test
-  void requestsAreInTheIntervalInWhichTheyWereAnswered() {
+  void requestsCountInTheIntervalOfTheirResponse() {
     record(200, "pods", Duration.ofMillis(1));
     record(304, "pods", Duration.ofMillis(1));
     record(404, "pods", Duration.ofMillis(1));

@@ -1,15 +1,15 @@
 package io.binnacle.kernel.negotiation;
 
-import io.binnacle.kernel.engine.EngineClient;
-import io.binnacle.kernel.exchange.RawRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.engine.EngineClient;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
 import io.binnacle.kernel.negotiation.OutputFormat.Shape;
@@ -83,7 +83,7 @@ class NegotiationTest {
 
   /// Else it would be written, and its writer told that it was not.
   @Test
-  void aWriteWhoseAnswerCouldNotBeGivenIsRefused() {
+  void rejectsAWriteWithAnUnacceptableResponseFormat() {
     String accept = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
     assertThatThrownBy(() -> Negotiation.outputOfWrite(target(accept)))
         .hasMessageContaining("the requested object is not a list (*core.Gizmo)");
@@ -139,7 +139,7 @@ class NegotiationTest {
 
   @ParameterizedTest
   @FieldSource("REFUSED")
-  void refusesWhatItCannotGive(Refused row) {
+  void rejectsUnavailableFormats(Refused row) {
     assertThatThrownBy(
             () -> Negotiation.outputOfBuiltInKinds(request("accept", row.accept()), true))
         .isInstanceOfSatisfying(
@@ -161,7 +161,7 @@ class NegotiationTest {
   }
 
   @Test
-  void refusesUnknownBodies() {
+  void rejectsUnknownBodies() {
     assertThatThrownBy(() -> Negotiation.bodyEncoding(request("content-type", "text/plain")))
         .hasMessage(
             "the body of the request was in an unknown format - accepted media types include:"

@@ -26,7 +26,7 @@ class WarningsTest {
   }
 
   @Test
-  void sendsEachLineOfWhatYamlDecodersSay() {
+  void sendsEachLineOfAYamlError() {
     warnings.addDecodingErrors(
         List.of(
             "yaml: unmarshal errors:\n  line 2: key \"a\" already set in map\n"
@@ -47,7 +47,7 @@ class WarningsTest {
   }
 
   @Test
-  void cutsWarningsThatAreTooMuchTogetherAndLeavesOutTheRest() {
+  void truncatesAndDropsWarningsOverTheTotalLimit() {
     for (int i = 0; i < 20; i++) {
       warnings.add(i + "\uD83D\uDE00".repeat(400));
     }

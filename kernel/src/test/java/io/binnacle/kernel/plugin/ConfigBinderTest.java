@@ -66,7 +66,7 @@ class ConfigBinderTest {
   }
 
   @Test
-  void defaultsFillWhatIsNotWritten() throws Exception {
+  void missingKeysGetDefaults() throws Exception {
     assertThat(ConfigBinder.bind(Everything.class, named(), "storage.x"))
         .isEqualTo(
             new Everything(

@@ -27,7 +27,7 @@ class PluginFailureLogTest {
   }
 
   @Test
-  void ordinaryResultsAndRefusedStartsAreNotFailures() {
+  void ordinaryResultsAndRejectedStartsAreNotFailures() {
     assertThat(reports("list", new StorageException(Code.COMPACTED, "old"))).isFalse();
     assertThat(reports("list", new StorageException(Code.CLOSED, "closed"))).isFalse();
     assertThat(reports("start", new StorageException(Code.NO_LEADER, "down"))).isFalse();

@@ -226,7 +226,7 @@ class PluginRegistryTest {
   }
 
   @Test
-  void aNameThatTwoDropInsOfferIsRefusedOnlyWhenAskedFor() throws Exception {
+  void aNameThatTwoDropInsOfferIsRejectedOnlyWhenSelected() throws Exception {
     acme("first", "gate", TELL).write(folder.resolve("a.jar"));
     acme("second", "gate", TELL).write(folder.resolve("b.jar"));
     acme("third", "other", TELL).write(folder.resolve("c.jar"));
@@ -278,7 +278,7 @@ class PluginRegistryTest {
   }
 
   @Test
-  void whatAPluginThrowsBecomesAFailureThatNamesIt() throws Exception {
+  void anExceptionBecomesAFailureThatNamesThePlugin() throws Exception {
     acme("acme", "gate", "throw new IllegalStateException(\"oh\");")
         .write(folder.resolve("acme.jar"));
     try (PluginRegistry plugins = load()) {

@@ -18,7 +18,7 @@ class ContinueTokenTest {
   }
 
   @Test
-  void comesBackAsItWasMade() {
+  void survivesARoundTrip() {
     ContinueToken made = ContinueToken.after(7, "space/näme\"x");
     assertThat(ContinueToken.decode(made.encode()))
         .isEqualTo(made)

@@ -79,7 +79,7 @@ class CachedObjectReaderTest {
   }
 
   @Test
-  void theReadsOfARequestAskTheStoreOnce() throws Exception {
+  void theReadsOfARequestQueryTheStoreOnce() throws Exception {
     try (RegistryFixture registry = new RegistryFixture();
         CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
       registry.create("ns/a", "1");
@@ -93,7 +93,7 @@ class CachedObjectReaderTest {
   }
 
   @Test
-  void aRequestAsksTheStoreAgainForAMissingObjectAndAfterARequestOfItsOwn() throws Exception {
+  void aRequestQueriesTheStoreAgainForAMissingObjectAndAfterANestedRequest() throws Exception {
     try (RegistryFixture registry = new RegistryFixture();
         CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
       registry.create("ns/a", "1");
@@ -174,7 +174,7 @@ class CachedObjectReaderTest {
   }
 
   @Test
-  void updatesOfOtherFieldsWakeNobody() throws Exception {
+  void updatesOfOtherFieldsWakeNoObserver() throws Exception {
     AtomicInteger wakeUps = new AtomicInteger();
     var start = new ObjectStore.WatchStart.Everything(new ListVersion.Latest());
     try (RegistryFixture registry = new RegistryFixture();
@@ -243,7 +243,7 @@ class CachedObjectReaderTest {
   }
 
   @Test
-  void anObserverGoesOnWithoutARestartWhenTheWatchesOfClientsEnd() throws Exception {
+  void anObserverContinuesWithoutARestartWhenClientWatchesEnd() throws Exception {
     Recorder observer = new Recorder();
     try (RegistryFixture registry = new RegistryFixture();
         CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG);

@@ -207,7 +207,7 @@ class ChangingResourcesTest {
 
   /// Its client goes on from what it was told last.
   @Test
-  void aWatchThatEndsWithADefinitionIsNotToldLaterRevisions() throws Exception {
+  void aWatchThatEndsWithADefinitionGetsNoLaterRevisions() throws Exception {
     fixture.store.serve(List.of(stored(GADGETS), stored(WIDGETS, new TestConversion())));
     List<Watcher> watchers = List.of(watch(GADGETS, now()), watch(WIDGETS, now()));
     fixture.store.serve(List.of(stored(GADGETS, new TestConversion())));
@@ -283,7 +283,7 @@ class ChangingResourcesTest {
   }
 
   @Test
-  void whileAConversionFailsReadsTellWhyAndWatchesWait() throws Exception {
+  void whileAConversionFailsReadsReportItAndWatchesWait() throws Exception {
     TestConversion conversion = new TestConversion();
     fixture.store.serve(List.of(stored(GADGETS, conversion)));
     Watcher watcher = watch(GADGETS, now());
@@ -423,7 +423,7 @@ class ChangingResourcesTest {
   }
 
   @Test
-  void whenHistoryIsGoneCustomResourcesAreReadAnewToo() throws Exception {
+  void whenHistoryIsGoneCustomResourcesAreReloadedToo() throws Exception {
     put(fixture, GADGETS, "ns/one", "x");
     put(fixture, WIDGETS, "ns/one", "x");
     fixture.store.serve(List.of(stored(GADGETS, new TestConversion()), stored(WIDGETS)));
@@ -444,7 +444,7 @@ class ChangingResourcesTest {
   }
 
   @Test
-  void closingWakesWhoWaitsForAConversion() throws Exception {
+  void closingWakesThreadsThatWaitForAConversion() throws Exception {
     TestConversion held = new TestConversion();
     put(fixture, GADGETS, "ns/old", "x");
     held.hold();

@@ -87,7 +87,7 @@ class ConsistentReadTest {
   }
 
   @Test
-  void aVersionThatIsYetToComeIsTooLarge() {
+  void aFutureVersionIsTooLarge() {
     long newest = fixture.create("a/x", "x").revision();
     assertThat(get("a/x", "")).as("the cache has it").isPresent();
     long ahead = newest + 100;
@@ -115,7 +115,7 @@ class ConsistentReadTest {
   }
 
   @Test
-  void whatIsNoRevisionIsABadRequest() {
+  void aMalformedRevisionIsABadRequest() {
     assertThat(failure(() -> get("a/x", "1x")).code()).isEqualTo(400);
   }
 
@@ -195,7 +195,7 @@ class ConsistentReadTest {
   }
 
   @Test
-  void readsThatComeTogetherAskTheStoreOnce() throws Exception {
+  void concurrentReadsQueryTheStoreOnce() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
     fixture.backend.beforeRevision = () -> slow(asked, go);
@@ -236,7 +236,7 @@ class ConsistentReadTest {
   }
 
   @Test
-  void aReaderInAHurryFailsForNobodyElse() throws Exception {
+  void oneReadersTimeoutDoesNotFailOthers() throws Exception {
     fixture.create("a/x", "x");
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);

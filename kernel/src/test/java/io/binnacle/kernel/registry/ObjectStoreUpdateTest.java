@@ -144,7 +144,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void whatExistsCannotBeCreatedAgain() {
+  void anExistingObjectCannotBeCreated() {
     create("first");
     Status status = failure(() -> fixture.create("a/x", "second"));
     assertThat(status.code()).isEqualTo(409);
@@ -154,7 +154,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void whoIsBeatenStartsAgainFromTheWinnersState() {
+  void aConflictingUpdateRetriesFromTheNewState() {
     create("0");
     beatenOnceBy(() -> fixture.put("a/x", true, "0+other"));
     List<String> seen = new ArrayList<>();
@@ -171,7 +171,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void whoIsBeatenByADeletionSeesThatThereIsNothing() {
+  void anUpdateThatConflictsWithADeletionFindsNoObject() {
     create("0");
     beatenOnceBy(() -> fixture.delete("a/x"));
     List<Boolean> seen = new ArrayList<>();
@@ -191,7 +191,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void aRemovalThatIsBeatenLooksAgain() {
+  void aConflictingRemovalIsRetried() {
     create("0");
     beatenOnceBy(() -> fixture.put("a/x", true, "protected"));
     Optional<ObjectVersion> kept =
@@ -205,7 +205,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void aRemovalIsAnsweredWithTheLastState() {
+  void aRemovalReturnsTheLastState() {
     long created = create("0");
     ObjectVersion last =
         update(current -> new UpdateAction.Delete(gizmo("a/x", true, "last"))).orElseThrow();
@@ -237,7 +237,7 @@ class ObjectStoreUpdateTest {
 
   /// The cache may trail: what it holds must not be the reason for a refusal.
   @Test
-  void aRefusalOfAnOldStateIsTriedAgainOnTheNewest() throws Exception {
+  void aRejectionOfAnOldStateIsRetriedOnTheNewest() throws Exception {
     long old = create("0");
     fixture.backend.holdFeed();
     long newest = putThroughAnotherServer(old, "1");
@@ -306,7 +306,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void thatNothingIsToBeDoneMustBeTrueOfTheNewestState() throws Exception {
+  void aNoOpIsConfirmedOnTheNewestState() throws Exception {
     long old = create("same");
     fixture.backend.holdFeed();
     putThroughAnotherServer(old, "different");
@@ -322,7 +322,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void nothingToDoTakesNoRevision() throws Exception {
+  void aNoOpUsesNoRevision() throws Exception {
     long before = create("0");
     assertThat(update(current -> new UpdateAction.None()))
         .map(ObjectVersion::revision)
@@ -331,7 +331,7 @@ class ObjectStoreUpdateTest {
   }
 
   @Test
-  void whoIsAlwaysBeatenGivesUpWhenHisTimeIsOver() throws Exception {
+  void anUpdateThatAlwaysConflictsTimesOut() throws Exception {
     create("0");
     AtomicInteger writes = new AtomicInteger();
     ThreadLocal<Boolean> inside = ThreadLocal.withInitial(() -> false);
@@ -373,8 +373,7 @@ class ObjectStoreUpdateTest {
     "TOO_LARGE,413,RequestEntityTooLarge",
     "CORRUPT,500,InternalError",
   })
-  void failuresOfTheStoreAreToldAsWhatTheyAre(
-      StorageException.Code code, int expected, String reason) {
+  void storeFailuresKeepTheirKind(StorageException.Code code, int expected, String reason) {
     fixture.backend.beforeCommit =
         () -> {
           throw new StorageException(code, "because");

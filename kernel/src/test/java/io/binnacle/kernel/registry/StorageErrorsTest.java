@@ -31,7 +31,7 @@ class StorageErrorsTest {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void aFailedWriteTellsWhetherToTryAgain(Row row) {
+  void aFailedWriteReportsWhetherToRetry(Row row) {
     Status status = StorageErrors.translateCommit(row.failure()).status();
     assertThat(status.code()).isEqualTo(row.status());
     assertThat(status.details().orElseThrow().retryAfterSeconds()).isEqualTo(row.retryAfter());

@@ -81,7 +81,7 @@ class WatchTest {
   }
 
   @Test
-  void aWatchOfEverythingBeginsWithWhatThereIs() throws Exception {
+  void aWatchOfEverythingStartsWithTheExistingObjects() throws Exception {
     long second = fixture.create("a/2", "x").revision();
     long first = fixture.create("a/1", "x").revision();
     fixture.create("b/1", "other namespace");
@@ -100,7 +100,7 @@ class WatchTest {
   }
 
   @Test
-  void aWatchFromNowIsToldNothingOld() throws Exception {
+  void aWatchFromNowGetsNoOldEvents() throws Exception {
     fixture.create("a/1", "old");
     Watcher watcher =
         fixture.watch("", WatchTest::any, new WatchStart.Now(new ListVersion.Latest()));
@@ -111,7 +111,7 @@ class WatchTest {
 
   /// As etcd: what comes before the revision asked for is left out, also when that is yet to come.
   @Test
-  void aWatchAfterALaterRevisionLeavesOutWhatComesBeforeIt() throws Exception {
+  void aWatchFromAFutureRevisionSkipsEarlierEvents() throws Exception {
     long newest = fixture.create("a/x", "0").revision();
     Watcher watcher = fixture.watch("", WatchTest::any, new WatchStart.After(newest + 2));
     for (int i = 1; i <= 3; i++) {
@@ -142,7 +142,7 @@ class WatchTest {
   }
 
   @Test
-  void everyChangeIsToldOnceHoweverOftenTheWatchIsResumed() throws Exception {
+  void everyChangeIsDeliveredOnceAcrossResumedWatches() throws Exception {
     long seed = System.nanoTime();
     System.out.println("WatchTest seed " + seed);
     Random random = new Random(seed);
@@ -214,7 +214,7 @@ class WatchTest {
   }
 
   @Test
-  void whoReadsTooSlowlyLosesHisWatchAndNobodyElse() throws Exception {
+  void onlyTheSlowClientLosesItsWatch() throws Exception {
     fixture.create("a/x", "0");
     Watcher slow = fixture.watch("", WatchTest::any, EVERYTHING);
     Watcher quick = fixture.watch("", WatchTest::any, EVERYTHING);
@@ -259,7 +259,7 @@ class WatchTest {
   }
 
   @Test
-  void whenTheHistorySinceACutIsGoneEverythingIsReadAnewAndWatchesExpire() throws Exception {
+  void whenTheHistorySinceACutIsGoneEverythingIsReloadedAndWatchesExpire() throws Exception {
     fixture.create("a/1", "x");
     Watcher watcher = fixture.watch("", WatchTest::any, EVERYTHING);
     assertThat(events(watcher, 1)).hasSize(1);
@@ -295,7 +295,7 @@ class WatchTest {
   }
 
   @Test
-  void someCanBeTakenAtATime() throws Exception {
+  void eventsCanBeTakenInBatches() throws Exception {
     for (int i = 1; i <= 5; i++) {
       fixture.create("a/" + i, "x");
     }
@@ -351,7 +351,7 @@ class WatchTest {
   /// The expiry of a lease deletes several objects at one revision: a watch that goes on after that
   /// revision must have been told of all of them.
   @Test
-  void changesOfOneCommitAreToldTogether() throws Exception {
+  void changesOfOneCommitAreDeliveredTogether() throws Exception {
     for (int round = 0; round < 200; round++) {
       fixture.create("a/1", "x");
       fixture.create("a/2", "x");
@@ -371,7 +371,7 @@ class WatchTest {
   }
 
   @Test
-  void closingOrEndingWakesWhoWaits() throws Exception {
+  void closingOrEndingWakesTheReader() throws Exception {
     Watcher closed =
         fixture.watch("", WatchTest::any, new WatchStart.Now(new ListVersion.Latest()));
     Watcher ended = fixture.watch("", WatchTest::any, new WatchStart.Now(new ListVersion.Latest()));

@@ -41,7 +41,7 @@ class CollectionAuthorizationTest {
     "watch=nope&limit=x, watch",
     "watch=0&limit=x, list",
   })
-  void whatIsTakenForAWatchIsAuthorizedAsOne(String query, String verb) {
+  void aRequestThatIsServedAsAWatchIsAuthorizedAsOne(String query, String verb) {
     assertThat(resolve("GET", "/api/v1/pods", query).verbWord()).isEqualTo(verb);
   }
 

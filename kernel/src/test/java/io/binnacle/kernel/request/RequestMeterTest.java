@@ -121,7 +121,7 @@ class RequestMeterTest {
   }
 
   @Test
-  void onlyReadsTellTheSizeOfTheirResponse() {
+  void onlyReadsRecordTheirResponseSize() {
     measure("GET", GIZMOS, content(200, "application/json", 5000));
     measure("POST", GIZMOS, content(201, "application/json", 5000));
     assertThat(lines("apiserver_response_sizes_sum{"))
@@ -132,7 +132,7 @@ class RequestMeterTest {
   }
 
   @Test
-  void timeInWebhooksAndQueuesIsNoneOfTheServers() {
+  void timeInWebhooksAndQueuesDoesNotCountAsServerTime() {
     RequestTrace trace = new RequestTrace();
     // Negative times show in the sum however long the test takes.
     trace.addMutatingWebhook(Duration.ofSeconds(-30));
@@ -150,7 +150,7 @@ class RequestMeterTest {
   }
 
   @Test
-  void whatTheServerRefusesToProtectItselfIsCountedApart() {
+  void selfProtectiveRejectionsAreCountedSeparately() {
     measure("POST", GIZMOS, content(429, "text/plain; charset=utf-8", 10));
     measure("POST", GIZMOS + "/b/eviction", content(429, "application/json", 10));
     measure("GET", GIZMOS, content(504, "application/json", 10));

@@ -66,7 +66,7 @@ class RequestMetricLabelsTest {
   }
 
   @Test
-  void whatClientsInventMakesNoFurtherLabels() {
+  void clientsCannotCreateLabelValues() {
     Set<RequestLabels> all = new HashSet<>();
     for (int i = 0; i < 10; i++) {
       for (int status : new int[] {200, 401, 403, 404}) {

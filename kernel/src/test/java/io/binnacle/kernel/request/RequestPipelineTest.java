@@ -156,7 +156,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void aRequestIsCarriedOutForWhoMayMakeIt() {
+  void anAuthorizedRequestIsDispatched() {
     Response response = pipeline().handle(request("/api/v1/namespaces/ns/gizmos/p/log?x=1"));
     assertThat(response.status()).isEqualTo(200);
     UserInfo user = UserInfo.of("alice", "devs", "system:authenticated");
@@ -218,7 +218,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void nothingIsAskedOrDoneForWhoIsUnknown() {
+  void anUnauthenticatedRequestIsNeitherAuthorizedNorDispatched() {
     Response response =
         pipeline()
             .handle(request("/api/v1/gizmos", Map.of("Authorization", List.of("Bearer bad"))));
@@ -232,14 +232,14 @@ class RequestPipelineTest {
   }
 
   @Test
-  void anOpenPathIsAnsweredToWhoIsUnknown() {
+  void anOpenPathNeedsNoAuthentication() {
     RawRequest unknown = request("/open", Map.of("Authorization", List.of("Bearer bad")));
     assertThat(pipeline().handle(unknown).status()).isEqualTo(200);
     assertThat(asked).isEmpty();
   }
 
   @Test
-  void nothingIsDoneForWhoMayNot() {
+  void aForbiddenRequestIsNotDispatched() {
     allowed = false;
     Response response = pipeline().handle(request("/api/v1/namespaces/ns/gizmos"));
     assertThat(response.status()).isEqualTo(403);
@@ -255,7 +255,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void aRequestThatNeedsTooMuchMemoryIsAnsweredByAStatus() {
+  void aRequestThatNeedsTooMuchMemoryGetsAStatus() {
     operations =
         request -> {
           byte[] absurd = new byte[Integer.MAX_VALUE];
@@ -269,7 +269,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void pathsThatNobodyKnowsAreNotFoundAsByGo() {
+  void unknownPathsGetGosNotFoundPage() {
     assertThat(pipeline().handle(request("/healthz")).status()).isEqualTo(200);
     Response response = pipeline().handle(request("/nothing"));
     assertThat(response.status()).isEqualTo(404);
@@ -290,7 +290,7 @@ class RequestPipelineTest {
     "x=1,60",
     "timeout=2h,60",
   })
-  void theTimeOutParameterIsTheOperationsDeadline(String query, double seconds) {
+  void theTimeoutParameterIsTheOperationsDeadline(String query, double seconds) {
     long began = System.nanoTime();
     pipeline().handle(request("/api/v1/gizmos?" + query));
     double left = done.getFirst().deadline().remaining().toNanos() / 1e9;
@@ -299,7 +299,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void aTimeOutThatIsNoDurationIsRefused() {
+  void aMalformedTimeoutIsRejected() {
     Response response = pipeline().handle(request("/api/v1/gizmos?timeout=5x"));
     assertThat(response.status()).isEqualTo(400);
     assertThat(status(response).text("message").orElseThrow())
@@ -322,7 +322,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void aDefectIsAnInternalErrorThatTellsOnlyItsAuditId() {
+  void aBugIsAnInternalErrorThatShowsOnlyItsAuditId() {
     operations =
         request -> {
           throw new IllegalStateException("a secret");
@@ -357,7 +357,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void theServersOwnRequestsTakeTheSameWay() {
+  void theServersOwnRequestsUseTheSamePipeline() {
     UserInfo self = UserInfo.of("system:apiserver");
     pipeline().handleAs(self, request("/api/v1/gizmos", Map.of()));
     assertThat(asked).singleElement().extracting(AccessRequest::user).isEqualTo(self);
@@ -438,7 +438,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void tooManyRequestsAtOnceAreSentAwayButNotWatches() throws Exception {
+  void excessRequestsAreRejectedExceptWatches() throws Exception {
     CountDownLatch inside = new CountDownLatch(400);
     CountDownLatch go = new CountDownLatch(1);
     operations =
@@ -491,7 +491,7 @@ class RequestPipelineTest {
   }
 
   @Test
-  void controllersAreNotRefusedWithoutFairness() {
+  void controllersAreNotRejectedWithoutFairness() {
     limiter = new MaxInFlightLimits(1, 1);
     RequestPipeline pipeline = pipeline();
     RawRequest request = unendingRequest("/api/v1/gizmos");

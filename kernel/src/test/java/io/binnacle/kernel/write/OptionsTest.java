@@ -96,7 +96,7 @@ class OptionsTest {
 
   @ParameterizedTest
   @FieldSource("BAD")
-  void refusesBadOptions(Bad row) {
+  void rejectsBadOptions(Bad row) {
     Query query = Query.parse(row.query());
 
     assertThatThrownBy(() -> row.options().apply(query)).hasMessage(row.message());
@@ -110,14 +110,14 @@ class OptionsTest {
   }
 
   @Test
-  void givesContinueTokensBack() {
+  void continueTokensSurviveARoundTrip() {
     ContinueToken token = ContinueToken.after(42, "default/a\"b");
 
     assertThat(ContinueToken.decode(token.encode())).isEqualTo(token);
   }
 
   @Test
-  void refusesForgedContinueTokens() {
+  void rejectsForgedContinueTokens() {
     assertThatThrownBy(() -> ContinueToken.decode("x"))
         .hasMessage(
             "invalid continue token: continue key is not valid: illegal base64 data at input byte"

@@ -139,7 +139,7 @@ class ExpressionsTest {
 
   /// As upstream, which looks once in a hundred turns whether the request is cancelled.
   @Test
-  void loopsEndWhenNobodyWaitsForTheResult() {
+  void loopsEndWhenInterrupted() {
     Program program =
         ((Compilation.Compiled) usual.environment.compile("lists.range(1000).map(i, i).size()"))
             .program();
@@ -157,7 +157,7 @@ class ExpressionsTest {
       delimiter = ';',
       quoteCharacter = '"',
       value = {"replace; t.replace('', t)", "join; t.split('').join(t)"})
-  void aTextOfTheSquareOfItsArgumentsIsRefused(String function, String call) {
+  void rejectsAResultOfQuadraticLength(String function, String call) {
     assertThat(usual.answer("['" + "a".repeat(60_000) + "'].map(t, " + call + ")"))
         .endsWith("error: " + function + ": the result is longer than 16777216 characters");
   }

@@ -26,7 +26,7 @@ class RandomObjectsTest {
   private final Random random = new Random(SEED);
 
   @Test
-  void whatIsDecodedAndDefaultedStaysAsItIs() throws Exception {
+  void decodingAndDefaultingAreIdempotent() throws Exception {
     for (int i = 0; i < SCHEMAS; i++) {
       ObjectValue specification = schema(0);
       StructuralSchema schema =

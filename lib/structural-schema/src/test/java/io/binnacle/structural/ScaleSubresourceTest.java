@@ -28,7 +28,7 @@ class ScaleSubresourceTest {
   }
 
   @Test
-  void theScaleShowsTheFieldsThatTheDefinitionNames() {
+  void theScaleShowsTheFieldsThatTheCrdSpecifies() {
     assertThat(
             SCALE.show(
                 json(

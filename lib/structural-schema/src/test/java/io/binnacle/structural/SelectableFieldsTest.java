@@ -27,7 +27,7 @@ class SelectableFieldsTest {
   }
 
   @Test
-  void otherLabelsAreRefused() {
+  void otherLabelsAreRejected() {
     SelectableFields cluster = SelectableFields.of(VERSION, false);
     assertThatCode(() -> cluster.checkSelectable("spec.color")).doesNotThrowAnyException();
     assertThatCode(() -> cluster.checkSelectable("metadata.name")).doesNotThrowAnyException();

@@ -33,7 +33,7 @@ class GoUrlTest {
     "https://a/%2f%C3%A4, https://a/%2f%C3%A4",
     "*, *",
   })
-  void writtenAgainAsByGo(String text, String written) throws Exception {
+  void formatsAsGoDoes(String text, String written) throws Exception {
     assertThat(GoUrl.parse(text)).hasToString(written);
   }
 
@@ -58,12 +58,12 @@ class GoUrlTest {
             + " IP`",
         "https://a b@c/, `parse \"https://a b@c/\": net/url: invalid userinfo`",
       })
-  void malformedOnesAreRefusedInItsWords(String text, String words) {
+  void rejectsMalformedUrlsWithGosMessages(String text, String words) {
     assertThatThrownBy(() -> GoUrl.parse(text)).hasMessage(words);
   }
 
   @Test
-  void controlCharactersAreRefused() {
+  void controlCharactersAreRejected() {
     assertThatThrownBy(() -> GoUrl.parse("https://a/\u0000"))
         .hasMessage("parse \"https://a/\\x00\": net/url: invalid control character in URL");
   }

@@ -35,7 +35,7 @@ class FieldsV1Test {
   }
 
   @Test
-  void whatAClientWroteIsEncodedAnew() throws Exception {
+  void aClientsFieldSetIsEncodedAgain() throws Exception {
     ObjectValue step =
         (ObjectValue)
             YamlReader.parse(
@@ -56,7 +56,7 @@ class FieldsV1Test {
   }
 
   @Test
-  void numbersAreKnownByTheirSize() throws Exception {
+  void numbersAreComparedByValue() throws Exception {
     assertThat(set("{'k:{\\'p\\':80}':{}}")).isEqualTo(set("{'k:{\\'p\\':80.0}':{}}"));
   }
 
@@ -76,7 +76,7 @@ class FieldsV1Test {
         "{'v:':{}}",
         "{'f:a':1}"
       })
-  void refusesWhatIsNoSet(String json) {
+  void rejectsMalformedSets(String json) {
     assertThatThrownBy(() -> set(json)).isInstanceOf(MalformedFieldsException.class);
   }
 

@@ -48,7 +48,7 @@ class CborReaderTest {
         "c101",
         "f97e00"
       })
-  void othersAreRefused(String cbor) {
+  void othersAreRejected(String cbor) {
     assertThatThrownBy(() -> read(cbor)).isInstanceOf(MalformedException.class);
   }
 

@@ -66,19 +66,19 @@ class GoYamlTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void aByteOrderMarkTellsTheEncoding(String encoding) throws Exception {
+  void aByteOrderMarkSelectsTheEncoding(String encoding) throws Exception {
     byte[] text = "\uFEFFgreeting: Grüße 😀\r\n".getBytes(Charset.forName(encoding));
     assertThat(YamlReader.parse(text).value().toString()).contains("Grüße 😀");
   }
 
   @Test
-  void textInAnotherEncodingIsRefusedAndNotAltered() {
+  void textInAnotherEncodingIsRejectedAndNotAltered() {
     byte[] text = "greeting: Grüße".getBytes(StandardCharsets.ISO_8859_1);
     assertThatThrownBy(() -> YamlReader.parse(text)).hasMessage("yaml: invalid UTF-8");
   }
 
   @Test
-  void tellsHowToFixFileInAnotherEncoding() {
+  void explainsHowToFixAFileInAnotherEncoding() {
     byte[] text = "a: b\ngreeting: Grüße".getBytes(StandardCharsets.ISO_8859_1);
     assertThatThrownBy(() -> YamlReader.parseFile(text))
         .hasMessage("yaml: line 2: invalid UTF-8; the file is not UTF-8 text, so save it as UTF-8");
@@ -108,7 +108,7 @@ class GoYamlTest {
   }
 
   @Test
-  void whatFollowsTheFirstDocumentIsNotLookedAt() throws Exception {
+  void ignoresTextAfterTheFirstDocument() throws Exception {
     byte[] more = new byte[2000];
     more[1999] = (byte) 0xFF;
     Arrays.fill(more, 0, 1999, (byte) '\n');

@@ -25,7 +25,7 @@ class HarmfulDocumentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[", "{\"a\":", "[1e400,[", "[{\"a\":["})
-  void aDocumentThatIsTooDeepIsRefused(String open) {
+  void aDocumentThatIsTooDeepIsRejected(String open) {
     assertThatThrownBy(() -> json("[" + open.repeat(20_000)))
         .isInstanceOf(MalformedException.class);
   }
@@ -48,7 +48,7 @@ class HarmfulDocumentsTest {
   }
 
   @Test
-  void escapesThatTheLibraryDoesNotBearAreRefused() {
+  void invalidEscapesAreRejected() {
     assertThatThrownBy(() -> YamlReader.parse("a: \"\\Uffffffff\""))
         .isInstanceOf(MalformedException.class)
         .hasMessage("yaml: found invalid Unicode character escape code");
@@ -56,7 +56,7 @@ class HarmfulDocumentsTest {
   }
 
   @Test
-  void aNumberOfManyDigitsIsRefusedInWords() {
+  void aNumberWithTooManyDigitsIsRejectedWithAMessage() {
     assertThatThrownBy(() -> json("9".repeat(2000)))
         .isInstanceOf(MalformedException.class)
         .hasMessage("a number has too many digits");
@@ -68,7 +68,7 @@ class HarmfulDocumentsTest {
   }
 
   @Test
-  void halvesOfCharactersAreReplaced() throws Exception {
+  void unpairedSurrogatesAreReplaced() throws Exception {
     assertThat(json("[\"\\ud800\", \"a\\udc00\\ud83d\\ude00\", \"\\uD83D\\uDE00\"]"))
         .isEqualTo(
             ListValue.of(
@@ -76,20 +76,20 @@ class HarmfulDocumentsTest {
   }
 
   @Test
-  void yamlHasNoHalvesOfCharacters() {
+  void yamlHasNoUnpairedSurrogates() {
     assertThatThrownBy(() -> YamlReader.parse("a: \"\\ud800\""))
         .isInstanceOf(MalformedException.class)
         .hasMessage("yaml: found invalid Unicode character escape code");
   }
 
   @Test
-  void aLongNumberOfYamlIsNone() throws Exception {
+  void anOverlongYamlNumberIsNotANumber() throws Exception {
     assertThat(YamlReader.parse("0x" + "f".repeat(1_000_000)).value())
         .isInstanceOf(io.binnacle.spi.value.TextValue.class);
   }
 
   @Test
-  void aliasesThatMultiplyAreRefused() {
+  void aliasesThatMultiplyAreRejected() {
     StringBuilder bomb = new StringBuilder("a0: &a0 [x,x,x,x]\n");
     for (int i = 1; i < 30; i++) {
       String last = "*a" + (i - 1);
@@ -101,14 +101,14 @@ class HarmfulDocumentsTest {
   }
 
   @Test
-  void anAnchorInItselfIsRefused() {
+  void anAnchorInItselfIsRejected() {
     assertThatThrownBy(() -> YamlReader.parse("a: &a [b, *a]"))
         .isInstanceOf(MalformedException.class)
         .hasMessage("yaml: anchor 'a' value contains itself");
   }
 
   @Test
-  void manyAliasesOfLittleAreFine() throws Exception {
+  void acceptsManyAliasesOfSmallValues() throws Exception {
     StringBuilder text = new StringBuilder("x: &x {a: b}\nl:\n");
     text.append("- *x\n".repeat(80));
     assertThat(YamlReader.parse(text.toString()).value().toString()).contains("b");
@@ -124,7 +124,7 @@ class HarmfulDocumentsTest {
   }
 
   @Test
-  void namesOfOneHashAreNamesLikeOthers() throws Exception {
+  void acceptsNamesWithEqualHashes() throws Exception {
     for (int size : new int[] {300, 3_000, 60_000}) {
       StringBuilder text = new StringBuilder("{");
       for (int i = 0; i < size; i++) {
@@ -148,7 +148,7 @@ class HarmfulDocumentsTest {
   }
 
   @Test
-  void whatIsStoredMayBeDeeperThanWhatWasSent() throws Exception {
+  void storedDocumentsMayBeDeeperThanRequests() throws Exception {
     String deepest = "[".repeat(JsonReader.MAX_DEPTH) + "]".repeat(JsonReader.MAX_DEPTH);
     assertThat(JsonReader.isTooDeep(json(deepest))).isFalse();
     assertThat(JsonReader.isTooDeep(ListValue.of(json(deepest)))).isTrue();

@@ -41,12 +41,12 @@ class JsonTest {
         "1.5e-7",
         "[[[]]]"
       })
-  void whatIsReadIsWrittenAlike(String json) throws MalformedException {
+  void documentsSurviveARoundTrip(String json) throws MalformedException {
     assertThat(JsonWriter.text(read(json))).isEqualTo(json);
   }
 
   @Test
-  void knowsWhichValuesMayChangeOnTheirWayThroughJson() throws Exception {
+  void detectsValuesThatARoundTripMayChange() throws Exception {
     Value plain =
         JsonReader.read("{\"a\":[1,true,null,\"ä\",{}]}".getBytes(StandardCharsets.UTF_8));
     assertThat(JsonReader.readsBackUnchanged(plain)).isTrue();
@@ -62,7 +62,7 @@ class JsonTest {
   }
 
   @Test
-  void duplicatesAreToldWithTheirPathsAndTheLastCounts() throws MalformedException {
+  void duplicatesAreReportedWithTheirPathsAndTheLastWins() throws MalformedException {
     ParsedDocument parsed =
         JsonReader.parse(
             "{\"m\":{\"n\":1,\"n\":2},\"l\":[{\"a\":1,\"a\":3}]}".getBytes(StandardCharsets.UTF_8));
@@ -72,13 +72,13 @@ class JsonTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{", "", "[1,", "\"a", "{\"a\":"})
-  void whatIsCutOffIsNamedSo(String json) {
+  void reportsTruncatedInput(String json) {
     assertThatThrownBy(() -> read(json)).hasMessage("unexpected end of JSON input");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"{} x", "{a:1}", "nul", "1e400", "{\"a\":1,}"})
-  void whatIsNotJsonIsRefused(String json) {
+  void rejectsMalformedJson(String json) {
     assertThatThrownBy(() -> read(json)).isInstanceOf(MalformedException.class);
   }
 

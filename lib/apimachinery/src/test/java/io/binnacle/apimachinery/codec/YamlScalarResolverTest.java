@@ -66,7 +66,7 @@ class YamlScalarResolverTest {
   }
 
   @Test
-  void keysThatStandTwiceAreToldAsGoTells() throws MalformedException {
+  void duplicateKeysHaveGosMessage() throws MalformedException {
     ParsedDocument parsed = YamlReader.parse("a: 1\nb:\n  c: 1\n  c: 2\na: 3\n9: 1\n9: 2\n");
     assertThat(parsed.duplicates()).containsExactly("b.c", "a", "9");
     assertThat(parsed.strictErrors())
@@ -85,7 +85,7 @@ class YamlScalarResolverTest {
         "!!int x | yaml: cannot decode !!str `x` as a !!int",
         "!!bool 1 | yaml: cannot decode !!int `1` as a !!bool",
       })
-  void whatJsonCannotSayIsRefused(String yaml, String why) {
+  void rejectsValuesThatJsonCannotRepresent(String yaml, String why) {
     assertThatThrownBy(() -> YamlReader.parse("a: " + yaml)).hasMessage(why);
   }
 }

@@ -48,7 +48,7 @@ class YamlWriterTest {
         "2020-01-02 03:04:05",
         ""
       })
-  void whatWouldBeReadAsSomethingElseIsInDoubleQuotes(String text) {
+  void stringsThatResembleOtherTypesAreDoubleQuoted(String text) {
     assertThat(YamlWriter.text(Value.of(text))).isEqualTo("\"" + text + "\"\n");
   }
 
@@ -77,7 +77,7 @@ class YamlWriterTest {
         "http://x:80/y",
         "0x"
       })
-  void whatCanBeNothingElseHasNoQuotes(String text) {
+  void unambiguousStringsAreUnquoted(String text) {
     assertThat(YamlWriter.text(Value.of(text))).isEqualTo(text + "\n");
   }
 
@@ -87,7 +87,7 @@ class YamlWriterTest {
         "!x", "&x", "*", "%x", "@x", "|", ">x", "-", "- x", "---", "... x", "? x", ": x", "x:",
         "a: b", "#", "x #y", "{x}", "[", ",", "\"", " x", "x ", " "
       })
-  void whatMeansSomethingIsInSingleQuotes(String text) {
+  void stringsThatResembleSyntaxAreSingleQuoted(String text) {
     assertThat(YamlWriter.text(Value.of(text))).isEqualTo("'" + text + "'\n");
   }
 
@@ -144,7 +144,7 @@ class YamlWriterTest {
   }
 
   @Test
-  void whatIsEmptyAndWhatLiesDeepKeepsItsForm() {
+  void emptyAndNestedValuesKeepTheirForm() {
     assertThat(
             YamlWriter.text(
                 read("{\"a\":[[1,[2]],{\"b\":{},\"c\":[]},[],1.5,1e21,1e-7,null,true]}")))

@@ -118,7 +118,7 @@ class ScheduleTest {
         "@every 5",
         "TZ=Nowhere/City * * * * *"
       })
-  void refusesWhatIsMalformed(String text) {
+  void rejectsMalformedSchedules(String text) {
     assertThatThrownBy(() -> Schedule.parse(text, ZoneOffset.UTC))
         .isInstanceOf(ParseException.class);
   }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class GoIntegerTest {
   @Test
-  void signsAreTakenAndOtherDigitsAreNot() {
+  void acceptsSignsButOnlyAsciiDigits() {
     assertThat(GoInteger.parse("+4")).contains(4L);
     assertThat(GoInteger.parse("-9223372036854775808")).contains(Long.MIN_VALUE);
     assertThat(GoInteger.parse("٣")).isEmpty();
@@ -14,7 +14,7 @@ class GoIntegerTest {
   }
 
   @Test
-  void errorsAreToldInGosWords() {
+  void errorsHaveGosMessages() {
     assertThat(GoInteger.error("9223372036854775808"))
         .contains("strconv.ParseInt: parsing \"9223372036854775808\": value out of range");
     assertThat(GoInteger.error("1e3"))

@@ -62,7 +62,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void aRequestThatCanNeverFitIsNotToldToRetry() {
+  void aRequestThatCanNeverFitIsNotRetryable() {
     RequestMemory memory = budget.open("client", 0);
     memory.reserve(40 * MIB);
 

@@ -19,7 +19,7 @@ class ObjectMetaRulesTest {
           + " validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')";
 
   @Test
-  void badNamesAndKeysAreRefusedInUpstreamsWords() {
+  void rejectsInvalidNamesAndKeysWithUpstreamsMessages() {
     ObjectValue object =
         object(
             "{'name':'Bad!','namespace':'n','labels':{'a/b/c':'x'},'annotations':{'-bad':'y'},"
@@ -41,7 +41,7 @@ class ObjectMetaRulesTest {
   }
 
   @Test
-  void whatMustBeThereIsAskedFor() {
+  void reportsMissingRequiredFields() {
     assertThat(
             ObjectMetaRules.errorsOnCreate(
                 KubernetesRelease.DEFAULT.version(),

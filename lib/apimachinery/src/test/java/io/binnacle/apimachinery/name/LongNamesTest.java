@@ -8,7 +8,7 @@ class LongNamesTest {
   /// The JDK's patterns need stack for each round of a group that repeats: this was answered as a
   /// defect of the server.
   @Test
-  void aNameOfVeryManyPartsIsNoDefect() {
+  void handlesANameWithVeryManyParts() {
     assertThat(NameRules.dnsSubdomain("a.".repeat(100_000) + "a"))
         .containsExactly("must be no more than 253 characters");
     assertThat(NameRules.dnsSubdomain("a.".repeat(100_000)))

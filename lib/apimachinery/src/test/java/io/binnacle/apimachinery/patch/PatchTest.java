@@ -73,7 +73,7 @@ class PatchTest {
 
   /// Each could double the object.
   @Test
-  void theOperationsOfAPatchCopyOnlySoMuch() {
+  void limitsTheBytesThatAPatchCopies() {
     String twice = "{'op':'copy','from':'/a','path':'/a/-'}";
     ObjectValue object = object("{'a':['" + "x".repeat(1000) + "']}");
     Value copied = JsonPatch.of(json("[" + (twice + ",").repeat(10) + twice + "]")).apply(object);
@@ -87,7 +87,7 @@ class PatchTest {
   }
 
   @Test
-  void aPatchMakesNothingThatIsTooDeepToBeRead() {
+  void aPatchCannotExceedTheDepthLimit() {
     String way = "/a".repeat(900);
     String deep = "{'a':".repeat(900) + "1" + "}".repeat(900);
     String[] operations = new String[8];
@@ -108,7 +108,7 @@ class PatchTest {
   }
 
   @Test
-  void whatIsMovedIsWhereItWasMoved() {
+  void aMovedValueIsAtItsNewPath() {
     assertThat(
             JsonPatch.of(
                     json(
@@ -179,7 +179,7 @@ class PatchTest {
         "{'c':[{'z':1,'y':1},{'b':1,'a':1}]} | {'op':'copy','from':'/c/0/z','path':'/c/0/x'}"
             + " | {'c':[{'x':1,'y':1,'z':1},{'b':1,'a':1}]}",
       })
-  void whatAJsonPatchReadsIsSorted(String object, String operation, String result) {
+  void aJsonPatchSortsTheObjectsOnItsPaths(String object, String operation, String result) {
     Value patched = JsonPatch.of(json("[" + operation + "]")).apply(object(object));
     assertThat(JsonWriter.text(patched)).isEqualTo(result.replace('\'', '"'));
   }

@@ -37,7 +37,7 @@ class GoPatternTest {
         "(\\Qa{9}\\E){1000}",
         "(a\\{9}){1000}"
       })
-  void whatOnlyLooksLikeThemIsNot(String pattern) {
+  void patternsThatOnlyResembleNestedRepetitionsAreAccepted(String pattern) {
     assertThat(GoPattern.error(pattern)).isEmpty();
   }
 

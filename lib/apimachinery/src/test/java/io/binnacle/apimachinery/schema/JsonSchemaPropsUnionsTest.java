@@ -31,7 +31,7 @@ class JsonSchemaPropsUnionsTest {
   }
 
   @Test
-  void unknownMembersBelowItemsGoUntold() throws Exception {
+  void unknownMembersBelowItemsAreNotReported() throws Exception {
     NormalizedObject conformed =
         conform("{'type':'array','bad':1,'items':{'type':'object','bad':1,'items':{'bad':2}}}");
     assertThat(schema(conformed))
@@ -41,7 +41,7 @@ class JsonSchemaPropsUnionsTest {
   }
 
   @Test
-  void unknownMembersOfWhatMapsHoldGoUntold() throws Exception {
+  void unknownMembersOfMapValuesAreNotReported() throws Exception {
     NormalizedObject conformed =
         conform("{'additionalProperties':{'type':'string','bad':1},'properties':{'a':{'bad':1}}}");
     assertThat(schema(conformed))
@@ -51,7 +51,7 @@ class JsonSchemaPropsUnionsTest {
   }
 
   @Test
-  void whatIsNoSchemaStays() throws Exception {
+  void valuesThatAreNotSchemasAreKept() throws Exception {
     NormalizedObject conformed =
         conform(
             "{'additionalProperties':true,'dependencies':{'a':['b'],'c':{'type':'string','bad':1}},"

@@ -36,7 +36,7 @@ class NumberNormalizerTest {
         "1.50",
         "12345678901234567890"
       })
-  void whatIsReadAgainIsWhatWasTaken(String number) {
+  void normalizedNumbersSurviveARoundTrip(String number) {
     String json = "{'a':[{'b':%s}],'c':'x'}".formatted(number);
     ObjectValue given = read(json);
     ObjectValue taken = (ObjectValue) NumberNormalizer.normalize(given);
@@ -69,7 +69,7 @@ class NumberNormalizerTest {
   }
 
   @Test
-  void whatHasNoFloatsStaysTheSameObject() {
+  void aValueWithoutFloatsStaysTheSameInstance() {
     ObjectValue given = read("{'a':[1,null,true,'1.0',{'b':{}}]}");
     assertThat(NumberNormalizer.normalize(given)).isSameAs(given);
   }

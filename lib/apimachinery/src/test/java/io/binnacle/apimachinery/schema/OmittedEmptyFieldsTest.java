@@ -22,7 +22,7 @@ class OmittedEmptyFieldsTest {
   }
 
   @Test
-  void whatTheFormLostIsPutBackInTheOrderOfTheType() throws IllTypedException {
+  void droppedFieldsAreRestoredInSchemaOrder() throws IllTypedException {
     ObjectValue sent =
         json(
             "{'metadata':{'labels':{},'finalizers':[]},'spec':{'containers':[{'name':'a'},"
@@ -37,7 +37,7 @@ class OmittedEmptyFieldsTest {
   }
 
   @Test
-  void whatIsThereByNowOrHasNoPlaceAnyMoreIsLeftAlone() {
+  void presentFieldsAndFieldsWithoutAParentAreNotRestored() {
     OmittedEmptyFields lost =
         OmittedEmptyFields.of(
             json("{'metadata':{'labels':{}},'spec':{'containers':[{},{'args':[]}]}}"), POD);

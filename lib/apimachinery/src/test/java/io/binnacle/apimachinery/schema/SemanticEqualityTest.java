@@ -27,7 +27,7 @@ class SemanticEqualityTest {
             + " | {'spec':{'containers':[{'resources':{'limits':{'memory':'1073741824','cpu':'1'}}},{}]}}",
         "ConfigMap | {'data':{'a':'1Gi'}} | {'data':{'a':'1024Mi'}} | {'data':{'a':'1Gi'}}",
       })
-  void whatMeansTheSameIsWrittenAsInTheNewerObject(
+  void equivalentValuesTakeTheFormOfTheNewerObject(
       String kind, String older, String newer, String alike) {
     assertThat(JsonWriter.text(meaning(kind).alignNotation(object(older), object(newer))))
         .isEqualTo(JsonWriter.text(object(alike)));

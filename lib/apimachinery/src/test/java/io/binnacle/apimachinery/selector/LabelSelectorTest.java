@@ -30,7 +30,7 @@ class LabelSelectorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"app=web,,b", "app in web", "a=b=c", "=b", "a b"})
-  void refusesOtherTexts(String text) {
+  void rejectsOtherTexts(String text) {
     assertThatThrownBy(() -> LabelSelector.parse(text)).isInstanceOf(ApiException.class);
   }
 

@@ -124,7 +124,7 @@ class SelectorTest {
   }
 
   @Test
-  void fieldSelectorsRefuse() {
+  void rejectsMalformedFieldSelectors() {
     assertThatThrownBy(() -> FieldSelector.parse("metadata.name"))
         .hasMessage("invalid selector: 'metadata.name'; can't understand 'metadata.name'");
     assertThatThrownBy(() -> FieldSelector.parse("a=b=c"))

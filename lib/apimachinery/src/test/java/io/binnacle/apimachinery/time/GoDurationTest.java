@@ -1,11 +1,11 @@
 package io.binnacle.apimachinery.time;
 
-import java.util.Optional;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,7 +54,7 @@ class GoDurationTest {
     "1d, unknown unit \"d\" in duration",
     "9999999h, invalid duration",
   })
-  void complainsInGosWords(String text, String what) {
+  void errorsHaveGosMessages(String text, String what) {
     assertThat(GoDuration.parse(text))
         .isEqualTo(new GoDuration.Malformed("time: " + what + " \"" + text + "\""));
   }

@@ -85,7 +85,7 @@ class PluginExpressionCompilerTest {
           claims + 1           | compilation failed: ERROR: <input>:1:8: found no matching overload for '_+_' applied to '(map(string, any), int)'
           user.unknown == 'a'  | compilation failed: ERROR: <input>:1:5: undefined field 'unknown'
           """)
-  void refusesWithUpstreamsMessage(String text, String message) {
+  void rejectsWithUpstreamsMessage(String text, String message) {
     assertThatThrownBy(() -> compiler.compile(text))
         .isInstanceOf(SpiException.class)
         .hasMessageStartingWith(message);
@@ -112,7 +112,7 @@ class PluginExpressionCompilerTest {
   }
 
   @Test
-  void tellsWhichFieldsAreRead() throws Exception {
+  void reportsWhichFieldsAreRead() throws Exception {
     Expression expression =
         compiler.compile("claims.email + string(claims.?verified.orValue(claims.a.b))");
 
