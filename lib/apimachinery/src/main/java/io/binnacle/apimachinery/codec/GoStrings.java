@@ -43,6 +43,18 @@ public final class GoStrings {
     return output.flip().toString();
   }
 
+  /// Replaces each unpaired surrogate, which Java strings can hold and UTF-8 cannot, by U+FFFD.
+  static String replaceUnpairedSurrogates(StringBuilder text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSupplementaryCodePoint(text.codePointAt(i))) {
+        i++;
+      } else if (Character.isSurrogate(text.charAt(i))) {
+        text.setCharAt(i, REPLACEMENT);
+      }
+    }
+    return text.toString();
+  }
+
   /// Removes white space at both ends, as `strings.TrimSpace`.
   public static String trimSpace(String text) {
     int from = 0;

@@ -8,9 +8,10 @@ import io.binnacle.spi.value.Value;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
-/// Reads the tokens of one JSON document from its bytes. It only detects syntax errors;
-/// [JsonSyntaxChecker] words them. Confined to one thread.
+/// Reads the tokens of one JSON document from its bytes. Syntax errors have the messages of Go's
+/// `encoding/json`. Confined to one thread.
 final class JsonTokenizer {
   private static final int END = -1;
 
@@ -21,6 +22,10 @@ final class JsonTokenizer {
 
   private final byte[] json;
   private int position;
+
+  /// The error of the first number that is too large. Go checks the syntax of the whole document
+  /// first, so this waits for [#expectEnd].
+  private @Nullable String numberError;
 
   JsonTokenizer(byte[] json) {
     this.json = json;
@@ -50,7 +55,7 @@ final class JsonTokenizer {
     if (tryRead(bracket)) {
       return false;
     }
-    expect(',');
+    expect(',', bracket == '}' ? "after object key:value pair" : "after array element");
     return true;
   }
 
@@ -86,15 +91,23 @@ final class JsonTokenizer {
     } while (levels > 0);
   }
 
+  /// Returns whether a placeholder was returned for a number, so that [#expectEnd] will fail.
+  boolean hasRejectedNumber() {
+    return numberError != null;
+  }
+
   void expectEnd() throws MalformedException {
     if (peekToken() != END) {
-      throw syntaxError();
+      throw syntaxError(position, "after top-level value");
+    }
+    if (numberError != null) {
+      throw new MalformedException(numberError);
     }
   }
 
-  private void expect(char token) throws MalformedException {
+  private void expect(char token, String where) throws MalformedException {
     if (peekToken() != token) {
-      throw syntaxError();
+      throw syntaxError(position, where);
     }
     position++;
   }
@@ -117,13 +130,13 @@ final class JsonTokenizer {
   /// Reads the name of a member, and moves past the colon.
   String readName() throws MalformedException {
     String name = readQuotedName();
-    expect(':');
+    expect(':', "after object key");
     return name;
   }
 
   private String readQuotedName() throws MalformedException {
     if (peekToken() != '"') {
-      throw syntaxError();
+      throw syntaxError(position, "looking for beginning of object key string");
     }
     int start = position + 1;
     int hash = 0;
@@ -151,19 +164,20 @@ final class JsonTokenizer {
       hasSurrogates |= Character.isSurrogate(escaped);
       text.append(escaped).append(readUnescaped());
     } while (json[position++] != '"');
-    return hasSurrogates ? UnpairedSurrogates.replace(text.toString()) : text.toString();
+    return hasSurrogates ? GoStrings.replaceUnpairedSurrogates(text) : text.toString();
   }
 
   /// Reads up to the next quote or backslash.
   private String readUnescaped() throws MalformedException {
     int start = position;
-    for (int i = start; i < json.length && (json[i] & 0xff) >= ' '; i++) {
+    int i = start;
+    for (; i < json.length && (json[i] & 0xff) >= ' '; i++) {
       if (json[i] == '"' || json[i] == '\\') {
         position = i;
         return GoStrings.decodeUtf8(json, start, i);
       }
     }
-    throw syntaxError();
+    throw syntaxError(i, "in string literal");
   }
 
   /// Reads what follows a backslash.
@@ -177,7 +191,7 @@ final class JsonTokenizer {
       case 'r' -> '\r';
       case 't' -> '\t';
       case 'u' -> readHexCharacter();
-      default -> throw syntaxError();
+      default -> throw syntaxError(position - 1, "in string escape code");
     };
   }
 
@@ -186,7 +200,7 @@ final class JsonTokenizer {
     for (int i = 0; i < 4; i++) {
       int digit = peek(position++);
       if (!HexFormat.isHexDigit(digit)) {
-        throw syntaxError();
+        throw syntaxError(position - 1, "in \\u hexadecimal character escape");
       }
       code = 16 * code + HexFormat.fromHexDigit(digit);
     }
@@ -196,7 +210,8 @@ final class JsonTokenizer {
   private Value readLiteral(String word, Value value) throws MalformedException {
     for (int i = 0; i < word.length(); i++) {
       if (peek(position++) != word.charAt(i)) {
-        throw syntaxError();
+        throw syntaxError(
+            position - 1, "in literal " + word + " (expecting '" + word.charAt(i) + "')");
       }
     }
     return value;
@@ -204,18 +219,18 @@ final class JsonTokenizer {
 
   private NumberValue readNumber() throws MalformedException {
     int start = position;
-    var _ = skip('-');
-    int digits = skip('0') ? 1 : skipDigits();
+    String where = skip('-') ? "in numeric literal" : "looking for beginning of value";
+    int digits = skip('0') ? 1 : skipDigits(where);
     int endOfInteger = position;
     if (skip('.')) {
-      digits += skipDigits();
+      digits += skipDigits("after decimal point in numeric literal");
     }
     if (skip('e') || skip('E')) {
       var _ = skip('+') || skip('-');
-      digits += skipDigits();
+      digits += skipDigits("in exponent of numeric literal");
     }
     if (digits > MAX_DIGITS) {
-      throw new MalformedException("a number has too many digits");
+      return rejectNumber("a number has too many digits");
     }
     String text = new String(json, start, position - start, StandardCharsets.ISO_8859_1);
     return position == endOfInteger && fitsLong(text)
@@ -228,12 +243,20 @@ final class JsonTokenizer {
     return integer.length() < MAX_LONG_DIGITS || new BigInteger(integer).bitLength() < Long.SIZE;
   }
 
-  private NumberValue floating(String text) throws MalformedException {
+  private NumberValue floating(String text) {
     double number = Double.parseDouble(text);
     if (!Double.isFinite(number)) {
-      throw new MalformedException("number " + text + " cannot be represented");
+      return rejectNumber("number " + text + " cannot be represented");
     }
     return new NumberValue.FloatNumber(number, text);
+  }
+
+  /// Returns a placeholder, with which the caller reads on.
+  private NumberValue rejectNumber(String error) {
+    if (numberError == null) {
+      numberError = error;
+    }
+    return NumberValue.of(0);
   }
 
   private boolean skip(char expected) {
@@ -245,18 +268,37 @@ final class JsonTokenizer {
   }
 
   /// Skips at least one digit, and returns how many.
-  private int skipDigits() throws MalformedException {
+  private int skipDigits(String where) throws MalformedException {
     int start = position;
     while (peek(position) >= '0' && peek(position) <= '9') {
       position++;
     }
     if (position == start) {
-      throw syntaxError();
+      throw syntaxError(position, where);
     }
     return position - start;
   }
 
-  private static MalformedException syntaxError() {
-    return new MalformedException("invalid JSON");
+  /// Returns the error for an unexpected byte, or for the end of the document.
+  private MalformedException syntaxError(int at, String where) {
+    int c = peek(at);
+    return new MalformedException(
+        c == END
+            ? "unexpected end of JSON input"
+            : "invalid character '" + escape(c) + "' " + where);
+  }
+
+  private static String escape(int c) {
+    return switch (c) {
+      case '\'' -> "\\'";
+      case '\\' -> "\\\\";
+      case '\n' -> "\\n";
+      case '\r' -> "\\r";
+      case '\t' -> "\\t";
+      default ->
+          Character.isISOControl(c)
+              ? String.format(c < 0x80 ? "\\x%02x" : "\\u%04x", c)
+              : Character.toString(c);
+    };
   }
 }

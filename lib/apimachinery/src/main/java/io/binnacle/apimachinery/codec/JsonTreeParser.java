@@ -47,15 +47,9 @@ final class JsonTreeParser {
   }
 
   private Value readDocument() throws MalformedException {
-    try {
-      Value value = readValue();
-      tokens.expectEnd();
-      return value;
-    } catch (MalformedException e) {
-      // Go checks the syntax of the whole document first. The checker is recursive too, so it runs
-      // here, where the parser has left the stack.
-      throw JsonSyntaxChecker.error(json).map(MalformedException::new).orElse(e);
-    }
+    Value value = readValue();
+    tokens.expectEnd();
+    return value;
   }
 
   private Value readValue() throws MalformedException {
@@ -105,7 +99,9 @@ final class JsonTreeParser {
       return cached.value();
     }
     Value value = readValue();
-    SubtreeCache.offer(slot, json, start, tokens.position(), value);
+    if (!tokens.hasRejectedNumber()) {
+      SubtreeCache.offer(slot, json, start, tokens.position(), value);
+    }
     return value;
   }
 

@@ -50,6 +50,14 @@ class JsonTreeParserTest {
   }
 
   @Test
+  void aStoredNumberThatIsTooLargeIsRejectedEveryTime() {
+    byte[] json = "{\"spec\":{\"huge\":[1e999,\"%s\"]}}".formatted("a".repeat(64)).getBytes(UTF_8);
+    for (int i = 0; i < 4; i++) {
+      assertThat(outcome(json, /* isStored= */ true)).isEqualTo(TOO_LARGE);
+    }
+  }
+
+  @Test
   void everyDocumentThatIsCutOffIsRejected() {
     String whole = DOCUMENT.strip();
     for (int length = 0; length < whole.length(); length++) {

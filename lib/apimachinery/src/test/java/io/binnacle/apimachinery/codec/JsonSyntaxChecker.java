@@ -3,8 +3,7 @@ package io.binnacle.apimachinery.codec;
 import java.util.Optional;
 
 /// Finds the syntax error in malformed JSON and reports it with the message of Go's
-/// `encoding/json`. Used only after [JsonTreeParser] has rejected a document. Confined to one
-/// thread.
+/// `encoding/json`. The oracle for the errors of [JsonTreeParser]. Confined to one thread.
 final class JsonSyntaxChecker {
   private static final String UNEXPECTED_END = "unexpected end of JSON input";
   private static final String BEGINNING = "looking for beginning of value";
