@@ -28,24 +28,24 @@ final class Macros {
   static final List<CelMacro> ALL =
       List.of(
           CelMacro.newGlobalMacro("has", 1, Macros::has),
-          quantifier("all", 2, Macros::all),
-          quantifier("exists", 2, Macros::exists),
-          quantifier("exists_one", 2, Macros::existsOne),
-          CelMacro.newReceiverMacro("map", 2, Macros::map),
-          CelMacro.newReceiverMacro("map", 3, Macros::map),
-          CelMacro.newReceiverMacro("filter", 2, Macros::filter),
+          loop("all", 2, 1, SIMPLE_NAME, Macros::all),
+          loop("exists", 2, 1, SIMPLE_NAME, Macros::exists),
+          loop("exists_one", 2, 1, SIMPLE_NAME, Macros::existsOne),
+          loop("map", 2, 1, IDENTIFIER, Macros::map),
+          loop("map", 3, 1, IDENTIFIER, Macros::map),
+          loop("filter", 2, 1, IDENTIFIER, Macros::filter),
           CelMacro.newReceiverMacro("optMap", 2, (f, t, a) -> optMap(f, t, a, "optMap")),
           CelMacro.newReceiverMacro("optFlatMap", 2, (f, t, a) -> optMap(f, t, a, "optFlatMap")),
-          quantifier("all", 3, Macros::all),
-          quantifier("exists", 3, Macros::exists),
-          quantifier("existsOne", 3, Macros::existsOne),
-          quantifier("exists_one", 3, Macros::existsOne),
-          CelMacro.newReceiverMacro("transformList", 3, Macros::transformList),
-          CelMacro.newReceiverMacro("transformList", 4, Macros::transformList),
-          CelMacro.newReceiverMacro("transformMap", 3, Macros::transformMap),
-          CelMacro.newReceiverMacro("transformMap", 4, Macros::transformMap),
-          CelMacro.newReceiverMacro("transformMapEntry", 3, Macros::transformMapEntry),
-          CelMacro.newReceiverMacro("transformMapEntry", 4, Macros::transformMapEntry),
+          loop("all", 3, 2, SIMPLE_NAME, Macros::all),
+          loop("exists", 3, 2, SIMPLE_NAME, Macros::exists),
+          loop("existsOne", 3, 2, SIMPLE_NAME, Macros::existsOne),
+          loop("exists_one", 3, 2, SIMPLE_NAME, Macros::existsOne),
+          loop("transformList", 3, 2, SIMPLE_NAME, Macros::map),
+          loop("transformList", 4, 2, SIMPLE_NAME, Macros::map),
+          loop("transformMap", 3, 2, SIMPLE_NAME, Macros::transformMap),
+          loop("transformMap", 4, 2, SIMPLE_NAME, Macros::transformMap),
+          loop("transformMapEntry", 3, 2, SIMPLE_NAME, Macros::transformMapEntry),
+          loop("transformMapEntry", 4, 2, SIMPLE_NAME, Macros::transformMapEntry),
           CelMacro.newReceiverMacro("sortBy", 2, Macros::sortBy));
 
   /// The macro `cel.bind`, which only CEL selectors for devices can use.
@@ -56,46 +56,48 @@ final class Macros {
   /// The parts of a comprehension, except for its variables.
   private record Fold(CelExpr start, CelExpr condition, CelExpr step, CelExpr result) {}
 
-  /// Makes the comprehension of a macro that tests elements, such as `all`.
-  @FunctionalInterface
-  private interface Quantifier {
-    Fold fold(CelMacroExprFactory f, CelExpr predicate);
+  /// The arguments of a macro that loops over its receiver.
+  ///
+  /// @param variables one for the element, or two for a key and a value
+  /// @param filter which elements to collect; empty for all
+  private record Loop(List<CelExpr> variables, Optional<CelExpr> filter, CelExpr body) {
+    static Loop of(List<CelExpr> args, int variables) {
+      Optional<CelExpr> filter =
+          args.size() > variables + 1 ? Optional.of(args.get(variables)) : Optional.empty();
+      return new Loop(args.subList(0, variables), filter, args.getLast());
+    }
   }
 
+  @FunctionalInterface
+  private interface Expansion {
+    Fold fold(CelMacroExprFactory f, Loop loop);
+  }
+
+  /// @param variables how many of the arguments are variables
+  /// @param nameError the error for a variable that is not a name
   @SuppressWarnings("Immutable")
-  private static CelMacro quantifier(String name, int arguments, Quantifier quantifier) {
+  private static CelMacro loop(
+      String name, int arguments, int variables, String nameError, Expansion expansion) {
     return CelMacro.newReceiverMacro(
         name,
         arguments,
         (f, target, args) -> {
-          Optional<CelExpr> error = checkNames(f, args.subList(0, arguments - 1), SIMPLE_NAME);
-          if (error.isPresent()) {
-            return error;
-          }
-          return comprehension(f, target, args, arguments - 1, quantifier.fold(f, args.getLast()));
+          Loop loop = Loop.of(args, variables);
+          return checkNames(f, loop.variables, nameError)
+              .or(() -> Optional.of(comprehension(f, target, loop, expansion.fold(f, loop))));
         });
   }
 
   /// Makes a comprehension over the receiver of a macro.
-  ///
-  /// @param variables how many of the first arguments are variables: one for the element, or two
-  ///   for a key and a value
-  private static Optional<CelExpr> comprehension(
-      CelMacroExprFactory f, CelExpr target, List<CelExpr> args, int variables, Fold fold) {
-    String first = args.getFirst().ident().name();
+  private static CelExpr comprehension(
+      CelMacroExprFactory f, CelExpr target, Loop loop, Fold fold) {
+    String first = name(loop.variables.getFirst());
+    String second = name(loop.variables.getLast());
     String accumulator = f.getAccumulatorVarName();
-    return Optional.of(
-        variables == 1
-            ? f.fold(first, target, accumulator, fold.start, fold.condition, fold.step, fold.result)
-            : f.fold(
-                first,
-                args.get(1).ident().name(),
-                target,
-                accumulator,
-                fold.start,
-                fold.condition,
-                fold.step,
-                fold.result));
+    return loop.variables.size() == 1
+        ? f.fold(first, target, accumulator, fold.start, fold.condition, fold.step, fold.result)
+        : f.fold(
+            first, second, target, accumulator, fold.start, fold.condition, fold.step, fold.result);
   }
 
   /// Returns an error if the arguments are not valid names of variables; empty if they are.
@@ -139,29 +141,29 @@ final class Macros {
     return Optional.of(f.newSelect(part.select().operand(), part.select().field(), true));
   }
 
-  private static Fold all(CelMacroExprFactory f, CelExpr predicate) {
+  private static Fold all(CelMacroExprFactory f, Loop loop) {
     return new Fold(
         f.newBoolLiteral(true),
         f.newGlobalCall("@not_strictly_false", accumulator(f)),
-        f.newGlobalCall("_&&_", accumulator(f), predicate),
+        f.newGlobalCall("_&&_", accumulator(f), loop.body),
         accumulator(f));
   }
 
-  private static Fold exists(CelMacroExprFactory f, CelExpr predicate) {
+  private static Fold exists(CelMacroExprFactory f, Loop loop) {
     return new Fold(
         f.newBoolLiteral(false),
         f.newGlobalCall("@not_strictly_false", f.newGlobalCall("!_", accumulator(f))),
-        f.newGlobalCall("_||_", accumulator(f), predicate),
+        f.newGlobalCall("_||_", accumulator(f), loop.body),
         accumulator(f));
   }
 
-  private static Fold existsOne(CelMacroExprFactory f, CelExpr predicate) {
+  private static Fold existsOne(CelMacroExprFactory f, Loop loop) {
     return new Fold(
         f.newIntLiteral(0),
         f.newBoolLiteral(true),
         f.newGlobalCall(
             "_?_:_",
-            predicate,
+            loop.body,
             f.newGlobalCall("_+_", accumulator(f), f.newIntLiteral(1)),
             accumulator(f)),
         f.newGlobalCall("_==_", accumulator(f), f.newIntLiteral(1)));
@@ -183,65 +185,24 @@ final class Macros {
     return f.newGlobalCall("_+_", accumulator(f), f.newList(element));
   }
 
-  private static Optional<CelExpr> map(
-      CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
-    Optional<CelExpr> error = checkNames(f, args.subList(0, 1), IDENTIFIER);
-    if (error.isPresent()) {
-      return error;
-    }
-    Optional<CelExpr> predicate = args.size() == 3 ? Optional.of(args.get(1)) : Optional.empty();
-    return comprehension(
-        f, target, args, 1, accumulate(f, f.newList(), append(f, args.getLast()), predicate));
+  private static Fold map(CelMacroExprFactory f, Loop loop) {
+    return accumulate(f, f.newList(), append(f, loop.body), loop.filter);
   }
 
-  private static Optional<CelExpr> filter(
-      CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
-    Optional<CelExpr> error = checkNames(f, args.subList(0, 1), IDENTIFIER);
-    if (error.isPresent()) {
-      return error;
-    }
-    CelExpr next = append(f, args.getFirst());
-    return comprehension(
-        f, target, args, 1, accumulate(f, f.newList(), next, Optional.of(args.getLast())));
+  private static Fold filter(CelMacroExprFactory f, Loop loop) {
+    CelExpr next = append(f, loop.variables.getFirst());
+    return accumulate(f, f.newList(), next, Optional.of(loop.body));
   }
 
-  private static Optional<CelExpr> transformList(
-      CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
-    return transform(f, target, args, f.newList(), append(f, args.getLast()));
+  private static Fold transformMap(CelMacroExprFactory f, Loop loop) {
+    CelExpr key = f.newIdentifier(name(loop.variables.getFirst()));
+    CelExpr next = f.newGlobalCall("cel.@mapInsert", accumulator(f), key, loop.body);
+    return accumulate(f, f.newMap(), next, loop.filter);
   }
 
-  private static Optional<CelExpr> transformMap(
-      CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
-    CelExpr key =
-        args.getFirst().getKind() == CelExpr.ExprKind.Kind.IDENT
-            ? f.newIdentifier(name(args.getFirst()))
-            : args.getFirst();
-    return transform(
-        f,
-        target,
-        args,
-        f.newMap(),
-        f.newGlobalCall("cel.@mapInsert", accumulator(f), key, args.getLast()));
-  }
-
-  private static Optional<CelExpr> transformMapEntry(
-      CelMacroExprFactory f, CelExpr target, ImmutableList<CelExpr> args) {
-    return transform(
-        f,
-        target,
-        args,
-        f.newMap(),
-        f.newGlobalCall("cel.@mapInsert", accumulator(f), args.getLast()));
-  }
-
-  private static Optional<CelExpr> transform(
-      CelMacroExprFactory f, CelExpr target, List<CelExpr> args, CelExpr start, CelExpr next) {
-    Optional<CelExpr> error = checkNames(f, args.subList(0, 2), SIMPLE_NAME);
-    if (error.isPresent()) {
-      return error;
-    }
-    Optional<CelExpr> predicate = args.size() == 4 ? Optional.of(args.get(2)) : Optional.empty();
-    return comprehension(f, target, args, 2, accumulate(f, start, next, predicate));
+  private static Fold transformMapEntry(CelMacroExprFactory f, Loop loop) {
+    CelExpr next = f.newGlobalCall("cel.@mapInsert", accumulator(f), loop.body);
+    return accumulate(f, f.newMap(), next, loop.filter);
   }
 
   /// Binds a name to a value by a comprehension over an empty list.
@@ -276,11 +237,12 @@ final class Macros {
           "sortBy can only be applied to a list, identifier, comprehension, call or select"
               + " expression");
     }
-    Optional<CelExpr> error = checkNames(f, args.subList(0, 1), IDENTIFIER);
+    Loop loop = Loop.of(args, 1);
+    Optional<CelExpr> error = checkNames(f, loop.variables, IDENTIFIER);
     if (error.isPresent()) {
       return error;
     }
-    CelExpr keys = map(f, f.newIdentifier(SORT_INPUT), args).orElseThrow();
+    CelExpr keys = comprehension(f, f.newIdentifier(SORT_INPUT), loop, map(f, loop));
     CelExpr sorted = f.newReceiverCall("@sortByAssociatedKeys", f.newIdentifier(SORT_INPUT), keys);
     return Optional.of(binding(f, SORT_INPUT, target, sorted));
   }
