@@ -2,7 +2,6 @@ package io.binnacle.cel;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
-import dev.cel.common.CelSourceLocation;
 import dev.cel.common.ast.CelExpr;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -79,10 +78,7 @@ final class CelGoMessages {
   }
 
   private static ErrorListing.LocatedError error(CelIssue issue, String message) {
-    CelSourceLocation location = issue.getSourceLocation();
-    return CelSourceLocation.NONE.equals(location)
-        ? ErrorListing.LocatedError.withoutPosition(message)
-        : new ErrorListing.LocatedError(location.getLine(), location.getColumn(), message);
+    return ErrorListing.LocatedError.at(issue.getSourceLocation(), message);
   }
 
   /// Returns the errors of checking the types of an expression.

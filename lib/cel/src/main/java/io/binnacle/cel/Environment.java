@@ -93,7 +93,7 @@ public final class Environment {
   /// calls, since a checker goes through all of its functions each time.
   private CelChecker checker(String text, CelAbstractSyntaxTree tree, Predicate<String> isStored) {
     FunctionTable functions = FunctionTable.of(version);
-    Set<String> called = new HashSet<>(ExpressionTrees.calledFunctions(tree.getExpr()));
+    Set<String> called = new HashSet<>(ExpressionTrees.calledFunctions(tree));
     called.removeIf(name -> functions.isIntroduced(name) && !isStored.test(text));
     boolean hasPatchTypes = extra == Extra.PATCH_TYPES;
     Set<String> identifiers = hasPatchTypes ? MutationTypes.identifiers(text) : Set.of();
@@ -210,7 +210,7 @@ public final class Environment {
   }
 
   @SuppressWarnings("Immutable")
-  private static StructType struct(String name, Map<String, CelType> fields) {
+  static StructType struct(String name, Map<String, CelType> fields) {
     return StructType.create(
         name,
         ImmutableSet.copyOf(fields.keySet()),

@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import dev.cel.common.CelSourceLocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,12 @@ final class ErrorListing {
     /// Returns an error of the whole expression.
     static LocatedError withoutPosition(String message) {
       return new LocatedError(-1, -1, message);
+    }
+
+    static LocatedError at(CelSourceLocation location, String message) {
+      return CelSourceLocation.NONE.equals(location)
+          ? withoutPosition(message)
+          : new LocatedError(location.getLine(), location.getColumn(), message);
     }
   }
 

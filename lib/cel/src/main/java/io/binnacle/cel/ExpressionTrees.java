@@ -6,11 +6,11 @@ import dev.cel.common.CelSourceLocation;
 import dev.cel.common.ast.CelExpr;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Traverses parsed expressions and finds the positions of their parts.
 final class ExpressionTrees {
@@ -20,6 +20,14 @@ final class ExpressionTrees {
   static void walk(CelExpr expression, Consumer<CelExpr> visitor) {
     visitor.accept(expression);
     parts(expression).forEach(part -> walk(part, visitor));
+  }
+
+  /// Returns the parts of one kind in a whole expression, in pre-order.
+  static List<CelExpr> ofKind(CelAbstractSyntaxTree tree, CelExpr.ExprKind.Kind kind) {
+    List<CelExpr> found = new ArrayList<>();
+    walk(tree.getExpr(), found::add);
+    found.removeIf(part -> part.getKind() != kind);
+    return found;
   }
 
   /// Returns the direct parts of an expression.
@@ -64,16 +72,10 @@ final class ExpressionTrees {
 
   /// Returns the names of all functions that an expression calls, each without the part before its
   /// last dot.
-  static Set<String> calledFunctions(CelExpr expression) {
-    Set<String> names = new HashSet<>();
-    walk(
-        expression,
-        part -> {
-          if (part.getKind() == CelExpr.ExprKind.Kind.CALL) {
-            names.add(FunctionTable.lastSegment(part.call().function()));
-          }
-        });
-    return names;
+  static Set<String> calledFunctions(CelAbstractSyntaxTree tree) {
+    return ofKind(tree, CelExpr.ExprKind.Kind.CALL).stream()
+        .map(part -> FunctionTable.lastSegment(part.call().function()))
+        .collect(Collectors.toSet());
   }
 
   /// Makes an error with the position of a part of an expression.
@@ -91,9 +93,7 @@ final class ExpressionTrees {
         offset == null
             ? CelSourceLocation.NONE
             : source.getOffsetLocation(offset).orElse(CelSourceLocation.NONE);
-    return CelSourceLocation.NONE.equals(location)
-        ? ErrorListing.LocatedError.withoutPosition(message)
-        : new ErrorListing.LocatedError(location.getLine(), location.getColumn(), message);
+    return ErrorListing.LocatedError.at(location, message);
   }
 
   private static boolean isNegativeNumber(CelExpr part) {

@@ -12,7 +12,6 @@ import io.binnacle.cel.value.Conversions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -20,144 +19,101 @@ import java.util.function.Predicate;
 /// do: durations, timestamps and regular expressions must be well-formed, lists and maps must have
 /// elements of one type, and format strings must fit their arguments.
 final class LiteralChecks {
-  private LiteralChecks() {}
+  private final CelAbstractSyntaxTree tree;
+  private final List<CelExpr> calls;
+  private final List<ErrorListing.LocatedError> errors = new ArrayList<>();
+
+  private LiteralChecks(CelAbstractSyntaxTree tree) {
+    this.tree = tree;
+    this.calls = ExpressionTrees.ofKind(tree, CelExpr.ExprKind.Kind.CALL);
+  }
 
   /// Returns an error for each float literal that is too large. cel-java reads them as infinite,
   /// and cel-go refuses them.
   static List<ErrorListing.LocatedError> tooLargeFloats(CelAbstractSyntaxTree tree) {
-    List<ErrorListing.LocatedError> errors = new ArrayList<>();
-    ExpressionTrees.walk(
-        tree.getExpr(),
-        part -> {
-          if (part.getKind() == CelExpr.ExprKind.Kind.CONSTANT
-              && part.constant().getKind() == CelConstant.Kind.DOUBLE_VALUE
-              && Double.isInfinite(part.constant().doubleValue())) {
-            errors.add(ExpressionTrees.error(tree, part, "invalid double literal"));
-          }
-        });
-    return errors;
+    return ExpressionTrees.ofKind(tree, CelExpr.ExprKind.Kind.CONSTANT).stream()
+        .filter(part -> part.constant().getKind() == CelConstant.Kind.DOUBLE_VALUE)
+        .filter(part -> Double.isInfinite(part.constant().doubleValue()))
+        .map(part -> ExpressionTrees.error(tree, part, "invalid double literal"))
+        .toList();
   }
 
   /// Returns the errors of all other literals.
   static List<ErrorListing.LocatedError> errors(CelAbstractSyntaxTree tree) {
-    List<ErrorListing.LocatedError> errors = new ArrayList<>();
+    return new LiteralChecks(tree).checkAll();
+  }
+
+  private List<ErrorListing.LocatedError> checkAll() {
+    checkArguments("duration", value -> !(Conversions.toDuration(value) instanceof CelError));
+    checkArguments("timestamp", value -> !(Conversions.toTimestamp(value) instanceof CelError));
     checkArguments(
-        tree, "duration", value -> !(Conversions.toDuration(value) instanceof CelError), errors);
-    checkArguments(
-        tree, "timestamp", value -> !(Conversions.toTimestamp(value) instanceof CelError), errors);
-    checkArguments(
-        tree,
         "matches",
-        value -> value instanceof CelString(String text) && GoPattern.error(text).isEmpty(),
-        errors);
+        value -> value instanceof CelString(String text) && GoPattern.error(text).isEmpty());
+    List<CelExpr> formatCalls = callsOf("format");
     Set<Long> inFormatCalls = new HashSet<>();
-    ExpressionTrees.walk(
-        tree.getExpr(),
-        part -> {
-          if (part.getKind() == CelExpr.ExprKind.Kind.CALL
-              && part.call().function().equals("format")) {
-            ExpressionTrees.walk(part, inner -> inFormatCalls.add(inner.id()));
-          }
-        });
-    ExpressionTrees.walk(
-        tree.getExpr(),
-        part -> {
-          if (part.getKind() == CelExpr.ExprKind.Kind.LIST && !inFormatCalls.contains(part.id())) {
-            checkList(tree, part.list(), errors);
-          }
-        });
-    ExpressionTrees.walk(
-        tree.getExpr(),
-        part -> {
-          if (part.getKind() == CelExpr.ExprKind.Kind.MAP && !inFormatCalls.contains(part.id())) {
-            checkMap(tree, part.map(), errors);
-          }
-        });
-    ExpressionTrees.walk(
-        tree.getExpr(),
-        part -> {
-          if (part.getKind() == CelExpr.ExprKind.Kind.CALL
-              && part.call().function().equals("format")) {
-            FormatChecks.error(tree, part).ifPresent(errors::add);
-          }
-        });
+    formatCalls.forEach(call -> ExpressionTrees.walk(call, part -> inFormatCalls.add(part.id())));
+    ExpressionTrees.ofKind(tree, CelExpr.ExprKind.Kind.LIST).stream()
+        .filter(part -> !inFormatCalls.contains(part.id()))
+        .forEach(part -> checkList(part.list()));
+    ExpressionTrees.ofKind(tree, CelExpr.ExprKind.Kind.MAP).stream()
+        .filter(part -> !inFormatCalls.contains(part.id()))
+        .forEach(part -> checkMap(part.map().entries()));
+    formatCalls.forEach(call -> FormatChecks.error(tree, call).ifPresent(errors::add));
     return errors;
   }
 
-  private static void checkArguments(
-      CelAbstractSyntaxTree tree,
-      String function,
-      Predicate<CelValue> isValid,
-      List<ErrorListing.LocatedError> errors) {
-    ExpressionTrees.walk(
-        tree.getExpr(),
-        part -> {
-          if (part.getKind() == CelExpr.ExprKind.Kind.CALL
-              && part.call().function().equals(function)
-              && !part.call().args().isEmpty()) {
-            CelExpr first = part.call().args().getFirst();
-            if (first.getKind() == CelExpr.ExprKind.Kind.CONSTANT
-                && !isValid.test(Planner.literal(first.constant()))) {
-              errors.add(ExpressionTrees.error(tree, first, "invalid " + function + " argument"));
-            }
-          }
-        });
+  private List<CelExpr> callsOf(String function) {
+    return calls.stream().filter(part -> part.call().function().equals(function)).toList();
   }
 
-  private static void checkList(
-      CelAbstractSyntaxTree tree, CelExpr.CelList list, List<ErrorListing.LocatedError> errors) {
-    Optional<CelType> first = Optional.empty();
-    for (int i = 0; i < list.elements().size(); i++) {
-      CelExpr element = list.elements().get(i);
-      CelType type = type(tree, element, list.optionalIndices().contains(i));
-      if (first.isEmpty()) {
-        first = Optional.of(type);
-      } else if (!equal(first.get(), type)) {
-        errors.add(mismatch(tree, element, first.get(), type));
+  private void checkArguments(String function, Predicate<CelValue> isValid) {
+    for (CelExpr part : callsOf(function)) {
+      CelExpr first = part.call().args().getFirst();
+      if (first.getKind() == CelExpr.ExprKind.Kind.CONSTANT
+          && !isValid.test(Planner.literal(first.constant()))) {
+        errors.add(ExpressionTrees.error(tree, first, "invalid " + function + " argument"));
+      }
+    }
+  }
+
+  private void checkList(CelExpr.CelList list) {
+    List<CelExpr> elements = list.elements();
+    if (elements.size() < 2) {
+      return;
+    }
+    String expected = type(elements.getFirst(), list.optionalIndices().contains(0));
+    for (int i = 1; i < elements.size(); i++) {
+      if (!requireType(expected, elements.get(i), list.optionalIndices().contains(i))) {
         return;
       }
     }
   }
 
-  private static void checkMap(
-      CelAbstractSyntaxTree tree, CelExpr.CelMap map, List<ErrorListing.LocatedError> errors) {
-    Optional<CelType> keys = Optional.empty();
-    Optional<CelType> values = Optional.empty();
-    for (CelExpr.CelMap.Entry entry : map.entries()) {
-      CelType key = type(tree, entry.key(), /* optional= */ false);
-      CelType value = type(tree, entry.value(), entry.optionalEntry());
-      if (keys.isEmpty()) {
-        keys = Optional.of(key);
-        values = Optional.of(value);
-        continue;
-      }
-      if (!equal(keys.get(), key)) {
-        errors.add(mismatch(tree, entry.key(), keys.get(), key));
-      }
-      if (!equal(values.orElseThrow(), value)) {
-        errors.add(mismatch(tree, entry.value(), values.orElseThrow(), value));
-      }
+  private void checkMap(List<CelExpr.CelMap.Entry> entries) {
+    if (entries.size() < 2) {
+      return;
+    }
+    String keys = type(entries.getFirst().key(), /* optional= */ false);
+    String values = type(entries.getFirst().value(), entries.getFirst().optionalEntry());
+    for (CelExpr.CelMap.Entry entry : entries.subList(1, entries.size())) {
+      requireType(keys, entry.key(), /* optional= */ false);
+      requireType(values, entry.value(), entry.optionalEntry());
     }
   }
 
-  private static CelType type(CelAbstractSyntaxTree tree, CelExpr part, boolean optional) {
+  private String type(CelExpr part, boolean optional) {
     CelType type = tree.getType(part.id()).orElseThrow();
-    return optional && !type.parameters().isEmpty() ? type.parameters().getFirst() : type;
+    return TypeText.format(
+        optional && !type.parameters().isEmpty() ? type.parameters().getFirst() : type);
   }
 
-  private static boolean equal(CelType left, CelType right) {
-    return TypeText.format(left).equals(TypeText.format(right));
-  }
-
-  private static ErrorListing.LocatedError mismatch(
-      CelAbstractSyntaxTree tree, CelExpr element, CelType expected, CelType found) {
-    return ExpressionTrees.error(
-        tree,
-        element,
-        "expected type '"
-            + TypeText.format(expected)
-            + "' but found '"
-            + TypeText.format(found)
-            + "'");
+  /// Reports a part that has another type, and returns whether it has the expected one.
+  private boolean requireType(String expected, CelExpr part, boolean optional) {
+    String found = type(part, optional);
+    if (!found.equals(expected)) {
+      String message = "expected type '" + expected + "' but found '" + found + "'";
+      errors.add(ExpressionTrees.error(tree, part, message));
+    }
+    return found.equals(expected);
   }
 }

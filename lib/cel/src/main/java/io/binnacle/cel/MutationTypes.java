@@ -41,11 +41,7 @@ final class MutationTypes {
   @SuppressWarnings("Immutable")
   static Optional<CelType> find(String name, Set<String> fieldNames) {
     if (name.equals("JSONPatch")) {
-      return Optional.of(
-          StructType.create(
-              name,
-              ImmutableSet.copyOf(JSON_PATCH.keySet()),
-              field -> Optional.ofNullable(JSON_PATCH.get(field))));
+      return Optional.of(Environment.struct(name, JSON_PATCH));
     }
     if (name.equals("Object") || name.startsWith("Object.")) {
       return Optional.of(

@@ -78,21 +78,16 @@ public final class Program {
   /// Returns the fields of variables that the expression reads by name.
   public Set<Selection> selections() {
     Set<Selection> found = new HashSet<>();
-    ExpressionTrees.walk(
-        tree.getExpr(),
-        part -> {
-          switch (part.getKind()) {
-            case SELECT -> addSelection(found, part.select().operand(), part.select().field());
-            case CALL -> {
-              List<CelExpr> arguments = part.call().args();
-              if (part.call().function().equals("_?._")
-                  && arguments.get(1).getKind() == CelExpr.ExprKind.Kind.CONSTANT) {
-                addSelection(found, arguments.get(0), arguments.get(1).constant().stringValue());
-              }
-            }
-            default -> {}
-          }
-        });
+    for (CelExpr part : ExpressionTrees.ofKind(tree, CelExpr.ExprKind.Kind.SELECT)) {
+      addSelection(found, part.select().operand(), part.select().field());
+    }
+    for (CelExpr part : ExpressionTrees.ofKind(tree, CelExpr.ExprKind.Kind.CALL)) {
+      List<CelExpr> arguments = part.call().args();
+      if (part.call().function().equals("_?._")
+          && arguments.get(1).getKind() == CelExpr.ExprKind.Kind.CONSTANT) {
+        addSelection(found, arguments.get(0), arguments.get(1).constant().stringValue());
+      }
+    }
     return HashTables.setOf(found);
   }
 
