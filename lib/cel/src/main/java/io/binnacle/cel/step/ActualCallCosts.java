@@ -15,13 +15,10 @@ import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.OpaqueValue;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.Bytes;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
-/// The costs of function calls at run time. If several of these define a cost for a function, the
-/// first counts: cel-go's extensions, Kubernetes' `CostEstimator`, cel-go itself. All other
-/// functions cost 1. The estimates before an evaluation are in `EstimatedCall`.
+/// The costs of function calls at run time. The cost of an overload takes precedence over that of
+/// its function. All other functions cost 1. The estimates before an evaluation are in
+/// `EstimatedCall`.
 public final class ActualCallCosts {
   /// The cost of reading one character or byte (`StringTraversalCostFactor` in cel-go).
   private static final double TRAVERSAL_FACTOR = 0.1;
@@ -40,183 +37,81 @@ public final class ActualCallCosts {
   private static final int SELECTOR_REQUIREMENT = 50;
 
   private static final ActualCallCost ONE = (_, _, _) -> 1;
-
-  private static final Map<String, ActualCallCost> BY_OVERLOAD = new HashMap<>();
-  private static final Map<String, ActualCallCost> BY_FUNCTION = new HashMap<>();
-
-  /// The costs in cel-go itself, for functions without a cost in the maps above.
-  private static final Map<String, ActualCallCost> BY_OVERLOAD_IN_CEL_GO = new HashMap<>();
-
-  /// The costs by overload with [VersionChange#CEL_REVISED_COSTS].
-  private static final Map<String, ActualCallCost> REVISED = new HashMap<>();
-
-  static {
-    put(
-        REVISED,
-        (_, part, _) -> traversalCost(part.length()),
-        "starts_with_string",
-        "ends_with_string");
-    put(REVISED, (text, pattern, _) -> matchCost(text.length(), pattern.length()), "matches");
-    put(
-        REVISED,
-        (list, depth, _) ->
-            flattenCost(
-                list, depth instanceof CelInt(long levels) && levels < 0 ? new CelInt(1) : depth),
-        "list_flatten_int");
-
-    put(BY_OVERLOAD, (_, _, list) -> list.length() + NEW_LIST, "list_slice", "lists_range");
-    put(BY_OVERLOAD, (_, _, list) -> list.length() + NEW_LIST, "list_reverse");
-    put(BY_OVERLOAD, (list, _, _) -> list.length() + NEW_LIST, "list_flatten");
-    put(BY_OVERLOAD, (list, depth, _) -> flattenCost(list, depth), "list_flatten_int");
-    put(BY_OVERLOAD, (list, _, _) -> pairwiseCost(list), "list_distinct");
-    for (String type :
-        List.of(
-            "int",
-            "uint",
-            "double",
-            "bool",
-            "google.protobuf.Duration",
-            "google.protobuf.Timestamp",
-            "string",
-            "bytes")) {
-      put(BY_OVERLOAD, (list, _, _) -> pairwiseCost(list), "list_" + type + "_sort");
-      put(
-          BY_OVERLOAD,
-          (_, keys, _) -> pairwiseCost(keys),
-          "list_" + type + "_sortByAssociatedKeys");
-    }
-    put(
-        BY_OVERLOAD,
-        (one, other, _) -> 1 + one.length() * other.length(),
-        "list_sets_contains_list",
-        "list_sets_intersects_list");
-    put(
-        BY_OVERLOAD,
-        (one, other, _) -> 1 + 2 * one.length() * other.length(),
-        "list_sets_equivalent_list");
-    put(BY_OVERLOAD, ONE, "cidr_ip");
-    put(
-        BY_OVERLOAD,
-        (cidr, text, _) -> containsIpCost(cidr) + traversalCost(text.length()),
-        "cidr_contains_ip_string");
-    put(
-        BY_OVERLOAD,
-        (cidr, text, _) -> containsCidrCost(cidr) + traversalCost(text.length()),
-        "cidr_contains_cidr_string");
-
-    put(BY_FUNCTION, (_, _, _) -> PERMISSION_CHECK, "check");
-    put(
-        BY_FUNCTION,
-        (_, selector, _) -> selectorCost(selector.length()),
-        "fieldSelector",
-        "labelSelector");
-    put(
-        BY_FUNCTION,
-        (value, _, _) -> deepTraversalCost(value),
-        "isSorted",
-        "sum",
-        "max",
-        "min",
-        "indexOf",
-        "lastIndexOf",
-        "includes");
-    put(
-        BY_FUNCTION,
-        (text, _, _) -> traversalCost(text.length()),
-        "url",
-        "lowerAscii",
-        "upperAscii",
-        "substring",
-        "trim",
-        "jsonpatch.escapeKey",
-        "cidr",
-        "isIP",
-        "isCIDR",
-        "ip",
-        "quantity",
-        "isQuantity",
-        "semver",
-        "isSemver");
-    put(
-        BY_FUNCTION,
-        (text, _, _) -> traversalCost(2 * text.length()),
-        "replace",
-        "split",
-        "ip.isCanonical");
-    put(BY_FUNCTION, (_, _, text) -> traversalCost(2 * text.length()), "join");
-    put(
-        BY_FUNCTION,
-        (text, pattern, _) -> matchCost(text.length(), pattern.length()),
-        "find",
-        "findAll");
-    put(BY_FUNCTION, (cidr, _, _) -> containsIpCost(cidr), "containsIP");
-    put(BY_FUNCTION, (cidr, _, _) -> containsCidrCost(cidr), "containsCIDR");
-    put(
-        BY_FUNCTION,
-        (format, text, _) ->
-            format instanceof NamedFormatValue named
-                ? matchCost(text.length(), named.patternLength())
-                : 1,
-        "validate");
-
-    put(
-        BY_OVERLOAD_IN_CEL_GO,
-        (text, _, _) -> traversalCost(text.length()),
-        "starts_with_string",
-        "ends_with_string",
-        "string_to_bytes",
-        "bytes_to_string",
-        "strings_quote",
-        "string_format");
-    put(BY_OVERLOAD_IN_CEL_GO, (_, list, _) -> list.length(), "in_list");
-    for (String type : List.of("string", "bytes")) {
-      for (String order : List.of("less_", "less_equals_", "greater_", "greater_equals_")) {
-        put(BY_OVERLOAD_IN_CEL_GO, ActualCallCosts::costOfShorter, order + type);
-      }
-      put(
-          BY_OVERLOAD_IN_CEL_GO,
-          (one, other, _) -> traversalCost(one.length() + other.length()),
-          "add_" + type);
-    }
-    put(BY_OVERLOAD_IN_CEL_GO, ActualCallCosts::costOfShorter, "not_equals");
-    put(
-        BY_OVERLOAD_IN_CEL_GO,
-        (one, other, result) -> one instanceof OpaqueValue ? 1 : costOfShorter(one, other, result),
-        "equals");
-    put(
-        BY_OVERLOAD_IN_CEL_GO,
-        (text, pattern, _) -> matchCost(text.length(), pattern.length()),
-        "matches_string");
-    put(
-        BY_OVERLOAD_IN_CEL_GO,
-        (text, part, _) -> traversalCost(text.length()) * traversalCost(part.length()),
-        "contains_string");
-  }
+  private static final ActualCallCost READS_TEXT = (text, _, _) -> traversalCost(text.length());
+  private static final ActualCallCost MATCHES_TEXT =
+      (text, pattern, _) -> matchCost(text.length(), pattern.length());
 
   private ActualCallCosts() {}
-
-  private static void put(Map<String, ActualCallCost> costs, ActualCallCost cost, String... names) {
-    for (String name : names) {
-      costs.put(name, cost);
-    }
-  }
 
   /// Returns the cost of calls to a function.
   ///
   /// @param overload the id of the overload; empty if the types of the arguments are known only at
   ///   run time
   public static ActualCallCost of(KubernetesVersion version, String function, String overload) {
-    ActualCallCost changed =
-        VersionChange.CEL_REVISED_COSTS.isIn(version) ? REVISED.get(overload) : null;
-    if (changed != null) {
-      return changed;
-    }
-    ActualCallCost ofOverload = BY_OVERLOAD.get(overload);
-    if (ofOverload != null) {
-      return ofOverload;
-    }
-    ActualCallCost ofFunction = BY_FUNCTION.get(function);
-    return ofFunction == null ? BY_OVERLOAD_IN_CEL_GO.getOrDefault(overload, ONE) : ofFunction;
+    boolean isRevised = VersionChange.CEL_REVISED_COSTS.isIn(version);
+    return switch (overload) {
+      case "equals" ->
+          (one, other, result) ->
+              one instanceof OpaqueValue ? 1 : costOfShorter(one, other, result);
+      case "not_equals",
+          "less_string",
+          "less_equals_string",
+          "greater_string",
+          "greater_equals_string",
+          "less_bytes",
+          "less_equals_bytes",
+          "greater_bytes",
+          "greater_equals_bytes" ->
+          ActualCallCosts::costOfShorter;
+      case "add_string", "add_bytes" ->
+          (one, other, _) -> traversalCost(one.length() + other.length());
+      case "string_to_bytes", "bytes_to_string", "strings_quote", "string_format" -> READS_TEXT;
+      case "starts_with_string", "ends_with_string" ->
+          isRevised ? (_, part, _) -> traversalCost(part.length()) : READS_TEXT;
+      case "contains_string" ->
+          (text, part, _) -> traversalCost(text.length()) * traversalCost(part.length());
+      case "matches" -> isRevised ? MATCHES_TEXT : ONE;
+      case "matches_string" -> MATCHES_TEXT;
+      case "in_list" -> (_, list, _) -> list.length();
+      case "list_slice", "lists_range", "list_reverse" -> (_, _, list) -> list.length() + NEW_LIST;
+      case "list_flatten" -> (list, _, _) -> list.length() + NEW_LIST;
+      case "list_flatten_int" -> (list, depth, _) -> flattenCost(list, depth, isRevised);
+      case "list_distinct" -> (list, _, _) -> pairwiseCost(list);
+      case "list_sets_contains_list", "list_sets_intersects_list" ->
+          (one, other, _) -> 1 + one.length() * other.length();
+      case "list_sets_equivalent_list" -> (one, other, _) -> 1 + 2 * one.length() * other.length();
+      case "cidr_ip" -> ONE;
+      case "cidr_contains_ip_string" ->
+          (cidr, text, _) -> containsIpCost(cidr) + traversalCost(text.length());
+      case "cidr_contains_cidr_string" ->
+          (cidr, text, _) -> containsCidrCost(cidr) + traversalCost(text.length());
+      default -> ofFunction(function, !overload.isEmpty());
+    };
+  }
+
+  private static ActualCallCost ofFunction(String function, boolean hasOverload) {
+    return switch (function) {
+      case "sort" -> hasOverload ? (list, _, _) -> pairwiseCost(list) : ONE;
+      case "@sortByAssociatedKeys" -> hasOverload ? (_, keys, _) -> pairwiseCost(keys) : ONE;
+      case "check" -> (_, _, _) -> PERMISSION_CHECK;
+      case "fieldSelector", "labelSelector" -> (_, selector, _) -> selectorCost(selector.length());
+      case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "includes" ->
+          (value, _, _) -> deepTraversalCost(value);
+      case "lowerAscii", "upperAscii", "substring", "trim", "jsonpatch.escapeKey" -> READS_TEXT;
+      case "url", "cidr", "isIP", "isCIDR", "ip", "quantity", "isQuantity", "semver", "isSemver" ->
+          READS_TEXT;
+      case "replace", "split", "ip.isCanonical" -> (text, _, _) -> traversalCost(2 * text.length());
+      case "join" -> (_, _, text) -> traversalCost(2 * text.length());
+      case "find", "findAll" -> MATCHES_TEXT;
+      case "containsIP" -> (cidr, _, _) -> containsIpCost(cidr);
+      case "containsCIDR" -> (cidr, _, _) -> containsCidrCost(cidr);
+      case "validate" ->
+          (format, text, _) ->
+              format instanceof NamedFormatValue named
+                  ? matchCost(text.length(), named.patternLength())
+                  : 1;
+      default -> ONE;
+    };
   }
 
   /// Returns the cost of reading this number of characters or bytes.
@@ -247,11 +142,11 @@ public final class ActualCallCosts {
     return containsIpCost(cidr) + traversalCost(cidr.length()) + 1;
   }
 
-  private static long flattenCost(CelValue list, CelValue depth) {
+  private static long flattenCost(CelValue list, CelValue depth, boolean isRevised) {
     if (!(depth instanceof CelInt(long levels))) {
       throw panic("ref.Val is " + GoTypes.of(depth) + ", not types.Int");
     }
-    return list.length() * levels + NEW_LIST;
+    return list.length() * (isRevised && levels < 0 ? 1 : levels) + NEW_LIST;
   }
 
   /// Returns the cost of comparing each element of a list with each other one.
