@@ -1,5 +1,6 @@
 package io.binnacle.cel;
 
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.cel.value.ValueSchema;
@@ -146,7 +147,7 @@ public final class SchemaTypes {
         EscapedName.of(name).ifPresent(escaped -> fields.put(escaped, type.get()));
         if (required.contains(name) && !property.has("default")) {
           // The quotes, the colon and the comma take four bytes.
-          minSize += utf8Length(name) + type.get().minSerializedSize() + 4;
+          minSize += NameRules.bytes(name) + type.get().minSerializedSize() + 4;
         }
       }
     }
@@ -169,18 +170,9 @@ public final class SchemaTypes {
   }
 
   private static OptionalLong maxEnumLength(ObjectValue schema) {
-    if (schema.items("enum").isEmpty()) {
-      return OptionalLong.empty();
-    }
-    return OptionalLong.of(
-        schema.items("enum").stream()
-            .mapToLong(value -> value instanceof TextValue text ? utf8Length(text.text()) : 0)
-            .max()
-            .orElse(0));
-  }
-
-  private static long utf8Length(String text) {
-    return text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
+    return schema.items("enum").stream()
+        .mapToLong(value -> value instanceof TextValue text ? NameRules.bytes(text.text()) : 0)
+        .max();
   }
 
   /// Returns a limit of the schema, such as `maxLength`; 0 if it is negative, and empty if there is

@@ -50,7 +50,7 @@ final class Literals {
       case CelDuration _ -> "duration(\"" + value + "\")";
       case CelOptional optional ->
           optional.hasValue() ? "optional.of(" + of(optional.value()) + ")" : "optional.none()";
-      case OpaqueValue _ -> PREFIXES.getOrDefault(value.typeName(), "") + value;
+      case OpaqueValue<?> _ -> PREFIXES.getOrDefault(value.typeName(), "") + value;
       case PreservedValue _ -> "preserved " + value;
       case CelList list -> {
         List<String> elements = new ArrayList<>();

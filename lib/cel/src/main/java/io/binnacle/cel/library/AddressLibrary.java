@@ -4,15 +4,12 @@ import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.address.NetipAddress;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelInt;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.OpaqueValue;
 import java.math.BigInteger;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /// The functions for IP addresses and networks.
@@ -21,101 +18,66 @@ final class AddressLibrary {
 
   private AddressLibrary() {}
 
-  private static final class IpValue extends OpaqueValue {
-    private final IpAddress address;
-
+  private static final class IpValue extends OpaqueValue<IpAddress> {
     private IpValue(IpAddress address) {
-      this.address = address;
-    }
-
-    @Override
-    public String typeName() {
-      return "net.IP";
-    }
-
-    @Override
-    protected boolean sameAs(OpaqueValue other) {
-      return address.equals(((IpValue) other).address);
+      super("net.IP", address);
     }
 
     @Override
     public long length() {
-      return address.bitLength() / 8;
-    }
-
-    @Override
-    public String toString() {
-      return address.toString();
+      return content().bitLength() / 8;
     }
   }
 
-  private static final class CidrValue extends OpaqueValue {
-    private final Cidr network;
-
+  private static final class CidrValue extends OpaqueValue<Cidr> {
     private CidrValue(Cidr network) {
-      this.network = network;
-    }
-
-    @Override
-    public String typeName() {
-      return "net.CIDR";
-    }
-
-    @Override
-    protected boolean sameAs(OpaqueValue other) {
-      return network.equals(((CidrValue) other).network);
+      super("net.CIDR", network);
     }
 
     @Override
     public long length() {
-      return (network.writtenPrefixLength() + 7L) / 8;
+      return (content().writtenPrefixLength() + 7L) / 8;
     }
 
     @Override
     public String toString() {
-      return network.address() + "/" + network.writtenPrefixLength();
+      return content().address() + "/" + content().writtenPrefixLength();
     }
   }
 
-  static void addTo(Map<String, Implementation> functions) {
-    functions.put("string_to_ip", new Unary(text -> parseIp(text.toString())));
-    functions.put(
-        "is_ip", new Unary(text -> CelBool.of(parseIp(text.toString()) instanceof IpValue)));
-    functions.put(
+  static void addTo(Functions functions) {
+    functions.unary("string_to_ip", text -> parseIp(text.toString()));
+    functions.unary("is_ip", text -> CelBool.of(parseIp(text.toString()) instanceof IpValue));
+    functions.unary(
         "ip_is_canonical",
-        new Unary(
-            text -> {
-              CelValue ip = parseIp(text.toString());
-              return ip instanceof IpValue ? CelBool.of(ip.toString().equals(text.toString())) : ip;
-            }));
-    functions.put(
-        "ip_family", new Unary(ip -> new CelInt(((IpValue) ip).address.isIpv4() ? 4 : 6)));
+        text -> {
+          CelValue ip = parseIp(text.toString());
+          return ip instanceof IpValue ? CelBool.of(ip.toString().equals(text.toString())) : ip;
+        });
+    functions.unary("ip_family", (IpValue ip) -> new CelInt(ip.content().isIpv4() ? 4 : 6));
     addTest(functions, "ip_is_unspecified", IpAddress::isUnspecified);
     addTest(functions, "ip_is_loopback", IpAddress::isLoopback);
     addTest(functions, "ip_is_link_local_multicast", IpAddress::isLinkLocalMulticast);
     addTest(functions, "ip_is_link_local_unicast", IpAddress::isLinkLocal);
     addTest(functions, "ip_is_global_unicast", AddressLibrary::isGlobalUnicast);
-    functions.put("string_to_cidr", new Unary(text -> parseCidr(text.toString())));
-    functions.put(
-        "is_cidr", new Unary(text -> CelBool.of(parseCidr(text.toString()) instanceof CidrValue)));
-    functions.put("cidr_ip", new Unary(cidr -> new IpValue(((CidrValue) cidr).network.address())));
-    functions.put(
-        "cidr_prefix_length",
-        new Unary(c -> new CelInt(((CidrValue) c).network.writtenPrefixLength())));
-    functions.put("cidr_masked", new Unary(cidr -> mask(((CidrValue) cidr).network)));
-    functions.put("cidr_contains_ip_ip", new Binary(AddressLibrary::containsIp));
-    functions.put(
+    functions.unary("string_to_cidr", text -> parseCidr(text.toString()));
+    functions.unary("is_cidr", text -> CelBool.of(parseCidr(text.toString()) instanceof CidrValue));
+    functions.unary("cidr_ip", (CidrValue cidr) -> new IpValue(cidr.content().address()));
+    functions.unary(
+        "cidr_prefix_length", (CidrValue c) -> new CelInt(c.content().writtenPrefixLength()));
+    functions.unary("cidr_masked", (CidrValue cidr) -> mask(cidr.content()));
+    functions.binary("cidr_contains_ip_ip", AddressLibrary::containsIp);
+    functions.binary(
         "cidr_contains_ip_string",
-        new Binary((cidr, text) -> containsIp(cidr, parseIp(text.toString()))));
-    functions.put("cidr_contains_cidr", new Binary(AddressLibrary::containsCidr));
-    functions.put(
+        (CidrValue cidr, CelValue text) -> containsIp(cidr, parseIp(text.toString())));
+    functions.binary("cidr_contains_cidr", AddressLibrary::containsCidr);
+    functions.binary(
         "cidr_contains_cidr_string",
-        new Binary((cidr, text) -> containsCidr(cidr, parseCidr(text.toString()))));
+        (CidrValue cidr, CelValue text) -> containsCidr(cidr, parseCidr(text.toString())));
   }
 
-  private static void addTest(
-      Map<String, Implementation> functions, String overload, Predicate<IpAddress> test) {
-    functions.put(overload, new Unary(ip -> CelBool.of(test.test(((IpValue) ip).address))));
+  private static void addTest(Functions functions, String overload, Predicate<IpAddress> test) {
+    functions.unary(overload, (IpValue ip) -> CelBool.of(test.test(ip.content())));
   }
 
   private static CelValue parseIp(String text) {
@@ -161,16 +123,15 @@ final class AddressLibrary {
     return new CidrValue(cidr(network.networkAddress(), network.writtenPrefixLength()));
   }
 
-  private static CelValue containsIp(CelValue cidr, CelValue ip) {
+  private static CelValue containsIp(CidrValue cidr, CelValue ip) {
     return ip instanceof IpValue value
-        ? CelBool.of(
-            ((CidrValue) cidr).network.contains(cidr(value.address, value.address.bitLength())))
+        ? CelBool.of(cidr.content().contains(cidr(value.content(), value.content().bitLength())))
         : CelError.NO_OVERLOAD;
   }
 
-  private static CelValue containsCidr(CelValue cidr, CelValue other) {
+  private static CelValue containsCidr(CidrValue cidr, CelValue other) {
     return other instanceof CidrValue value
-        ? CelBool.of(((CidrValue) cidr).network.contains(value.network))
+        ? CelBool.of(cidr.content().contains(value.content()))
         : other;
   }
 

@@ -2,9 +2,6 @@ package io.binnacle.cel.library;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.SelectorReader;
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
-import io.binnacle.cel.library.Implementation.Variadic;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelString;
@@ -18,6 +15,7 @@ import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /// The functions that check permissions, such as
 /// `authorizer.group('').resource('pods').check('get').allowed()`.
@@ -30,125 +28,66 @@ public final class AuthorizationLibrary {
   ///
   /// @param user the user whose permissions expressions can check
   public static CelValue authorizer(UserInfo user, Authorizer authorizer) {
-    return new Permissions(user, authorizer);
+    return new Receiver<>("Authorizer", new Permissions(user, authorizer));
   }
 
   /// Returns the value of the variable `authorizer.requestResource`.
   ///
   /// @param access what the expression checks; the verb is the argument of `check`
   public static CelValue resourceCheck(AccessRequest.ResourceAccess access, Authorizer authorizer) {
-    return new ResourceCheck(access, authorizer);
+    return new Receiver<>("ResourceCheck", new ResourceCheck(access, authorizer));
   }
 
   /// A value that has functions, but neither fields nor a content to compare.
-  private abstract static class Receiver extends OpaqueValue {
+  private static final class Receiver<T> extends OpaqueValue<T> {
+    Receiver(String type, T content) {
+      super("kubernetes.authorization." + type, content);
+    }
+
     @Override
     public CelValue equalTo(CelValue other) {
       return CelError.NO_OVERLOAD;
     }
 
+    /// Keeps the user and the authorizer out of error messages.
     @Override
-    protected boolean sameAs(OpaqueValue other) {
-      return false;
+    public String toString() {
+      return typeName();
     }
   }
 
-  private static final class Permissions extends Receiver {
-    private final UserInfo user;
-    private final Authorizer authorizer;
+  private record Permissions(UserInfo user, Authorizer authorizer) {}
 
-    Permissions(UserInfo user, Authorizer authorizer) {
-      this.user = user;
-      this.authorizer = authorizer;
-    }
+  private record PathCheck(Permissions permissions, String path) {}
 
-    @Override
-    public String typeName() {
-      return "kubernetes.authorization.Authorizer";
-    }
-  }
+  private record GroupCheck(Permissions permissions, String group) {}
 
-  private static final class PathCheck extends Receiver {
-    private final Permissions permissions;
-    private final String path;
+  private record ResourceCheck(AccessRequest.ResourceAccess access, Authorizer authorizer) {}
 
-    PathCheck(Permissions permissions, String path) {
-      this.permissions = permissions;
-      this.path = path;
-    }
+  /// @param error why the authorizer failed; empty if it did not
+  private record Outcome(Decision decision, String error) {}
 
-    @Override
-    public String typeName() {
-      return "kubernetes.authorization.PathCheck";
-    }
-  }
-
-  private static final class GroupCheck extends Receiver {
-    private final Permissions permissions;
-    private final String group;
-
-    GroupCheck(Permissions permissions, String group) {
-      this.permissions = permissions;
-      this.group = group;
-    }
-
-    @Override
-    public String typeName() {
-      return "kubernetes.authorization.GroupCheck";
-    }
-  }
-
-  private static final class ResourceCheck extends Receiver {
-    private final AccessRequest.ResourceAccess access;
-    private final Authorizer authorizer;
-
-    ResourceCheck(AccessRequest.ResourceAccess access, Authorizer authorizer) {
-      this.access = access;
-      this.authorizer = authorizer;
-    }
-
-    @Override
-    public String typeName() {
-      return "kubernetes.authorization.ResourceCheck";
-    }
-  }
-
-  private static final class DecisionValue extends Receiver {
-    private final Decision decision;
-    private final String error;
-
-    /// @param error why the authorizer failed; empty if it did not
-    DecisionValue(Decision decision, String error) {
-      this.decision = decision;
-      this.error = error;
-    }
-
-    @Override
-    public String typeName() {
-      return "kubernetes.authorization.Decision";
-    }
-  }
-
-  static void addTo(Map<String, Implementation> functions) {
-    functions.put(
+  static void addTo(Functions functions) {
+    addMethod(
+        functions,
         "authorizer_path",
-        new Binary(
-            (authorizer, path) ->
-                path.toString().isBlank()
-                    ? new CelError("path must not be empty")
-                    : new PathCheck((Permissions) authorizer, path.toString())));
-    functions.put(
+        (Permissions permissions, String path) ->
+            path.isBlank()
+                ? new CelError("path must not be empty")
+                : new Receiver<>("PathCheck", new PathCheck(permissions, path)));
+    addMethod(
+        functions,
         "authorizer_group",
-        new Binary(
-            (authorizer, group) -> new GroupCheck((Permissions) authorizer, group.toString())));
-    functions.put(
+        (Permissions permissions, String group) ->
+            new Receiver<>("GroupCheck", new GroupCheck(permissions, group)));
+    functions.variadic(
         "authorizer_serviceaccount",
-        new Variadic(
-            args ->
-                ofServiceAccount((Permissions) args[0], args[1].toString(), args[2].toString())));
-    functions.put(
-        "groupcheck_resource",
-        new Binary((group, resource) -> resourceCheck((GroupCheck) group, resource.toString())));
+        args ->
+            ofServiceAccount(
+                (Permissions) ((Receiver<?>) args[0]).content(),
+                args[1].toString(),
+                args[2].toString()));
+    addMethod(functions, "groupcheck_resource", AuthorizationLibrary::ofResource);
     addRestriction(
         functions,
         "resourcecheck_subresource",
@@ -180,23 +119,24 @@ public final class AuthorizationLibrary {
                 new SelectorRequirements(
                     access.selectors().fields(),
                     SelectorReader.labels(selector).orElse(List.of()))));
-    functions.put(
-        "pathcheck_check", new Binary((check, verb) -> check((PathCheck) check, verb.toString())));
-    functions.put(
-        "resourcecheck_check",
-        new Binary((check, verb) -> check((ResourceCheck) check, verb.toString())));
-    functions.put(
-        "decision_allowed",
-        new Unary(value -> CelBool.of(decision(value).decision instanceof Decision.Allow)));
-    functions.put(
-        "decision_reason", new Unary(value -> new CelString(decision(value).decision.reason())));
-    functions.put(
-        "decision_errored", new Unary(value -> CelBool.of(!decision(value).error.isEmpty())));
-    functions.put("decision_error", new Unary(value -> new CelString(decision(value).error)));
+    addMethod(functions, "pathcheck_check", AuthorizationLibrary::checkPath);
+    addMethod(functions, "resourcecheck_check", AuthorizationLibrary::checkResource);
+    functions.unary(
+        "decision_allowed", value -> CelBool.of(outcome(value).decision instanceof Decision.Allow));
+    functions.unary("decision_reason", value -> new CelString(outcome(value).decision.reason()));
+    functions.unary("decision_errored", value -> CelBool.of(!outcome(value).error.isEmpty()));
+    functions.unary("decision_error", value -> new CelString(outcome(value).error));
   }
 
-  private static DecisionValue decision(CelValue value) {
-    return (DecisionValue) value;
+  private static Outcome outcome(CelValue value) {
+    return (Outcome) ((Receiver<?>) value).content();
+  }
+
+  private static <T> void addMethod(
+      Functions functions, String overload, BiFunction<T, String, CelValue> method) {
+    functions.binary(
+        overload,
+        (Receiver<T> receiver, CelString text) -> method.apply(receiver.content(), text.value()));
   }
 
   /// Returns what to check after a function such as `namespace(...)`.
@@ -206,15 +146,12 @@ public final class AuthorizationLibrary {
   }
 
   private static void addRestriction(
-      Map<String, Implementation> functions, String overload, Restriction restriction) {
-    functions.put(
+      Functions functions, String overload, Restriction restriction) {
+    addMethod(
+        functions,
         overload,
-        new Binary(
-            (value, argument) -> {
-              ResourceCheck check = (ResourceCheck) value;
-              return new ResourceCheck(
-                  restriction.apply(check.access, argument.toString()), check.authorizer);
-            }));
+        (ResourceCheck check, String argument) ->
+            resourceCheck(restriction.apply(check.access, argument), check.authorizer));
   }
 
   private static AccessRequest.ResourceAccess access(
@@ -262,25 +199,25 @@ public final class AuthorizationLibrary {
             "",
             List.of(SERVICE_ACCOUNTS, SERVICE_ACCOUNTS + ":" + namespace),
             Map.of());
-    return new Permissions(account, permissions.authorizer);
+    return authorizer(account, permissions.authorizer);
   }
 
-  private static CelValue resourceCheck(GroupCheck check, String resource) {
+  private static CelValue ofResource(GroupCheck check, String resource) {
     return resource.isBlank()
         ? new CelError("resource must not be empty")
-        : new ResourceCheck(
+        : resourceCheck(
             new AccessRequest.ResourceAccess(
                 check.permissions.user, "", check.group, "*", resource, "", "", ""),
             check.permissions.authorizer);
   }
 
-  private static CelValue check(PathCheck check, String verb) {
+  private static CelValue checkPath(PathCheck check, String verb) {
     return decide(
         new AccessRequest.PathAccess(check.permissions.user, verb, check.path),
         check.permissions.authorizer);
   }
 
-  private static CelValue check(ResourceCheck check, String verb) {
+  private static CelValue checkResource(ResourceCheck check, String verb) {
     AccessRequest.ResourceAccess access = check.access;
     return decide(
         access(access, verb, access.subresource(), access.namespace(), access.name()),
@@ -289,9 +226,10 @@ public final class AuthorizationLibrary {
 
   private static CelValue decide(AccessRequest access, Authorizer authorizer) {
     try {
-      return new DecisionValue(authorizer.authorize(access), "");
+      return new Receiver<>("Decision", new Outcome(authorizer.authorize(access), ""));
     } catch (SpiException failure) {
-      return new DecisionValue(Decision.noOpinion(), String.valueOf(failure.getMessage()));
+      return new Receiver<>(
+          "Decision", new Outcome(Decision.noOpinion(), String.valueOf(failure.getMessage())));
     }
   }
 }

@@ -1,9 +1,6 @@
 package io.binnacle.cel.library;
 
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
-import io.binnacle.cel.library.Implementation.Variadic;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelBytes;
 import io.binnacle.cel.value.CelDouble;
@@ -19,7 +16,6 @@ import io.binnacle.cel.value.CelValue;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BinaryOperator;
 
 /// The functions for lists and sets, of Kubernetes and of cel-go's extensions.
@@ -28,78 +24,58 @@ final class ListLibrary {
 
   private ListLibrary() {}
 
-  static void addTo(Map<String, Implementation> functions, KubernetesVersion version) {
+  static void addTo(Functions functions, KubernetesVersion version) {
     for (String type :
         List.of("int", "uint", "double", "bool", "duration", "timestamp", "string", "bytes")) {
       String prefix = "list_" + type;
-      functions.put(prefix + "_is_sorted_bool", new Unary(list -> isSorted((CelList) list)));
-      functions.put(
-          prefix + "_min_" + type, new Unary(list -> extreme((CelList) list, "min", CelInt.LESS)));
-      functions.put(
-          prefix + "_max_" + type,
-          new Unary(list -> extreme((CelList) list, "max", CelInt.GREATER)));
+      functions.unary(prefix + "_is_sorted_bool", ListLibrary::isSorted);
+      functions.unary(prefix + "_min_" + type, (CelList list) -> extreme(list, "min", CelInt.LESS));
+      functions.unary(
+          prefix + "_max_" + type, (CelList list) -> extreme(list, "max", CelInt.GREATER));
     }
     addSum(functions, "int", new CelInt(0));
     addSum(functions, "uint", new CelUint(0));
     addSum(functions, "double", new CelDouble(0));
     addSum(functions, "duration", new CelDuration(0));
-    functions.put(
-        "list_a_index_of_int", new Binary((list, value) -> indexOf((CelList) list, value)));
-    functions.put(
-        "list_a_last_index_of_int",
-        new Binary((list, value) -> lastIndexOf((CelList) list, value)));
-    functions.put(
+    functions.binary("list_a_index_of_int", ListLibrary::indexOf);
+    functions.binary("list_a_last_index_of_int", ListLibrary::lastIndexOf);
+    functions.variadic(
         "list_slice",
-        new Variadic(
-            args ->
-                slice(
-                    (CelList) args[0],
-                    StringLibrary.number(args[1]),
-                    StringLibrary.number(args[2]))));
-    functions.put(
+        args ->
+            slice((CelList) args[0], StringLibrary.number(args[1]), StringLibrary.number(args[2])));
+    functions.unary(
         "list_flatten",
-        new Unary(
-            list ->
-                list instanceof CelList
-                    ? flatten(list, new CelInt(1))
-                    : CelError.noOverload(receiver(list) + ".flatten()")));
-    functions.put("list_flatten_int", new Binary(ListLibrary::flatten));
-    functions.put("sort", new Unary(list -> sort(list, list, "sort")));
-    functions.put(
-        "@sortByAssociatedKeys",
-        new Binary((list, keys) -> sort(list, keys, "@sortByAssociatedKeys")));
-    functions.put(
+        list ->
+            list instanceof CelList
+                ? flatten(list, new CelInt(1))
+                : CelError.noOverload(receiver(list) + ".flatten()"));
+    functions.binary("list_flatten_int", ListLibrary::flatten);
+    functions.unary("sort", list -> sort(list, list, "sort"));
+    functions.binary(
+        "@sortByAssociatedKeys", (list, keys) -> sort(list, keys, "@sortByAssociatedKeys"));
+    functions.unary(
         "lists_range",
-        new Unary(
-            VersionChange.CEL_RANGE_LIMIT.isIn(version)
-                ? ListLibrary::limitedRange
-                : ListLibrary::range));
-    functions.put("list_includes_dyn_dyn", new Binary(ListLibrary::includes));
-    functions.put(
-        "list_reverse", new Unary(list -> CelList.of(elements((CelList) list).reversed())));
-    functions.put("list_distinct", new Unary(list -> distinct((CelList) list)));
-    functions.put(
-        "list_sets_contains_list",
-        new Binary((list, part) -> containsAll((CelList) list, (CelList) part)));
-    functions.put(
+        VersionChange.CEL_RANGE_LIMIT.isIn(version)
+            ? ListLibrary::limitedRange
+            : ListLibrary::range);
+    functions.binary("list_includes_dyn_dyn", ListLibrary::includes);
+    functions.unary("list_reverse", (CelList list) -> CelList.of(elements(list).reversed()));
+    functions.unary("list_distinct", ListLibrary::distinct);
+    functions.binary("list_sets_contains_list", ListLibrary::containsAll);
+    functions.binary(
         "list_sets_equivalent_list",
-        new Binary(
-            (one, other) -> {
-              CelValue contained = containsAll((CelList) one, (CelList) other);
-              return contained == CelBool.TRUE
-                  ? containsAll((CelList) other, (CelList) one)
-                  : contained;
-            }));
-    functions.put(
-        "list_sets_intersects_list",
-        new Binary((one, other) -> intersects((CelList) one, (CelList) other)));
+        (CelList one, CelList other) -> {
+          CelValue contained = containsAll(one, other);
+          return contained == CelBool.TRUE ? containsAll(other, one) : contained;
+        });
+    functions.binary("list_sets_intersects_list", ListLibrary::intersects);
   }
 
-  private static void addSum(Map<String, Implementation> functions, String type, CelValue zero) {
+  private static void addSum(Functions functions, String type, CelValue zero) {
     BinaryOperator<CelValue> plus = (sum, value) -> sum instanceof CelError ? sum : sum.plus(value);
-    functions.put(
+    functions.unary(
         "list_" + type + "_sum_" + type,
-        new Unary(list -> elements((CelList) list).stream().reduce(zero, plus)));
+        (CelList list) -> elements(list).stream().reduce(zero, plus));
   }
 
   private static List<CelValue> elements(CelList list) {

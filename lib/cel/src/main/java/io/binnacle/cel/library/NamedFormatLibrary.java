@@ -3,9 +3,6 @@ package io.binnacle.cel.library;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.schema.StringFormats;
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
-import io.binnacle.cel.library.Implementation.Variadic;
 import io.binnacle.cel.value.CelOptional;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.OpaqueValue;
@@ -18,15 +15,14 @@ import java.util.function.Function;
 public final class NamedFormatLibrary {
   private NamedFormatLibrary() {}
 
-  /// A named format.
-  public static final class NamedFormatValue extends OpaqueValue {
-    private final String name;
+  /// A format, whose content is its name.
+  public static final class NamedFormatValue extends OpaqueValue<String> {
     private final int patternLength;
     private final Function<String, List<String>> errors;
 
     private NamedFormatValue(
         String name, int patternLength, Function<String, List<String>> errors) {
-      this.name = name;
+      super("kubernetes.NamedFormat", name);
       this.patternLength = patternLength;
       this.errors = errors;
     }
@@ -34,21 +30,6 @@ public final class NamedFormatLibrary {
     /// Returns the length of the regular expression on which the cost of validation depends.
     public int patternLength() {
       return patternLength;
-    }
-
-    @Override
-    public String typeName() {
-      return "kubernetes.NamedFormat";
-    }
-
-    @Override
-    protected boolean sameAs(OpaqueValue other) {
-      return name.equals(((NamedFormatValue) other).name);
-    }
-
-    @Override
-    public String toString() {
-      return name;
     }
   }
 
@@ -80,17 +61,15 @@ public final class NamedFormatLibrary {
           format("date", "date", 71, matching("date", "invalid date")),
           format("datetime", "datetime", 71, matching("datetime", "invalid datetime")));
 
-  static void addTo(Map<String, Implementation> functions) {
-    FORMATS.forEach((name, format) -> functions.put("format." + name, new Variadic(_ -> format)));
-    functions.put(
+  static void addTo(Functions functions) {
+    FORMATS.forEach((name, format) -> functions.variadic("format." + name, _ -> format));
+    functions.unary(
         "format-named",
-        new Unary(
-            name -> {
-              NamedFormatValue format = FORMATS.get(name.toString());
-              return format == null ? CelOptional.NONE : CelOptional.of(format);
-            }));
-    functions.put(
-        "format-validate", new Binary((format, text) -> validate((NamedFormatValue) format, text)));
+        name -> {
+          NamedFormatValue format = FORMATS.get(name.toString());
+          return format == null ? CelOptional.NONE : CelOptional.of(format);
+        });
+    functions.binary("format-validate", NamedFormatLibrary::validate);
   }
 
   private static Map.Entry<String, NamedFormatValue> format(

@@ -1,7 +1,5 @@
 package io.binnacle.cel.library;
 
-import io.binnacle.cel.library.Implementation.Unary;
-import io.binnacle.cel.library.Implementation.Variadic;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelList;
@@ -9,26 +7,24 @@ import io.binnacle.cel.value.CelOptional;
 import io.binnacle.cel.value.CelValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// The functions for optional values, except for `or` and `orValue`. Those are steps of their own,
 /// since they do not always evaluate their arguments.
 final class OptionalLibrary {
   private OptionalLibrary() {}
 
-  static void addTo(Map<String, Implementation> functions) {
-    functions.put("optional_of", new Unary(CelOptional::of));
-    functions.put(
+  static void addTo(Functions functions) {
+    functions.unary("optional_of", CelOptional::of);
+    functions.unary(
         "optional_ofNonZeroValue",
-        new Unary(value -> value.isZero() ? CelOptional.NONE : CelOptional.of(value)));
-    functions.put("optional_none", new Variadic(_ -> CelOptional.NONE));
-    functions.put("optional_value", new Unary(value -> ((CelOptional) value).value()));
-    functions.put(
-        "optional_hasValue", new Unary(value -> CelBool.of(((CelOptional) value).hasValue())));
-    functions.put("optional_unwrap", new Unary(list -> unwrap((CelList) list)));
-    functions.put("optional_unwrapOpt", new Unary(list -> unwrap((CelList) list)));
-    functions.put("list_first", new Unary(list -> at((CelList) list, 0)));
-    functions.put("list_last", new Unary(list -> at((CelList) list, ((CelList) list).size() - 1)));
+        value -> value.isZero() ? CelOptional.NONE : CelOptional.of(value));
+    functions.variadic("optional_none", _ -> CelOptional.NONE);
+    functions.unary("optional_value", CelOptional::value);
+    functions.unary("optional_hasValue", (CelOptional value) -> CelBool.of(value.hasValue()));
+    functions.unary("optional_unwrap", OptionalLibrary::unwrap);
+    functions.unary("optional_unwrapOpt", OptionalLibrary::unwrap);
+    functions.unary("list_first", (CelList list) -> at(list, 0));
+    functions.unary("list_last", (CelList list) -> at(list, list.size() - 1));
   }
 
   private static CelValue at(CelList list, int index) {

@@ -2,8 +2,6 @@ package io.binnacle.cel.library;
 
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.QuantityText;
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelDouble;
 import io.binnacle.cel.value.CelError;
@@ -13,7 +11,6 @@ import io.binnacle.cel.value.OpaqueValue;
 import io.binnacle.spi.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.Map;
 import java.util.Optional;
 
 /// The functions for quantities.
@@ -22,8 +19,7 @@ public final class QuantityLibrary {
 
   private QuantityLibrary() {}
 
-  private static final class QuantityValue extends OpaqueValue {
-    private final Quantity quantity;
+  private static final class QuantityValue extends OpaqueValue<Quantity> {
     private final boolean isSmall;
     private final boolean isComputed;
 
@@ -32,14 +28,9 @@ public final class QuantityLibrary {
     /// @param isComputed whether the quantity is a sum or a difference; upstream's `==` fails if
     ///   its right operand is a computed quantity
     private QuantityValue(Quantity quantity, boolean isSmall, boolean isComputed) {
-      this.quantity = quantity;
+      super("kubernetes.Quantity", quantity);
       this.isSmall = isSmall;
       this.isComputed = isComputed;
-    }
-
-    @Override
-    public String typeName() {
-      return "kubernetes.Quantity";
     }
 
     @Override
@@ -50,62 +41,56 @@ public final class QuantityLibrary {
     }
 
     @Override
-    protected boolean sameAs(OpaqueValue other) {
-      return quantity.compareTo(((QuantityValue) other).quantity) == 0;
+    protected boolean sameAs(OpaqueValue<Quantity> other) {
+      return content().compareTo(other.content()) == 0;
     }
 
     /// Returns the quantity as an integer; empty if it has a fraction, was written with one, or is
     /// too large.
     private Optional<Long> integer() {
-      BigDecimal amount = quantity.amount();
+      BigDecimal amount = content().amount();
       return isSmall && amount.scale() <= 0 && amount.toBigInteger().bitLength() < 64
           ? Optional.of(amount.longValueExact())
           : Optional.empty();
     }
 
     private double approximate() {
-      BigDecimal amount = quantity.amount();
+      BigDecimal amount = content().amount();
       double digits = amount.unscaledValue().doubleValue();
       return amount.scale() == 0 ? digits : digits * Double.parseDouble("1e" + -amount.scale());
     }
 
     @Override
     public String toString() {
-      return quantity.canonical();
+      return content().canonical();
     }
   }
 
-  static void addTo(Map<String, Implementation> functions) {
-    functions.put("string_to_quantity", new Unary(text -> parse(text.toString())));
-    functions.put(
-        "is_quantity_string",
-        new Unary(text -> CelBool.of(parse(text.toString()) instanceof QuantityValue)));
-    functions.put("quantity_sign", new Unary(q -> new CelInt(amount(q).signum())));
+  static void addTo(Functions functions) {
+    functions.unary("string_to_quantity", text -> parse(text.toString()));
+    functions.unary(
+        "is_quantity_string", text -> CelBool.of(parse(text.toString()) instanceof QuantityValue));
+    functions.unary("quantity_sign", q -> new CelInt(amount(q).signum()));
     addComparison(functions, "quantity_is_greater_than", CelInt.GREATER);
     addComparison(functions, "quantity_is_less_than", CelInt.LESS);
-    functions.put("quantity_compare_to", new Binary(QuantityLibrary::order));
-    functions.put(
-        "quantity_get_float", new Unary(q -> new CelDouble(((QuantityValue) q).approximate())));
-    functions.put(
-        "quantity_is_integer",
-        new Unary(q -> CelBool.of(((QuantityValue) q).integer().isPresent())));
-    functions.put(
+    functions.binary("quantity_compare_to", QuantityLibrary::order);
+    functions.unary("quantity_get_float", (QuantityValue q) -> new CelDouble(q.approximate()));
+    functions.unary(
+        "quantity_is_integer", (QuantityValue q) -> CelBool.of(q.integer().isPresent()));
+    functions.unary(
         "quantity_get_int",
-        new Unary(
-            q ->
-                ((QuantityValue) q)
-                    .integer()
-                    .<CelValue>map(CelInt::new)
-                    .orElse(new CelError("cannot convert value to integer"))));
-    functions.put("quantity_add", new Binary((q, addend) -> add(q, (QuantityValue) addend)));
-    functions.put("quantity_add_int", new Binary((q, addend) -> add(q, toQuantity(addend))));
-    functions.put("quantity_sub", new Binary((q, part) -> subtract(q, (QuantityValue) part)));
-    functions.put("quantity_sub_int", new Binary((q, part) -> subtract(q, toQuantity(part))));
+        (QuantityValue q) ->
+            q.integer()
+                .<CelValue>map(CelInt::new)
+                .orElse(new CelError("cannot convert value to integer")));
+    functions.binary("quantity_add", QuantityLibrary::add);
+    functions.binary("quantity_add_int", (q, addend) -> add(q, toQuantity(addend)));
+    functions.binary("quantity_sub", QuantityLibrary::subtract);
+    functions.binary("quantity_sub_int", (q, part) -> subtract(q, toQuantity(part)));
   }
 
-  private static void addComparison(
-      Map<String, Implementation> functions, String overload, CelInt expected) {
-    functions.put(overload, new Binary((q, other) -> CelBool.of(order(q, other).equals(expected))));
+  private static void addComparison(Functions functions, String overload, CelInt expected) {
+    functions.binary(overload, (q, other) -> CelBool.of(order(q, other).equals(expected)));
   }
 
   private static CelValue order(CelValue one, CelValue other) {
@@ -113,7 +98,7 @@ public final class QuantityLibrary {
   }
 
   private static BigDecimal amount(CelValue value) {
-    return ((QuantityValue) value).quantity.amount();
+    return ((QuantityValue) value).content().amount();
   }
 
   /// Returns a quantity, or an error.
@@ -152,12 +137,14 @@ public final class QuantityLibrary {
   private static CelValue addOrSubtract(CelValue value, QuantityValue other, boolean subtracts) {
     QuantityValue one = (QuantityValue) value;
     Quantity sum =
-        other.quantity.isZero()
-            ? one.quantity
-            : subtracts ? one.quantity.minus(other.quantity) : one.quantity.plus(other.quantity);
-    if (one.quantity.isZero()) {
-      BigDecimal amount = other.quantity.amount();
-      sum = new Quantity(subtracts ? amount.negate() : amount, other.quantity.format());
+        other.content().isZero()
+            ? one.content()
+            : subtracts
+                ? one.content().minus(other.content())
+                : one.content().plus(other.content());
+    if (one.content().isZero()) {
+      BigDecimal amount = other.content().amount();
+      sum = new Quantity(subtracts ? amount.negate() : amount, other.content().format());
     }
     boolean isSmall = one.isSmall && other.isSmall && sum.amount().unscaledValue().bitLength() < 64;
     return new QuantityValue(sum, isSmall, /* isComputed= */ true);

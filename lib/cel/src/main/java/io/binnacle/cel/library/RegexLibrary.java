@@ -1,15 +1,14 @@
 package io.binnacle.cel.library;
 
 import io.binnacle.apimachinery.regex.GoPattern;
-import io.binnacle.cel.library.Implementation.Binary;
 import io.binnacle.cel.library.Implementation.Variadic;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelString;
 import io.binnacle.cel.value.CelValue;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /// The functions that match regular expressions.
 public final class RegexLibrary {
@@ -25,19 +24,19 @@ public final class RegexLibrary {
     CelValue run(GoPattern pattern, CelValue[] args);
   }
 
-  static void addTo(Map<String, Implementation> functions) {
-    functions.put("matches", searchFunction("", search("matches")));
-    functions.put("string_find_string", searchFunction("Illegal regex: ", search("find")));
-    functions.put("string_find_all_string", searchFunction("Illegal regex: ", search("findAll")));
-    functions.put(
+  static void addTo(Functions functions) {
+    functions.binary("matches", searchFunction("", search("matches")));
+    functions.binary("string_find_string", searchFunction("Illegal regex: ", search("find")));
+    functions.binary(
+        "string_find_all_string", searchFunction("Illegal regex: ", search("findAll")));
+    functions.variadic(
         "string_find_all_string_int",
-        new Variadic(args -> compileAndSearch("Illegal regex: ", args, search("findAll"))));
+        args -> compileAndSearch("Illegal regex: ", args, search("findAll")));
   }
 
   /// @param errorPrefix what the error for a malformed pattern begins with
-  private static Binary searchFunction(String errorPrefix, Search search) {
-    return new Binary(
-        (text, pattern) -> compileAndSearch(errorPrefix, new CelValue[] {text, pattern}, search));
+  private static BinaryOperator<CelValue> searchFunction(String errorPrefix, Search search) {
+    return (text, pattern) -> compileAndSearch(errorPrefix, new CelValue[] {text, pattern}, search);
   }
 
   private static CelValue compileAndSearch(String errorPrefix, CelValue[] args, Search search) {

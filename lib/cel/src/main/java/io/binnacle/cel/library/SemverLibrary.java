@@ -1,80 +1,55 @@
 package io.binnacle.cel.library;
 
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelInt;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.OpaqueValue;
-import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /// The functions for semantic versions.
 public final class SemverLibrary {
   private SemverLibrary() {}
 
-  private static final class SemverValue extends OpaqueValue {
-    private final SemanticVersion version;
-
+  private static final class SemverValue extends OpaqueValue<SemanticVersion> {
     private SemverValue(SemanticVersion version) {
-      this.version = version;
+      super("kubernetes.Semver", version);
     }
 
     @Override
-    public String typeName() {
-      return "kubernetes.Semver";
-    }
-
-    @Override
-    protected boolean sameAs(OpaqueValue other) {
-      return version.compareTo(((SemverValue) other).version) == 0;
-    }
-
-    @Override
-    public String toString() {
-      return version.toString();
+    protected boolean sameAs(OpaqueValue<SemanticVersion> other) {
+      return content().compareTo(other.content()) == 0;
     }
   }
 
-  static void addTo(Map<String, Implementation> functions) {
-    functions.put(
-        "string_to_semver", new Unary(text -> parse(text.toString(), /* tolerant= */ false)));
-    functions.put(
+  static void addTo(Functions functions) {
+    functions.unary("string_to_semver", text -> parse(text.toString(), /* tolerant= */ false));
+    functions.binary(
         "string_bool_to_semver",
-        new Binary((text, tolerant) -> parse(text.toString(), tolerant == CelBool.TRUE)));
-    functions.put(
+        (text, tolerant) -> parse(text.toString(), tolerant == CelBool.TRUE));
+    functions.unary(
         "is_semver_string",
-        new Unary(
-            text ->
-                CelBool.of(parse(text.toString(), /* tolerant= */ false) instanceof SemverValue)));
-    functions.put(
+        text -> CelBool.of(parse(text.toString(), /* tolerant= */ false) instanceof SemverValue));
+    functions.binary(
         "is_semver_string_bool",
-        new Binary(
-            (text, tolerant) ->
-                CelBool.of(
-                    parse(text.toString(), tolerant == CelBool.TRUE) instanceof SemverValue)));
+        (text, tolerant) ->
+            CelBool.of(parse(text.toString(), tolerant == CelBool.TRUE) instanceof SemverValue));
     addNumber(functions, "semver_major", SemanticVersion::major);
     addNumber(functions, "semver_minor", SemanticVersion::minor);
     addNumber(functions, "semver_patch", SemanticVersion::patch);
-    functions.put("semver_compare_to", new Binary((one, other) -> new CelInt(order(one, other))));
-    functions.put(
-        "semver_is_greater_than", new Binary((one, other) -> CelBool.of(order(one, other) > 0)));
-    functions.put(
-        "semver_is_less_than", new Binary((one, other) -> CelBool.of(order(one, other) < 0)));
+    functions.binary("semver_compare_to", (one, other) -> new CelInt(order(one, other)));
+    functions.binary("semver_is_greater_than", (one, other) -> CelBool.of(order(one, other) > 0));
+    functions.binary("semver_is_less_than", (one, other) -> CelBool.of(order(one, other) < 0));
   }
 
   private static void addNumber(
-      Map<String, Implementation> functions,
-      String overload,
-      ToLongFunction<SemanticVersion> number) {
-    functions.put(
-        overload,
-        new Unary(value -> new CelInt(number.applyAsLong(((SemverValue) value).version))));
+      Functions functions, String overload, ToLongFunction<SemanticVersion> number) {
+    functions.unary(
+        overload, (SemverValue value) -> new CelInt(number.applyAsLong(value.content())));
   }
 
   private static int order(CelValue one, CelValue other) {
-    return ((SemverValue) one).version.compareTo(((SemverValue) other).version);
+    return ((SemverValue) one).content().compareTo(((SemverValue) other).content());
   }
 
   /// Returns a version, or an error.

@@ -3,9 +3,6 @@ package io.binnacle.cel.library;
 import io.binnacle.apimachinery.codec.GoStrings;
 import io.binnacle.apimachinery.value.TextSearch;
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
-import io.binnacle.cel.library.Implementation.Variadic;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelInt;
 import io.binnacle.cel.value.CelList;
@@ -14,7 +11,6 @@ import io.binnacle.cel.value.CelValue;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /// The string functions of cel-go's extension, in version 2. Positions count characters (code
@@ -28,23 +24,20 @@ final class StringLibrary {
 
   private StringLibrary() {}
 
-  static void addTo(Map<String, Implementation> functions, KubernetesVersion version) {
-    functions.put("string_char_at_int", new Binary((t, at) -> charAt(text(t), number(at))));
-    functions.put(
-        "string_index_of_string",
-        new Binary((t, part) -> indexOf(version, text(t), text(part), 0)));
-    functions.put(
+  static void addTo(Functions functions, KubernetesVersion version) {
+    functions.binary("string_char_at_int", (t, at) -> charAt(text(t), number(at)));
+    functions.binary(
+        "string_index_of_string", (t, part) -> indexOf(version, text(t), text(part), 0));
+    functions.variadic(
         "string_index_of_string_int",
-        new Variadic(args -> indexOf(version, text(args[0]), text(args[1]), number(args[2]))));
-    functions.put(
+        args -> indexOf(version, text(args[0]), text(args[1]), number(args[2])));
+    functions.binary(
         "string_last_index_of_string",
-        new Binary(
-            (t, part) ->
-                toPosition(
-                    text(t), TextSearch.lastIndexOf(text(t), text(part), text(t).length()))));
-    functions.put(
+        (t, part) ->
+            toPosition(text(t), TextSearch.lastIndexOf(text(t), text(part), text(t).length())));
+    functions.variadic(
         "string_last_index_of_string_int",
-        new Variadic(args -> lastIndexOf(version, text(args[0]), text(args[1]), number(args[2]))));
+        args -> lastIndexOf(version, text(args[0]), text(args[1]), number(args[2])));
     addMapping(functions, "string_lower_ascii", t -> shiftLetters(t, 'A', 'Z', 32));
     addMapping(functions, "string_upper_ascii", t -> shiftLetters(t, 'a', 'z', -32));
     addMapping(functions, "string_trim", GoStrings::trimSpace);
@@ -53,38 +46,32 @@ final class StringLibrary {
         functions,
         "string_jsonpatch_escapeKey_string",
         t -> t.replace("~", "~0").replace("/", "~1"));
-    functions.put(
+    functions.variadic(
         "string_replace_string_string",
-        new Variadic(args -> replace(text(args[0]), text(args[1]), text(args[2]), NO_LIMIT)));
-    functions.put(
+        args -> replace(text(args[0]), text(args[1]), text(args[2]), NO_LIMIT));
+    functions.variadic(
         "string_replace_string_string_int",
-        new Variadic(
-            args -> replace(text(args[0]), text(args[1]), text(args[2]), number(args[3]))));
-    functions.put("string_split_string", new Binary((t, by) -> split(text(t), text(by), NO_LIMIT)));
-    functions.put(
-        "string_split_string_int",
-        new Variadic(args -> split(text(args[0]), text(args[1]), number(args[2]))));
-    functions.put(
-        "string_substring_int",
-        new Binary((t, from) -> substring(text(t), number(from), t.length())));
-    functions.put(
+        args -> replace(text(args[0]), text(args[1]), text(args[2]), number(args[3])));
+    functions.binary("string_split_string", (t, by) -> split(text(t), text(by), NO_LIMIT));
+    functions.variadic(
+        "string_split_string_int", args -> split(text(args[0]), text(args[1]), number(args[2])));
+    functions.binary(
+        "string_substring_int", (t, from) -> substring(text(t), number(from), t.length()));
+    functions.variadic(
         "string_substring_int_int",
-        new Variadic(
-            args ->
-                number(args[1]) > number(args[2])
-                    ? new CelError(
-                        "invalid substring range. start: " + args[1] + ", end: " + args[2])
-                    : substring(text(args[0]), number(args[1]), number(args[2]))));
-    functions.put("list_join", new Unary(list -> join((CelList) list, "")));
-    functions.put("list_join_string", new Binary((list, by) -> join((CelList) list, text(by))));
-    functions.put(
-        "string_format",
-        new Variadic(args -> ArgumentFormatter.format(text(args[0]), (CelList) args[1])));
+        args ->
+            number(args[1]) > number(args[2])
+                ? new CelError("invalid substring range. start: " + args[1] + ", end: " + args[2])
+                : substring(text(args[0]), number(args[1]), number(args[2])));
+    functions.unary("list_join", (CelList list) -> join(list, ""));
+    functions.binary("list_join_string", (CelList list, CelValue by) -> join(list, text(by)));
+    functions.variadic(
+        "string_format", args -> ArgumentFormatter.format(text(args[0]), (CelList) args[1]));
   }
 
   private static void addMapping(
-      Map<String, Implementation> functions, String overload, UnaryOperator<String> mapping) {
-    functions.put(overload, new Unary(t -> new CelString(mapping.apply(text(t)))));
+      Functions functions, String overload, UnaryOperator<String> mapping) {
+    functions.unary(overload, t -> new CelString(mapping.apply(text(t))));
   }
 
   static String text(CelValue value) {

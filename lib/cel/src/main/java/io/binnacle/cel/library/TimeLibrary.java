@@ -3,8 +3,6 @@ package io.binnacle.cel.library;
 import io.binnacle.apimachinery.cron.TimeZones;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.GoInteger;
-import io.binnacle.cel.library.Implementation.Binary;
-import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.value.CelDuration;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelInt;
@@ -14,7 +12,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoField;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
@@ -25,7 +22,7 @@ final class TimeLibrary {
 
   private TimeLibrary() {}
 
-  static void addTo(Map<String, Implementation> functions) {
+  static void addTo(Functions functions) {
     addPart(functions, "year", LocalDateTime::getYear);
     addPart(functions, "month", time -> time.getMonthValue() - 1);
     addPart(functions, "day_of_year", time -> time.getDayOfYear() - 1);
@@ -42,21 +39,19 @@ final class TimeLibrary {
     addUnit(functions, "milliseconds", MILLISECOND);
   }
 
-  private static void addPart(
-      Map<String, Implementation> functions, String name, ToIntFunction<LocalDateTime> part) {
-    functions.put(
+  private static void addPart(Functions functions, String name, ToIntFunction<LocalDateTime> part) {
+    functions.unary(
         "timestamp_to_" + name,
-        new Unary(value -> new CelInt(part.applyAsInt(((CelTimestamp) value).atOffset(0)))));
+        (CelTimestamp value) -> new CelInt(part.applyAsInt(value.atOffset(0))));
     // cel-go names this overload differently for seconds.
-    functions.put(
+    functions.binary(
         "timestamp_to_" + name + (name.equals("seconds") ? "_tz" : "_with_tz"),
-        new Binary((value, zone) -> inZone((CelTimestamp) value, zone.toString(), part)));
+        (CelTimestamp value, CelValue zone) -> inZone(value, zone.toString(), part));
   }
 
-  private static void addUnit(Map<String, Implementation> functions, String name, long nanos) {
-    functions.put(
-        "duration_to_" + name,
-        new Unary(value -> new CelInt(((CelDuration) value).nanos() / nanos)));
+  private static void addUnit(Functions functions, String name, long nanos) {
+    functions.unary(
+        "duration_to_" + name, (CelDuration value) -> new CelInt(value.nanos() / nanos));
   }
 
   /// Returns a part of a time in a time zone.

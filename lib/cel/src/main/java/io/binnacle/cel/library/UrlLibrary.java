@@ -1,7 +1,6 @@
 package io.binnacle.cel.library;
 
 import io.binnacle.apimachinery.address.GoUrl;
-import io.binnacle.cel.library.Implementation.Unary;
 import io.binnacle.cel.value.CelBool;
 import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelString;
@@ -16,43 +15,30 @@ import java.util.function.Function;
 final class UrlLibrary {
   private UrlLibrary() {}
 
-  private static final class UrlValue extends OpaqueValue {
-    private final GoUrl url;
-
+  private static final class UrlValue extends OpaqueValue<GoUrl> {
     private UrlValue(GoUrl url) {
-      this.url = url;
+      super("kubernetes.URL", url);
     }
 
     @Override
-    public String typeName() {
-      return "kubernetes.URL";
-    }
-
-    @Override
-    protected boolean sameAs(OpaqueValue other) {
+    protected boolean sameAs(OpaqueValue<GoUrl> other) {
       return toString().equals(other.toString());
-    }
-
-    @Override
-    public String toString() {
-      return url.toString();
     }
   }
 
-  static void addTo(Map<String, Implementation> functions) {
-    functions.put("string_to_url", new Unary(text -> parseUrl(text.toString())));
-    functions.put("is_url_string", new Unary(text -> CelBool.of(isUrl(text.toString()))));
+  static void addTo(Functions functions) {
+    functions.unary("string_to_url", text -> parseUrl(text.toString()));
+    functions.unary("is_url_string", text -> CelBool.of(isUrl(text.toString())));
     addPart(functions, "url_get_scheme", GoUrl::scheme);
     addPart(functions, "url_get_host", GoUrl::host);
     addPart(functions, "url_get_hostname", GoUrl::hostname);
     addPart(functions, "url_get_port", GoUrl::port);
     addPart(functions, "url_get_escaped_path", GoUrl::escapedPath);
-    functions.put("url_get_query", new Unary(url -> query(((UrlValue) url).url)));
+    functions.unary("url_get_query", (UrlValue url) -> query(url.content()));
   }
 
-  private static void addPart(
-      Map<String, Implementation> functions, String overload, Function<GoUrl, String> part) {
-    functions.put(overload, new Unary(url -> new CelString(part.apply(((UrlValue) url).url))));
+  private static void addPart(Functions functions, String overload, Function<GoUrl, String> part) {
+    functions.unary(overload, (UrlValue url) -> new CelString(part.apply(url.content())));
   }
 
   private static CelValue parseUrl(String text) {

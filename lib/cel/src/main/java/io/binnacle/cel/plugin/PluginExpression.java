@@ -12,6 +12,7 @@ import io.binnacle.cel.value.CelNull;
 import io.binnacle.cel.value.CelString;
 import io.binnacle.cel.value.CelUint;
 import io.binnacle.cel.value.CelValue;
+import io.binnacle.cel.value.JsonValues;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.Expression;
 import io.binnacle.spi.value.ListValue;
@@ -45,7 +46,7 @@ record PluginExpression(
     CelValue result =
         evaluator
             .evaluate(
-                name -> Optional.ofNullable(variables.get(name)).map(EscapableValues::of),
+                name -> Optional.ofNullable(variables.get(name)).map(JsonValues::withEscapedNames),
                 LIMIT,
                 Thread.currentThread()::isInterrupted)
             .value();

@@ -6,9 +6,8 @@ import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelNull;
 import io.binnacle.cel.value.CelValue;
 import java.util.List;
-import java.util.function.BinaryOperator;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /// A call of a function or an operator.
 public sealed interface Call extends Step {
@@ -24,7 +23,7 @@ public sealed interface Call extends Step {
     };
   }
 
-  record Unary(UnaryOperator<CelValue> function, Step argument, ActualCallCost cost)
+  record Unary(Function<CelValue, CelValue> function, Step argument, ActualCallCost cost)
       implements Call {
     @Override
     public CelValue evaluate(Frame frame) {
@@ -35,7 +34,8 @@ public sealed interface Call extends Step {
     }
   }
 
-  record Binary(BinaryOperator<CelValue> function, Step left, Step right, ActualCallCost cost)
+  record Binary(
+      BiFunction<CelValue, CelValue, CelValue> function, Step left, Step right, ActualCallCost cost)
       implements Call {
     @Override
     public CelValue evaluate(Frame frame) {

@@ -38,7 +38,7 @@ final class GoTypes {
       case CelTimestamp _ -> "types.Timestamp";
       case CelUint _ -> "types.Uint";
       case TypeValue _ -> "*types.Type";
-      case OpaqueValue _ -> {
+      case OpaqueValue<?> _ -> {
         String name = value.typeName();
         yield "cel." + name.substring(name.lastIndexOf('.') + 1);
       }

@@ -10,11 +10,6 @@ public record CelBytes(Bytes value) implements CelValue {
   }
 
   @Override
-  public CelValue equalTo(CelValue other) {
-    return CelBool.of(equals(other));
-  }
-
-  @Override
   public CelValue compare(CelValue other, String operator) {
     return other instanceof CelBytes(Bytes bytes)
         ? CelInt.ofOrder(value.compareTo(bytes))

@@ -12,11 +12,6 @@ public record CelDuration(long nanos) implements CelValue {
   }
 
   @Override
-  public CelValue equalTo(CelValue other) {
-    return CelBool.of(equals(other));
-  }
-
-  @Override
   public CelValue compare(CelValue other, String operator) {
     return other instanceof CelDuration(long otherNanos)
         ? CelInt.ofOrder(Long.compare(nanos, otherNanos))

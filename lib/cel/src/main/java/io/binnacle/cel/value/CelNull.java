@@ -9,11 +9,6 @@ public enum CelNull implements CelValue {
   }
 
   @Override
-  public CelValue equalTo(CelValue other) {
-    return CelBool.of(other == NULL);
-  }
-
-  @Override
   public boolean isZero() {
     return true;
   }

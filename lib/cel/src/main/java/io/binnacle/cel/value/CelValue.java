@@ -29,7 +29,9 @@ public sealed interface CelValue
 
   /// Returns whether the values are equal, as the method `Equal` of the value's type in cel-go; an
   /// error if they cannot be compared.
-  CelValue equalTo(CelValue other);
+  default CelValue equalTo(CelValue other) {
+    return CelBool.of(equals(other));
+  }
 
   /// Returns [CelInt#LESS] if this value is less than the other, [CelInt#EQUAL] if they are equal,
   /// or [CelInt#GREATER]; an error if they have no order.

@@ -15,9 +15,19 @@ public final class JsonValues {
   private JsonValues() {}
 
   public static CelValue of(Value value) {
+    return convert(value, /* unescapes= */ false);
+  }
+
+  /// Returns a value whose members are found by escaped names too, at every depth:
+  /// `claims.kubernetes__dot__io` reads `kubernetes.io`.
+  public static CelValue withEscapedNames(Value value) {
+    return convert(value, /* unescapes= */ true);
+  }
+
+  private static CelValue convert(Value value, boolean unescapes) {
     return switch (value) {
-      case ObjectValue object -> new PlainObject(object);
-      case ListValue list -> new PlainList(list);
+      case ObjectValue object -> new PlainObject(object, unescapes);
+      case ListValue list -> new PlainList(list, unescapes);
       case TextValue(String text) -> new CelString(text);
       case NumberValue.IntegerNumber(long number) -> new CelInt(number);
       case NumberValue.FloatNumber number -> new CelDouble(number.number());
@@ -37,7 +47,7 @@ public final class JsonValues {
       case TypeValue(String name) -> new CelString(name);
       case CelOptional optional ->
           optional.hasValue() ? withoutSchema(optional.value()) : CelNull.NULL;
-      case OpaqueValue opaque ->
+      case OpaqueValue<?> opaque ->
           new CelError("unsupported conversion to ref.Val: (" + opaque.typeName() + ")" + opaque);
       default -> value;
     };
@@ -46,9 +56,11 @@ public final class JsonValues {
   /// A list without a schema.
   static final class PlainList extends CelList {
     private final ListValue items;
+    private final boolean unescapes;
 
-    private PlainList(ListValue items) {
+    private PlainList(ListValue items, boolean unescapes) {
       this.items = items;
+      this.unescapes = unescapes;
     }
 
     @Override
@@ -58,7 +70,7 @@ public final class JsonValues {
 
     @Override
     public CelValue get(int index) {
-      return JsonValues.of(items.get(index));
+      return convert(items.get(index), unescapes);
     }
 
     @Override
@@ -70,9 +82,11 @@ public final class JsonValues {
   /// An object without a schema.
   static final class PlainObject extends CelMap {
     private final ObjectValue members;
+    private final boolean unescapes;
 
-    private PlainObject(ObjectValue members) {
+    private PlainObject(ObjectValue members, boolean unescapes) {
       this.members = members;
+      this.unescapes = unescapes;
     }
 
     ObjectValue members() {
@@ -86,9 +100,11 @@ public final class JsonValues {
 
     @Override
     public CelValue find(CelValue key) {
-      return key instanceof CelString(String name)
-          ? members.get(name).map(JsonValues::of).orElse(ABSENT)
-          : ABSENT;
+      if (!(key instanceof CelString(String name))) {
+        return ABSENT;
+      }
+      int position = members.positionOf(unescapes ? EscapedName.property(name).orElse(name) : name);
+      return position < 0 ? ABSENT : convert(members.valueAt(position), unescapes);
     }
 
     @Override

@@ -30,40 +30,29 @@ final class Numbers {
   }
 
   private static int order(CelValue one, CelValue other) {
-    return switch (one) {
-      case CelInt(long number) ->
-          switch (other) {
-            case CelInt(long another) -> Long.compare(number, another);
-            case CelUint(long another) -> order(number, another);
-            default -> -order(((CelDouble) other).value(), number);
-          };
-      case CelUint(long number) ->
-          switch (other) {
-            case CelInt(long another) -> -order(another, number);
-            case CelUint(long another) -> Long.compareUnsigned(number, another);
-            default -> -orderUnsigned(((CelDouble) other).value(), number);
-          };
-      default -> {
-        double number = ((CelDouble) one).value();
-        yield switch (other) {
-          case CelInt(long another) -> order(number, another);
-          case CelUint(long another) -> orderUnsigned(number, another);
-          default -> order(number, ((CelDouble) other).value());
-        };
-      }
-    };
+    if (one instanceof CelDouble || other instanceof CelDouble) {
+      return order(toDouble(one), toDouble(other));
+    }
+    if (isNegative(one) != isNegative(other)) {
+      return isNegative(one) ? -1 : 1;
+    }
+    // Integers of one sign are in the order of their bits.
+    return Long.compareUnsigned(bits(one), bits(other));
   }
 
-  private static int order(long signed, long unsigned) {
-    return signed < 0 || unsigned < 0 ? -1 : Long.compare(signed, unsigned);
+  private static boolean isNegative(CelValue integer) {
+    return integer instanceof CelInt(long signed) && signed < 0;
   }
 
-  private static int order(double number, long signed) {
-    return order(number, (double) signed);
+  private static long bits(CelValue integer) {
+    return integer instanceof CelInt(long signed) ? signed : ((CelUint) integer).value();
   }
 
-  private static int orderUnsigned(double number, long unsigned) {
-    return number < 0 ? -1 : order(number, CelUint.toDouble(unsigned));
+  private static double toDouble(CelValue number) {
+    if (number instanceof CelDouble(double value)) {
+      return value;
+    }
+    return number instanceof CelInt(long signed) ? (double) signed : CelUint.toDouble(bits(number));
   }
 
   /// Orders numbers of which none is NaN; `-0.0` equals `0.0`.

@@ -12,12 +12,6 @@ public record PreservedValue(Value value) implements CelValue {
   }
 
   @Override
-  public CelValue equalTo(CelValue other) {
-    return CelBool.of(
-        other instanceof PreservedValue(Value otherValue) && value.equals(otherValue));
-  }
-
-  @Override
   public String toString() {
     return GoValues.format(value);
   }

@@ -8,11 +8,6 @@ public record TypeValue(String name) implements CelValue {
   }
 
   @Override
-  public CelValue equalTo(CelValue other) {
-    return CelBool.of(equals(other));
-  }
-
-  @Override
   public String toString() {
     return name;
   }
