@@ -94,8 +94,7 @@ final class Correlation {
       ObjectValue object, ObjectValue old, SchemaNode schema) {
     boolean same = object.size() == old.size();
     for (int i = 0; same && i < object.size(); i++) {
-      SchemaNode property = schema.property(object.nameAt(i));
-      SchemaNode inner = property == null ? schema.additional() : property;
+      SchemaNode inner = schema.member(object.nameAt(i));
       Value before = oldMember(old, object.nameAt(i), inner);
       same = inner != null && before != null && isUnchanged(object.valueAt(i), before, inner);
     }

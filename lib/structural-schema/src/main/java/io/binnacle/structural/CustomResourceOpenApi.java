@@ -2,7 +2,6 @@ package io.binnacle.structural;
 
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
-import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -367,17 +366,11 @@ public final class CustomResourceOpenApi {
             .filter(
                 name ->
                     !nullableEntries
-                        && (!schema.has("properties") || !isNullable(properties, (TextValue) name)))
+                        && (!schema.has("properties")
+                            || !properties.flag(((TextValue) name).text(), "nullable")))
             .toList();
     return remaining.isEmpty()
         ? schema.without("required")
         : schema.with("required", new ListValue(remaining));
-  }
-
-  private static boolean isNullable(ObjectValue properties, TextValue name) {
-    return properties
-        .object(name.text())
-        .flatMap(property -> property.get("nullable"))
-        .equals(Optional.of(BoolValue.TRUE));
   }
 }

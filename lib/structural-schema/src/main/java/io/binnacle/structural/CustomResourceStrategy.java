@@ -8,7 +8,6 @@ import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,8 +132,8 @@ public record CustomResourceStrategy(
   ///
   /// @param old the stored object; empty on creation
   public static List<String> warnings(ObjectValue object, ObjectValue old) {
-    Set<String> added = finalizers(object);
-    added.removeAll(finalizers(old));
+    Set<String> added = new TreeSet<>(object.texts("metadata", "finalizers"));
+    old.texts("metadata", "finalizers").forEach(added::remove);
     List<String> warnings = new ArrayList<>();
     for (String finalizer : added) {
       String subject = "metadata.finalizers: " + FieldError.quote(finalizer) + ": ";
@@ -148,15 +147,5 @@ public record CustomResourceStrategy(
       }
     }
     return warnings;
-  }
-
-  private static Set<String> finalizers(ObjectValue object) {
-    Set<String> finalizers = new TreeSet<>();
-    for (Value item : object.items("metadata", "finalizers")) {
-      if (item instanceof TextValue text) {
-        finalizers.add(text.text());
-      }
-    }
-    return finalizers;
   }
 }

@@ -35,8 +35,7 @@ final class Defaults {
     ObjectValue.Builder changed = null;
     for (int i = 0; i < object.size(); i++) {
       Value value = object.valueAt(i);
-      SchemaNode property = schema.property(object.nameAt(i));
-      SchemaNode inner = property == null ? schema.additional() : property;
+      SchemaNode inner = schema.member(object.nameAt(i));
       Value result = setOrReplaceNull(value, inner, Subtrees.memberCounterpart(object, i, known));
       if (!Subtrees.isSame(result, value)) {
         changed = changed == null ? ObjectValue.builder(object.size() + 4).putAll(object) : changed;

@@ -54,11 +54,7 @@ final class EmbeddedResources {
       for (int i = 0; i < object.size(); i++) {
         String name = object.nameAt(i);
         SchemaNode property = schema.property(name);
-        if (property == null) {
-          path.enterEntry(name);
-        } else {
-          path.enterProperty(name);
-        }
+        path.enterMember(name, /* isProperty= */ property != null);
         check(object.valueAt(i), property == null ? schema.additional() : property);
         path.leave();
       }

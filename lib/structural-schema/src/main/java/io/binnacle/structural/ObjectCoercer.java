@@ -166,11 +166,7 @@ final class ObjectCoercer {
     }
     Value coerced = value;
     if (specified) {
-      if (property == null) {
-        path.enterEntry(name);
-      } else {
-        path.enterProperty(name);
-      }
+      path.enterMember(name, /* isProperty= */ property != null);
       // Within a specified field, pruning starts again.
       coerced = coerce(value, known, inner, !prunes);
       path.leave();

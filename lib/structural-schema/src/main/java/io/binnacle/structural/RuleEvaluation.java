@@ -183,11 +183,7 @@ final class RuleEvaluation {
       RuleNode additional = node.additional();
       RuleNode inner = additional == null ? node.property(name) : additional;
       if (inner != null) {
-        if (additional == null) {
-          path.enterProperty(name);
-        } else {
-          path.enterEntry(name);
-        }
+        path.enterMember(name, /* isProperty= */ additional == null);
         isWithinLimits = check(subject.member(name, inner, object.valueAt(i)));
         path.leave();
       }

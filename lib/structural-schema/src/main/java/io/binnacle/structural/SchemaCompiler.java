@@ -7,11 +7,9 @@ import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +82,7 @@ final class SchemaCompiler {
             additional,
             constraints,
             names(schema, "x-kubernetes-list-map-keys"),
-            null);
+            Optional.empty());
     Optional<Value> defaultValue = schema.get("default").filter(v -> v != NullValue.NULL);
     SchemaNode interned = intern(node);
     return defaultValue.isEmpty()
@@ -137,6 +135,7 @@ final class SchemaCompiler {
         : "";
   }
 
+  /// Returns the constraints in the order in which they are checked.
   private Constraint[] constraints(ObjectValue schema) {
     List<Constraint> constraints = new ArrayList<>();
     List<SchemaNode> anyOf = schemas(schema, "anyOf");
@@ -189,7 +188,6 @@ final class SchemaCompiler {
     if (!required.isEmpty()) {
       constraints.add(new Constraint.Required(required));
     }
-    constraints.sort(Comparator.comparingInt(Constraint::order));
     return constraints.isEmpty()
         ? SchemaNode.UNCONSTRAINED
         : constraints.toArray(Constraint[]::new);
@@ -225,13 +223,7 @@ final class SchemaCompiler {
   }
 
   private List<String> names(ObjectValue schema, String keyword) {
-    List<String> names = new ArrayList<>();
-    for (Value name : schema.items(keyword)) {
-      if (name instanceof TextValue text) {
-        names.add(intern(text.text()));
-      }
-    }
-    return List.copyOf(names);
+    return List.copyOf(schema.texts(keyword).stream().map(this::intern).toList());
   }
 
   /// Returns the one instance that stands for all equal schemas.

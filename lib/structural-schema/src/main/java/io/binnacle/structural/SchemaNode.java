@@ -9,7 +9,29 @@ import org.jspecify.annotations.Nullable;
 /// A schema in compact form: what decoding and validation need, without descriptions. Equal schemas
 /// of a kind are one instance, so that inner schemas are compared by identity. Immutable and
 /// thread-safe.
-final class SchemaNode {
+///
+/// @param flags the flags below, combined
+/// @param type the JSON type of the values; empty for any
+/// @param format the format of the values; empty for any
+/// @param names the names of the properties, sorted
+/// @param properties their schemas, in the same order
+/// @param items the schema of a list's items; null if there is none
+/// @param additional the schema in `additionalProperties`; null if there is none, or a boolean
+/// @param constraints the other constraints, in the order in which they are checked
+/// @param mapKeys `x-kubernetes-list-map-keys`
+/// @param defaultValue the default, in which its own defaults are set
+@SuppressWarnings("ArrayRecordComponent") // Arrays are compact, and nobody changes them.
+record SchemaNode(
+    int flags,
+    String type,
+    String format,
+    String[] names,
+    SchemaNode[] properties,
+    @Nullable SchemaNode items,
+    @Nullable SchemaNode additional,
+    Constraint[] constraints,
+    List<String> mapKeys,
+    Optional<Value> defaultValue) {
   // Flags for keywords of the schema, and for what it and the schemas within it contain.
 
   static final int NULLABLE = 1;
@@ -63,50 +85,6 @@ final class SchemaNode {
   static final SchemaNode[] NO_PROPERTIES = {};
   static final Constraint[] UNCONSTRAINED = {};
 
-  private final int flags;
-  private final String type;
-  private final String format;
-  private final String[] names;
-  private final SchemaNode[] properties;
-  private final @Nullable SchemaNode items;
-  private final @Nullable SchemaNode additional;
-  private final Constraint[] constraints;
-  private final List<String> mapKeys;
-  private final @Nullable Value defaultValue;
-
-  /// @param flags the flags above, combined
-  /// @param type the JSON type of the values; empty for any
-  /// @param format the format of the values; empty for any
-  /// @param names the names of the properties, sorted
-  /// @param properties their schemas, in the same order
-  /// @param items the schema of a list's items; null if there is none
-  /// @param additional the schema in `additionalProperties`; null if there is none
-  /// @param constraints the other constraints, in the order of [Constraint#order]
-  /// @param mapKeys `x-kubernetes-list-map-keys`
-  /// @param defaultValue the default, in which its own defaults are set; null if there is none
-  SchemaNode(
-      int flags,
-      String type,
-      String format,
-      String[] names,
-      SchemaNode[] properties,
-      @Nullable SchemaNode items,
-      @Nullable SchemaNode additional,
-      Constraint[] constraints,
-      List<String> mapKeys,
-      @Nullable Value defaultValue) {
-    this.flags = flags;
-    this.type = type;
-    this.format = format;
-    this.names = names;
-    this.properties = properties;
-    this.items = items;
-    this.additional = additional;
-    this.constraints = constraints;
-    this.mapKeys = mapKeys;
-    this.defaultValue = defaultValue;
-  }
-
   /// Returns the same schema with a default.
   SchemaNode withDefault(Value value) {
     return new SchemaNode(
@@ -119,24 +97,12 @@ final class SchemaNode {
         additional,
         constraints,
         mapKeys,
-        value);
+        Optional.of(value));
   }
 
   /// Returns whether the schema has at least one of some flags.
   boolean has(int some) {
     return (flags & some) != 0;
-  }
-
-  int flags() {
-    return flags;
-  }
-
-  String type() {
-    return type;
-  }
-
-  String format() {
-    return format;
   }
 
   int propertyCount() {
@@ -157,13 +123,10 @@ final class SchemaNode {
     return index < 0 ? null : properties[index];
   }
 
-  @Nullable SchemaNode items() {
-    return items;
-  }
-
-  /// Returns the schema in `additionalProperties`; null if there is none, or a boolean.
-  @Nullable SchemaNode additional() {
-    return additional;
+  /// Returns the schema of a member, be it a property or not; null if there is none.
+  @Nullable SchemaNode member(String name) {
+    SchemaNode property = property(name);
+    return property == null ? additional : property;
   }
 
   /// Returns whether there is `additionalProperties`, be it a schema or a boolean.
@@ -171,22 +134,10 @@ final class SchemaNode {
     return additional != null || has(ANY_ADDITIONAL | NO_ADDITIONAL);
   }
 
-  Constraint[] constraints() {
-    return constraints;
-  }
-
-  List<String> mapKeys() {
-    return mapKeys;
-  }
-
-  Optional<Value> defaultValue() {
-    return Optional.ofNullable(defaultValue);
-  }
-
   /// Returns the default that replaces a null value. Returns null if the schema is nullable, so
   /// that the value stays, or if it has no default.
   @Nullable Value replacementOfNull() {
-    return has(NULLABLE) ? null : defaultValue;
+    return has(NULLABLE) ? null : defaultValue.orElse(null);
   }
 
   /// Ignores the default: no comparison depends on it, and it may be much larger than the schema,

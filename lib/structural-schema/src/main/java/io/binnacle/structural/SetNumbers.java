@@ -34,8 +34,7 @@ final class SetNumbers {
     if (sent instanceof ObjectValue object && normalized instanceof ObjectValue members) {
       ObjectValue.Builder result = ObjectValue.builder(object.size());
       for (int i = 0; i < object.size(); i++) {
-        SchemaNode property = schema.property(object.nameAt(i));
-        SchemaNode inner = property == null ? schema.additional() : property;
+        SchemaNode inner = schema.member(object.nameAt(i));
         result.append(
             object.nameAt(i), restoreFloats(object.valueAt(i), members.valueAt(i), inner));
       }

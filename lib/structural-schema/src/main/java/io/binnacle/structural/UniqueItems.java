@@ -47,11 +47,7 @@ final class UniqueItems {
       for (int i = 0; i < object.size(); i++) {
         String name = object.nameAt(i);
         SchemaNode property = schema.property(name);
-        if (property == null) {
-          path.enterEntry(name);
-        } else {
-          path.enterProperty(name);
-        }
+        path.enterMember(name, /* isProperty= */ property != null);
         check(
             object.valueAt(i),
             Subtrees.memberCounterpart(object, i, old),

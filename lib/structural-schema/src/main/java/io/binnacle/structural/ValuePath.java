@@ -30,14 +30,11 @@ final class ValuePath {
     return depth;
   }
 
-  /// Goes down to a member that the schema specifies by name.
-  void enterProperty(String name) {
-    enter(name, PROPERTY);
-  }
-
-  /// Goes down to a member that the schema specifies by `additionalProperties`.
-  void enterEntry(String name) {
-    enter(name, ENTRY);
+  /// Goes down to a member.
+  ///
+  /// @param isProperty whether the schema specifies it by name, and not by `additionalProperties`
+  void enterMember(String name, boolean isProperty) {
+    enter(name, isProperty ? PROPERTY : ENTRY);
   }
 
   void enterItem(int index) {
@@ -75,7 +72,7 @@ final class ValuePath {
 
   /// Returns the path of a member of the current value.
   String text(Notation notation, String member) {
-    enterProperty(member);
+    enter(member, PROPERTY);
     String text = text(notation);
     leave();
     return text;

@@ -101,14 +101,8 @@ final class ValueValidator {
     // Here and below, counts the checks that kube-openapi's validator counts.
     result.addPassedChecks(4);
     Constraint[] constraints = schema.constraints();
-    int innerChecks =
-        switch (value) {
-          case ListValue _ -> Constraint.ITEMS;
-          case ObjectValue _ -> Constraint.MEMBERS;
-          default -> Constraint.RANGE;
-        };
     int next = 0;
-    while (next < constraints.length && constraints[next].order() < innerChecks) {
+    while (next < constraints.length && !constraints[next].followsContentOf(value)) {
       checkConstraint(constraints[next++], value, schema, result);
     }
     switch (value) {
@@ -235,11 +229,7 @@ final class ValueValidator {
         // unchanged: validate the type as if it were new.
         boolean typeMeta = path.depth() == 0 && (name.equals("kind") || name.equals("apiVersion"));
         Value before = typeMeta ? null : Correlation.oldMember(old, name, inner);
-        if (property == null) {
-          path.enterEntry(name);
-        } else {
-          path.enterProperty(name);
-        }
+        path.enterMember(name, /* isProperty= */ property != null);
         check(object.valueAt(i), before, inner, result);
         path.leave();
       } else if (schema.has(SchemaNode.NO_ADDITIONAL)) {
