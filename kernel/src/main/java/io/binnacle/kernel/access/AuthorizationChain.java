@@ -192,8 +192,7 @@ public final class AuthorizationChain implements Authorizer {
                 + ApiErrors.escapeHtml(
                     " cannot " + path.verb() + " path " + FieldError.quote(path.path()))
                 + because;
-        yield new ApiException(
-            new Status(403, "Forbidden", message, Optional.of(Status.Details.of("", "", ""))));
+        yield ApiErrors.withEmptyDetails(403, "Forbidden", message);
       }
       case AccessRequest.ResourceAccess access -> {
         String resource =

@@ -9,7 +9,6 @@ import io.binnacle.kernel.negotiation.OutputFormat.Shape;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
-import io.binnacle.spi.model.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -178,7 +177,7 @@ public final class Negotiation {
     }
     List<String> available = new ArrayList<>(produced);
     available.addAll(additional);
-    throw routeFailure(
+    throw ApiErrors.withEmptyDetails(
         406,
         "NotAcceptable",
         "406: Not Acceptable\n\nAvailable representations: " + String.join(", ", available));
@@ -256,12 +255,7 @@ public final class Negotiation {
     if (target.resource().goType().isEmpty()) {
       throw ApiErrors.unsupportedMediaType(served);
     }
-    throw routeFailure(415, "UnsupportedMediaType", "415: Unsupported Media Type");
-  }
-
-  private static ApiException routeFailure(int code, String reason, String message) {
-    return new ApiException(
-        new Status(code, reason, message, Optional.of(Status.Details.of("", "", ""))));
+    throw ApiErrors.withEmptyDetails(415, "UnsupportedMediaType", "415: Unsupported Media Type");
   }
 
   public static ApiException notAList(ObjectView view) {

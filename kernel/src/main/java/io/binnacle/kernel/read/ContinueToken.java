@@ -1,10 +1,10 @@
 package io.binnacle.kernel.read;
 
+import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apimachinery.patch.GoValueFormatter;
 import io.binnacle.apimachinery.schema.JsonTypeName;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -107,7 +107,7 @@ public record ContinueToken(long revision, String start) {
       case NumberValue.IntegerNumber number -> number.number();
       case NullValue _ -> 0;
       case NumberValue.FloatNumber number ->
-          throw illTyped("number " + GoValueFormatter.of(number), "rv", "int64");
+          throw illTyped("number " + GoValues.format(number), "rv", "int64");
       case Value other -> throw illTyped(JsonTypeName.of(other), "rv", "int64");
     };
   }

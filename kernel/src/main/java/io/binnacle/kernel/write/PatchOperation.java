@@ -7,7 +7,6 @@ import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.patch.GoValueFormatter;
 import io.binnacle.apimachinery.patch.JsonPatch;
 import io.binnacle.apimachinery.patch.MergePatch;
 import io.binnacle.apimachinery.patch.StrategicMergePatch;
@@ -150,7 +149,7 @@ public final class PatchOperation implements Operation {
           yield new Patch(
               (object, schema) -> StrategicMergePatch.apply(object, patch, schema),
               strictErrors,
-              GoValueFormatter.of(patch));
+              GoValues.format(patch));
         }
         default ->
             unvalidated

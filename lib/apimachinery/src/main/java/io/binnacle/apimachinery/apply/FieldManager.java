@@ -6,7 +6,6 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -195,7 +194,7 @@ public final class FieldManager {
     try {
       managed = ManagedFields.decode(entries);
     } catch (MalformedFieldsException malformed) {
-      throw internalError("failed to decode managed fields: " + malformed.getMessage());
+      throw ApiErrors.withoutReason("failed to decode managed fields: " + malformed.getMessage());
     }
     TypedObject before = toTyped(ManagedFields.withoutEntries(live));
     if (managed.isEmpty()) {
@@ -206,7 +205,7 @@ public final class FieldManager {
     }
     Optional<String> errors = ShapeCheck.SENT.errors(before.with(patch));
     if (errors.isPresent()) {
-      throw internalError(
+      throw ApiErrors.withoutReason(
           "failed to create typed patch object (" + describe(patch) + "): " + errors.get());
     }
     ObjectValue object;
@@ -215,7 +214,7 @@ public final class FieldManager {
     } catch (SchemaMismatchException mismatch) {
       // If the object matches this version, it does not match that of another manager.
       String prefix = "failed to create typed live object (" + describe(live) + "): ";
-      throw internalError(explain(mismatch, before, prefix));
+      throw ApiErrors.withoutReason(explain(mismatch, before, prefix));
     }
     ListValue newEntries = managed.encode();
     return Values.identical(object, before.object()) && newEntries.items().equals(entries)
@@ -258,7 +257,7 @@ public final class FieldManager {
       Write creation = new Write(empty, live, ownership.changes(empty, live));
       ownership.update(managed, creation, updater(BEFORE_FIRST_APPLY), now);
     } catch (SchemaMismatchException mismatch) {
-      throw internalError(
+      throw ApiErrors.withoutReason(
           "failed to create manager for existing fields: failed to convert new object ("
               + describe(live.object())
               + ") to smd typed: "
@@ -299,11 +298,6 @@ public final class FieldManager {
         + describe(
             GroupVersionKind.of(
                 object.text("apiVersion").orElse(""), object.text("kind").orElse("")));
-  }
-
-  /// Returns an error that upstream returns without a status, so that clients get a plain 500.
-  private static ApiException internalError(String message) {
-    return new ApiException(Status.failure(500, "", message));
   }
 
   private TypedObject toTyped(ObjectValue object) {

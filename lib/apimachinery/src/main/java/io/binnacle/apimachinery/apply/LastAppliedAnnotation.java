@@ -1,14 +1,11 @@
 package io.binnacle.apimachinery.apply;
 
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
-import io.binnacle.apimachinery.codec.GoStrings;
+import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -76,7 +73,7 @@ final class LastAppliedAnnotation {
             : patch;
     ObjectValue updated =
         object.withAt(
-            new TextValue(JsonWriter.text(sorted(configuration)) + "\n"),
+            new TextValue(GoValues.json(configuration) + "\n"),
             "metadata",
             "annotations",
             ANNOTATION);
@@ -94,21 +91,5 @@ final class LastAppliedAnnotation {
       size += text.getBytes(StandardCharsets.UTF_8).length;
     }
     return size;
-  }
-
-  /// Sorts the members by name, as Go does when it encodes a map.
-  private static Value sorted(Value value) {
-    return switch (value) {
-      case ObjectValue object -> {
-        ObjectValue.Builder sorted = ObjectValue.builder(object.size());
-        object.names().stream()
-            .sorted(GoStrings::compare)
-            .forEach(name -> sorted.append(name, sorted(object.get(name).orElseThrow())));
-        yield sorted.build();
-      }
-      case ListValue list ->
-          new ListValue(list.stream().map(LastAppliedAnnotation::sorted).toList());
-      default -> value;
-    };
   }
 }

@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.Shape.Property;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.apimachinery.codec.GoSyntaxFormatter;
-import io.binnacle.apimachinery.patch.GoValueFormatter;
+import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -140,7 +140,7 @@ enum ShapeCheck {
   /// kube-apiserver prints the value in one of Go's formats, and CEL's null as protobuf's.
   private static String mismatch(Shape shape, Value value) {
     boolean isNull = value == NullValue.NULL;
-    String brief = "&{" + (isNull ? "NULL_VALUE" : GoValueFormatter.of(value)) + "}";
+    String brief = "&{" + (isNull ? "NULL_VALUE" : GoValues.format(value)) + "}";
     return switch (shape) {
       case Leaf.NUMBER -> "expected numeric (int or float), got " + goType(value);
       case Leaf.STRING ->

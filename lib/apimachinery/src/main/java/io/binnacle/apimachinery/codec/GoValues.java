@@ -58,18 +58,31 @@ public final class GoValues {
   /// Prints a value as `fmt` does with `%v`.
   public static String format(Value value) {
     StringBuilder text = new StringBuilder();
-    format(value, text);
+    format(value, text, /* marksNonStrings= */ false);
     return text.toString();
   }
 
-  private static void format(Value value, StringBuilder text) {
+  public static String format(List<Value> items) {
+    return format(new ListValue(items));
+  }
+
+  /// Prints a value as `fmt` does with `%s`, which marks all scalars except strings:
+  /// `%!s(int64=1)`.
+  public static String formatAsText(Value value) {
+    StringBuilder text = new StringBuilder();
+    format(value, text, /* marksNonStrings= */ true);
+    return text.toString();
+  }
+
+  /// Uses little stack for each level, since values can be a thousand levels deep.
+  private static void format(Value value, StringBuilder text, boolean marksNonStrings) {
     switch (value) {
       case ObjectValue object -> {
         text.append("map[");
         String separator = "";
         for (String name : sortedNames(object)) {
           text.append(separator).append(name).append(':');
-          format(object.get(name).orElse(NullValue.NULL), text);
+          format(object.get(name).orElse(NullValue.NULL), text, marksNonStrings);
           separator = " ";
         }
         text.append(']');
@@ -78,15 +91,17 @@ public final class GoValues {
         text.append('[');
         for (int i = 0; i < list.size(); i++) {
           text.append(i == 0 ? "" : " ");
-          format(list.get(i), text);
+          format(list.get(i), text, marksNonStrings);
         }
         text.append(']');
       }
       case TextValue plain -> text.append(plain.text());
+      case NumberValue _, BoolValue _ when marksNonStrings ->
+          text.append("%!s(").append(type(value)).append('=').append(format(value)).append(')');
       case NumberValue.IntegerNumber integer -> text.append(integer.number());
       case NumberValue.FloatNumber number -> text.append(GoFloat.format(number.number()));
       case BoolValue flag -> text.append(flag.flag());
-      case NullValue _ -> text.append("<nil>");
+      case NullValue _ -> text.append(marksNonStrings ? "%!s(<nil>)" : "<nil>");
     }
   }
 

@@ -12,9 +12,6 @@ public final class ApiErrors {
   /// The value of `retryAfterSeconds` for a response without a `Retry-After` header.
   public static final int NO_RETRY_AFTER = 0;
 
-  /// Empty details, which upstream sends with some errors.
-  private static final Status.Details EMPTY_DETAILS = Status.Details.of("", "", "");
-
   private ApiErrors() {}
 
   public static ApiException notFound(GroupVersionResource resource, String name) {
@@ -23,12 +20,7 @@ public final class ApiErrors {
 
   /// A path or a resource that is not served.
   public static ApiException resourceNotServed() {
-    return new ApiException(
-        new Status(
-            404,
-            "NotFound",
-            "the server could not find the requested resource",
-            Optional.of(EMPTY_DETAILS)));
+    return withEmptyDetails(404, "NotFound", "the server could not find the requested resource");
   }
 
   public static ApiException alreadyExists(GroupVersionResource resource, String name) {
@@ -113,12 +105,8 @@ public final class ApiErrors {
 
   /// The path is served, but not with this method.
   public static ApiException methodNotAllowed() {
-    return new ApiException(
-        new Status(
-            405,
-            "MethodNotAllowed",
-            "the server does not allow this method on the requested resource",
-            Optional.of(EMPTY_DETAILS)));
+    return withEmptyDetails(
+        405, "MethodNotAllowed", "the server does not allow this method on the requested resource");
   }
 
   public static ApiException notAcceptable(List<String> accepted) {
@@ -159,27 +147,18 @@ public final class ApiErrors {
   }
 
   public static ApiException internal(String message) {
-    return internal(message, Optional.empty());
+    List<Status.Cause> causes = List.of(new Status.Cause("", message, ""));
+    return withCauses(
+        500, "InternalError", "Internal error occurred: " + message, causes, NO_RETRY_AFTER);
   }
 
   public static ApiException internal(String message, Throwable cause) {
-    return internal(message, Optional.of(cause));
+    return new ApiException(internal(message).status(), cause);
   }
 
   /// Returns the error for a stored object that cannot be decrypted.
   public static ApiException undecryptable(String message) {
     return new ApiException(internal(message).status(), FailureSource.ENCRYPTION);
-  }
-
-  private static ApiException internal(String message, Optional<Throwable> cause) {
-    Status status =
-        new Status(
-            500,
-            "InternalError",
-            "Internal error occurred: " + message,
-            Optional.of(
-                new Status.Details("", "", "", "", List.of(new Status.Cause("", message, "")), 0)));
-    return cause.map(c -> new ApiException(status, c)).orElseGet(() -> new ApiException(status));
   }
 
   /// Nothing was changed; the client may retry.
@@ -218,6 +197,11 @@ public final class ApiErrors {
             reason,
             message,
             Optional.of(new Status.Details("", "", "", "", causes, retryAfterSeconds))));
+  }
+
+  /// An error with `details: {}`, which upstream sends with some errors.
+  public static ApiException withEmptyDetails(int code, String reason, String message) {
+    return withCauses(code, reason, message, List.of(), NO_RETRY_AFTER);
   }
 
   private static ApiException withoutDetails(int code, String reason, String message) {

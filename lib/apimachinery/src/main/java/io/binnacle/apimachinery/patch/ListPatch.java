@@ -2,6 +2,7 @@ package io.binnacle.apimachinery.patch;
 
 import static io.binnacle.apimachinery.patch.StrategicMergePatch.DIRECTIVE;
 
+import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -44,9 +45,9 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
   /// @param isChanged whether the patch has the list, and not only its order
   List<Value> applyInOrder(List<Value> order, boolean isNew, boolean isChanged) {
     if (!order.isEmpty() && !isSubsequenceOf(order)) {
-      throw PatchErrors.internalError(
+      throw ApiErrors.withoutReason(
           "The order in patch list:\n%s\n doesn't match $setElementOrder list:\n%s\n"
-              .formatted(GoValueFormatter.of(patch), GoValueFormatter.of(order)));
+              .formatted(GoValues.format(patch), GoValues.format(order)));
     }
     List<Value> items =
         isNew
@@ -76,7 +77,7 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
       return arrange(union, patch, stored, /* isKeyed= */ false);
     }
     if (meta.mergeKey().isEmpty()) {
-      throw PatchErrors.internalError("cannot merge lists without merge key for struct");
+      throw ApiErrors.withoutReason("cannot merge lists without merge key for struct");
     }
     List<Value> survivors = survivors();
     List<Value> changes = patch.stream().filter(v -> !StrategicMergePatch.hasDirective(v)).toList();
@@ -113,7 +114,7 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
         case TextValue word when word.text().equals("delete") ->
             deleted.add(identity(item, /* isKeyed= */ true));
         case TextValue word when word.text().equals("merge") ->
-            throw PatchErrors.internalError("merging lists cannot yet be specified in the patch");
+            throw ApiErrors.withoutReason("merging lists cannot yet be specified in the patch");
         default -> throw StrategicMergePatch.unknownDirective(object(item));
       }
     }
@@ -171,9 +172,9 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
 
   private Value identity(Value item, boolean isKeyed) {
     if (isKeyed && !object(item).has(meta.mergeKey())) {
-      throw PatchErrors.internalError(
+      throw ApiErrors.withoutReason(
           "map: %s does not contain declared merge key: %s"
-              .formatted(GoValueFormatter.of(item), meta.mergeKey()));
+              .formatted(GoValues.format(item), meta.mergeKey()));
     }
     return isKeyed ? keyOrNull(item) : item;
   }
@@ -186,10 +187,10 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
       throw PatchErrors.unprocessable(
           new IllegalArgumentException("lists of lists are not supported"));
     }
-    if (all.stream().map(GoValueFormatter::type).distinct().count() > 1) {
-      throw PatchErrors.internalError(
+    if (all.stream().map(GoValues::type).distinct().count() > 1) {
+      throw ApiErrors.withoutReason(
           "list element types are not identical: [%s %s]"
-              .formatted(GoValueFormatter.of(stored), GoValueFormatter.of(patch)));
+              .formatted(GoValues.format(stored), GoValues.format(patch)));
     }
     return sample instanceof ObjectValue;
   }

@@ -1,5 +1,7 @@
 package io.binnacle.apimachinery.patch;
 
+import io.binnacle.apimachinery.codec.GoValues;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.Value;
@@ -24,15 +26,10 @@ final class PatchErrors {
         cause);
   }
 
-  /// Returns an error that upstream returns without a status, so that clients get a plain 500.
-  static ApiException internalError(String message) {
-    return new ApiException(Status.failure(500, "", message));
-  }
-
   /// Returns the error for a value that does not have the JSON type of an example.
   static ApiException wrongType(Value example, Value actual) {
-    return internalError(
+    return ApiErrors.withoutReason(
         "expected a %s, but received a %s"
-            .formatted(GoValueFormatter.type(example), GoValueFormatter.type(actual)));
+            .formatted(GoValues.type(example), GoValues.type(actual)));
   }
 }

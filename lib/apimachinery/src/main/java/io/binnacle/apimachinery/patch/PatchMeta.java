@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.patch;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.schema.AnySchema;
 import io.binnacle.apimachinery.schema.Field;
 import io.binnacle.apimachinery.schema.ListSchema;
@@ -22,15 +23,15 @@ record PatchMeta(Schema schema, String strategy, String mergeKey) {
           struct
               .field(name)
               .map(field -> new PatchMeta(field.schema(), strategy(field), field.patchMergeKey()))
-              .orElseThrow(() -> PatchErrors.internalError(unknownField(struct.goName(), name)));
+              .orElseThrow(() -> ApiErrors.withoutReason(unknownField(struct.goName(), name)));
       case MapSchema map -> new PatchMeta(map.value(), "", "");
       case AnySchema(boolean objectOnly) ->
-          throw PatchErrors.internalError(unknownField(objectOnly ? "RawExtension" : "JSON", name));
+          throw ApiErrors.withoutReason(unknownField(objectOnly ? "RawExtension" : "JSON", name));
       case ListSchema list ->
-          throw PatchErrors.internalError(
+          throw ApiErrors.withoutReason(
               "merging an object in json but data type is not struct, instead is: slice");
       case ScalarSchema scalar ->
-          throw PatchErrors.internalError(
+          throw ApiErrors.withoutReason(
               "merging an object in json but data type is not struct, instead is: string");
     };
   }
@@ -41,7 +42,7 @@ record PatchMeta(Schema schema, String strategy, String mergeKey) {
     if (member.schema instanceof ListSchema list) {
       return new PatchMeta(list.element(), member.strategy, member.mergeKey);
     }
-    throw PatchErrors.internalError("expected slice or array type, but got: struct");
+    throw ApiErrors.withoutReason("expected slice or array type, but got: struct");
   }
 
   /// Returns the patch strategy of a field. Leaves out `retainKeys`, which only matters to clients

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.patch;
 
+import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.patch.PatchInstruction.Kind;
@@ -173,10 +174,9 @@ public final class StrategicMergePatch {
   }
 
   static ApiException unknownDirective(ObjectValue patch) {
-    return PatchErrors.internalError(
+    return ApiErrors.withoutReason(
         "unknown patch type: %s in map: %s"
             .formatted(
-                GoValueFormatter.asText(patch.get(DIRECTIVE).orElseThrow()),
-                GoValueFormatter.of(patch)));
+                GoValues.formatAsText(patch.get(DIRECTIVE).orElseThrow()), GoValues.format(patch)));
   }
 }

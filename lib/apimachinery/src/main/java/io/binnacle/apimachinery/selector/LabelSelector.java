@@ -58,7 +58,7 @@ public final class LabelSelector {
           new LabelRequirement(
               expression.text("key").orElse(""),
               operator(expression).orElseThrow(),
-              values(expression)));
+              expression.texts("values")));
     }
     return new LabelSelector(requirements);
   }
@@ -82,13 +82,6 @@ public final class LabelSelector {
       case "DoesNotExist" -> Optional.of(Operator.DOES_NOT_EXIST);
       default -> Optional.empty();
     };
-  }
-
-  private static List<String> values(ObjectValue expression) {
-    return expression.items("values").stream()
-        .filter(TextValue.class::isInstance)
-        .map(value -> ((TextValue) value).text())
-        .toList();
   }
 
   /// Returns whether it has no requirements, so that it selects either everything or nothing.

@@ -11,7 +11,6 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Reads selectors for authorization. Leaves out requirements that cannot be parsed. The request
 /// then counts as one for more objects, so that nothing is allowed by mistake.
@@ -83,27 +82,14 @@ public final class SelectorReader {
     List<String> errors = new ArrayList<>();
     SelectorRequirements requirements =
         new SelectorRequirements(
-            read(
-                attributes,
-                "fieldSelector",
-                SelectorReader::fields,
-                /* isFieldSelector= */ true,
-                errors),
-            read(
-                attributes,
-                "labelSelector",
-                SelectorReader::labels,
-                /* isFieldSelector= */ false,
-                errors));
+            read(attributes, /* isFieldSelector= */ true, errors),
+            read(attributes, /* isFieldSelector= */ false, errors));
     return new ReviewSelectors(requirements, errors);
   }
 
   private static List<Requirement> read(
-      ObjectValue attributes,
-      String name,
-      Function<String, Optional<List<Requirement>>> parser,
-      boolean isFieldSelector,
-      List<String> errors) {
+      ObjectValue attributes, boolean isFieldSelector, List<String> errors) {
+    String name = isFieldSelector ? "fieldSelector" : "labelSelector";
     Optional<ObjectValue> selector = attributes.object(name);
     if (selector.isEmpty()) {
       return List.of();
@@ -112,8 +98,8 @@ public final class SelectorReader {
     List<Requirement> found;
     boolean complete;
     if (listed.isEmpty()) {
-      Optional<List<Requirement>> parsed =
-          parser.apply(selector.get().text("rawSelector").orElse(""));
+      String raw = selector.get().text("rawSelector").orElse("");
+      Optional<List<Requirement>> parsed = isFieldSelector ? fields(raw) : labels(raw);
       found = parsed.orElse(List.of());
       complete = parsed.isPresent();
     } else {
