@@ -8,8 +8,6 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /// What a deletion does to an object: it removes the object or only marks it. [#of] decides as
@@ -45,55 +43,38 @@ public sealed interface DeletionPlan {
     checkPreconditions(object, kind, options);
     OptionalLong requested = options.withoutNegativeGracePeriod().gracePeriodSeconds();
     OptionalLong seconds = strategy.gracePeriod(object, requested);
-    GracePeriod gracePeriod =
-        seconds.isEmpty()
-            ? new GracePeriod.None()
-            : Metadata.isBeingDeleted(object)
-                ? repeatedDeletion(object, requested, now)
-                : new GracePeriod.Changed(
-                    Metadata.withRaisedGeneration(
-                        withDeletionTime(
-                            object, now.plusSeconds(seconds.getAsLong()), seconds.getAsLong())),
-                    seconds.getAsLong());
-    return switch (gracePeriod) {
-      case GracePeriod.Unchanged _ -> new NoChange();
-      case GracePeriod.None _ -> withoutGracePeriod(object, strategy, options, now);
-      case GracePeriod.Changed changed -> withGracePeriod(changed, strategy, options);
-    };
+    if (seconds.isEmpty()) {
+      return withoutGracePeriod(object, strategy, options, now);
+    }
+    if (Metadata.isBeingDeleted(object)) {
+      return repeatedDeletion(object, strategy, options, now);
+    }
+    long period = seconds.getAsLong();
+    ObjectValue marked = withDeletionTime(object, now.plusSeconds(period), period);
+    return withGracePeriod(Metadata.withRaisedGeneration(marked), period, strategy, options);
   }
 
-  /// The grace period of a deletion, which `rest.BeforeDelete` determines.
-  sealed interface GracePeriod {
-    record None() implements GracePeriod {}
-
-    /// An earlier deletion is under way, and its grace period stays.
-    record Unchanged() implements GracePeriod {}
-
-    /// The object gets its first grace period, or a shorter one.
-    ///
-    /// @param object the object with this grace period and its deletionTimestamp
-    record Changed(ObjectValue object, long seconds) implements GracePeriod {}
-  }
-
-  private static GracePeriod repeatedDeletion(
-      ObjectValue object, OptionalLong requested, Instant now) {
+  /// A further deletion can only shorten the grace period.
+  private static DeletionPlan repeatedDeletion(
+      ObjectValue object, Strategy strategy, DeleteOptions options, Instant now) {
     long period = object.integer("metadata", "deletionGracePeriodSeconds").orElse(0L);
     if (period == 0) {
-      return new GracePeriod.None();
+      return withoutGracePeriod(object, strategy, options, now);
     }
-    if (requested.isEmpty() || requested.getAsLong() >= period) {
-      return new GracePeriod.Unchanged();
+    long seconds = options.withoutNegativeGracePeriod().gracePeriodSeconds().orElse(period);
+    if (seconds >= period) {
+      return new NoChange();
     }
     Instant due = Instant.parse(Metadata.text(object, "deletionTimestamp"));
-    Instant deletionTime = due.minusSeconds(period).plusSeconds(requested.getAsLong());
-    long seconds = requested.getAsLong();
+    Instant deletionTime = due.minusSeconds(period).plusSeconds(seconds);
     // As upstream, the deletion does not move into the past. The grace period is then a second,
     // unless 0 was requested: 0 removes the object at once.
     if (deletionTime.isBefore(now)) {
       deletionTime = now;
       seconds = seconds == 0 ? 0 : 1;
     }
-    return new GracePeriod.Changed(withDeletionTime(object, deletionTime, seconds), seconds);
+    return withGracePeriod(
+        withDeletionTime(object, deletionTime, seconds), seconds, strategy, options);
   }
 
   private static ObjectValue withDeletionTime(ObjectValue object, Instant time, long seconds) {
@@ -104,27 +85,26 @@ public sealed interface DeletionPlan {
 
   private static DeletionPlan withoutGracePeriod(
       ObjectValue object, Strategy strategy, DeleteOptions options, Instant now) {
-    Optional<List<String>> finalizers =
-        GarbageCollectionFinalizers.finalizers(
-            object, options, strategy.traits().defaultPropagation());
-    ObjectValue changed = finalizers.map(f -> Metadata.withFinalizers(object, f)).orElse(object);
+    ObjectValue changed = withPropagation(object, strategy, options);
     return Metadata.finalizers(changed).isEmpty()
         ? new Remove(object)
         : new Mark(Metadata.markAsBeingDeleted(changed, now.toString()));
   }
 
   private static DeletionPlan withGracePeriod(
-      GracePeriod.Changed gracePeriod, Strategy strategy, DeleteOptions options) {
-    Optional<List<String>> finalizers =
-        GarbageCollectionFinalizers.finalizers(
-            gracePeriod.object(), options, strategy.traits().defaultPropagation());
-    ObjectValue changed =
-        finalizers
-            .map(f -> Metadata.withFinalizers(gracePeriod.object(), f))
-            .orElse(gracePeriod.object());
-    return Metadata.finalizers(changed).isEmpty() && gracePeriod.seconds() == 0
+      ObjectValue marked, long seconds, Strategy strategy, DeleteOptions options) {
+    ObjectValue changed = withPropagation(marked, strategy, options);
+    return Metadata.finalizers(changed).isEmpty() && seconds == 0
         ? new MarkAndRemove(changed)
         : new Mark(changed);
+  }
+
+  private static ObjectValue withPropagation(
+      ObjectValue object, Strategy strategy, DeleteOptions options) {
+    return GarbageCollectionFinalizers.finalizers(
+            object, options, strategy.traits().defaultPropagation())
+        .map(finalizers -> Metadata.withFinalizers(object, finalizers))
+        .orElse(object);
   }
 
   static void checkPreconditions(ObjectValue object, GroupVersionKind kind, DeleteOptions options) {

@@ -46,11 +46,12 @@ public final class GarbageCollectionFinalizers {
     if (defaultPolicy == DefaultPropagation.UNSUPPORTED) {
       return Optional.empty();
     }
-    return requested.isPresent()
-        ? requested.map(BY_POLICY::get)
-        : finalizers.stream()
-            .filter(BY_POLICY::containsValue)
-            .findFirst()
-            .or(() -> Optional.of(ORPHAN).filter(_ -> defaultPolicy == DefaultPropagation.ORPHAN));
+    if (requested.isPresent()) {
+      return requested.map(BY_POLICY::get);
+    }
+    Optional<String> present = finalizers.stream().filter(BY_POLICY::containsValue).findFirst();
+    return present.isEmpty() && defaultPolicy == DefaultPropagation.ORPHAN
+        ? Optional.of(ORPHAN)
+        : present;
   }
 }
