@@ -6,13 +6,12 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.metrics.AccessMetrics;
 import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.model.UserInfo;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,12 +141,7 @@ public final class Impersonation {
 
   /// Keys are percent-encoded; a key that cannot be decoded is taken literally.
   private static String key(String escaped) {
-    String lower = escaped.toLowerCase(Locale.ROOT);
-    try {
-      return URLDecoder.decode(lower.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException malformed) {
-      return lower;
-    }
+    return RawRequest.decodePath(escaped.toLowerCase(Locale.ROOT));
   }
 
   private static String goSyntax(UserInfo user) {

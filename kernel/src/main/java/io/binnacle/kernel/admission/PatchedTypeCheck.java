@@ -1,5 +1,6 @@
 package io.binnacle.kernel.admission;
 
+import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.SchemeErrors;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
@@ -49,14 +50,12 @@ record PatchedTypeCheck(ResourceCatalog catalog, GroupVersionKind expected) {
   }
 
   private String unknownConversion(GroupVersionKind found) {
-    String internalGroup =
-        expected.group().isEmpty() ? "core" : expected.group().replaceFirst("\\..*", "");
     return "converting ("
         + found.version()
         + "."
         + found.kind()
         + ") to ("
-        + internalGroup
+        + BuiltInSchemas.goPackage(expected.group())
         + "."
         + expected.kind()
         + "): unknown conversion";

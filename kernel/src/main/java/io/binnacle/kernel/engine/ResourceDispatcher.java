@@ -10,7 +10,6 @@ import io.binnacle.kernel.catalog.KindSchemas;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.Operation;
@@ -24,7 +23,6 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.resource.SubresourceDefinition;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,13 +58,13 @@ final class ResourceDispatcher implements OperationDispatcher {
     Optional<ServedResource> found = served.findServed(address);
     if (found.isEmpty()) {
       if (!served.isBuiltIn(address.group())) {
-        return pageNotFound();
+        return Response.pageNotFound();
       }
       throw ApiErrors.resourceNotServed();
     }
     ServedResource resource = found.get();
     if (isCustom(resource) && !fitsScope(request, resource.definition())) {
-      return pageNotFound();
+      return Response.pageNotFound();
     }
     ObjectKey key = key(request, resource.definition());
     checkName(key.name());
@@ -79,7 +77,7 @@ final class ResourceDispatcher implements OperationDispatcher {
       if (e.status().code() == 404
           && isCustom(resource)
           && catalog.get().findServed(address).isEmpty()) {
-        return pageNotFound();
+        return Response.pageNotFound();
       }
       throw e;
     }
@@ -231,15 +229,5 @@ final class ResourceDispatcher implements OperationDispatcher {
       throw ApiErrors.badRequest(
           "Name parameter invalid: " + FieldError.quote(name) + ": " + String.join(";", errors));
     }
-  }
-
-  /// The response of Go's multiplexer for paths that nothing serves.
-  private static Response pageNotFound() {
-    byte[] text = "404 page not found\n".getBytes(StandardCharsets.UTF_8);
-    return new Response.Content(
-        404,
-        "text/plain; charset=utf-8",
-        List.of(new Header("X-Content-Type-Options", "nosniff")),
-        List.of(text));
   }
 }

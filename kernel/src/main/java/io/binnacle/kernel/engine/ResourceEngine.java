@@ -75,7 +75,7 @@ public record ResourceEngine(
     TableRendering tables = new TableRendering(clock);
     ProtobufRendering protobuf = new ProtobufRendering(catalog.get().schemas());
     Rendering rendering = new Rendering(tables, protobuf);
-    ListRendering lists = new ListRendering(rendering, tables, protobuf);
+    ListRendering lists = new ListRendering(tables, protobuf);
     ObjectWriter writer = new ObjectWriter(store, steps, knownGood);
     ObjectDeleter deleter = new ObjectDeleter(store, steps);
     WatchOperation watch = new WatchOperation(store, new WatchEncoding(tables, protobuf), random);

@@ -3,6 +3,7 @@ package io.binnacle.kernel.exchange;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.spi.value.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +22,15 @@ public sealed interface Response {
   /// Returns a successful response with a JSON document.
   static Content json(Value document) {
     return new Content(200, "application/json", JsonWriter.write(document));
+  }
+
+  /// Returns the response of Go's HTTP router to an unknown path.
+  static Content pageNotFound() {
+    return new Content(
+        404,
+        "text/plain; charset=utf-8",
+        List.of(new Header("X-Content-Type-Options", "nosniff")),
+        List.of("404 page not found\n".getBytes(StandardCharsets.UTF_8)));
   }
 
   /// Ends an HTTP/2 connection after the requests that are under way. HTTP/1.1 ignores it, and

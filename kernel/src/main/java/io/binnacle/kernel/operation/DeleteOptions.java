@@ -68,15 +68,12 @@ public record DeleteOptions(
         body.text("preconditions", "uid"),
         body.text("preconditions", "resourceVersion"),
         body.get("orphanDependents")
-            .flatMap(v -> v instanceof BoolValue b ? Optional.of(b == BoolValue.TRUE) : none()),
+            .filter(BoolValue.class::isInstance)
+            .map(BoolValue.TRUE::equals),
         body.text("propagationPolicy"),
         dryRun,
         body.flag(IGNORE_READ_ERROR),
         engine);
-  }
-
-  private static Optional<Boolean> none() {
-    return Optional.empty();
   }
 
   /// Returns the options if they are valid.

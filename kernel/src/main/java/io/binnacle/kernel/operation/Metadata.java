@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -47,13 +46,7 @@ public final class Metadata {
   }
 
   public static List<String> finalizers(ObjectValue object) {
-    List<String> finalizers = new ArrayList<>();
-    for (Value finalizer : object.items("metadata", "finalizers")) {
-      if (finalizer instanceof TextValue text) {
-        finalizers.add(text.text());
-      }
-    }
-    return finalizers;
+    return object.texts("metadata", "finalizers");
   }
 
   public static ObjectValue withFinalizers(ObjectValue object, List<String> finalizers) {

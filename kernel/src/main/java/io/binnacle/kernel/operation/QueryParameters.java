@@ -5,8 +5,8 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.apimachinery.error.GoUnicode;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.exchange.Query;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -69,7 +69,7 @@ public final class QueryParameters {
       return List.of();
     }
     FieldErrorList errors = new FieldErrorList();
-    if (bytes(fieldManager) > LONGEST_FIELD_MANAGER) {
+    if (NameRules.bytes(fieldManager) > LONGEST_FIELD_MANAGER) {
       errors.add(FieldError.tooLong("fieldManager", LONGEST_FIELD_MANAGER));
     }
     int position = 0;
@@ -81,7 +81,7 @@ public final class QueryParameters {
                 FieldError.quote(fieldManager),
                 String.format("invalid character U+%04X (at position %d)", c, position)));
       }
-      position += bytes(Character.toString(c));
+      position += NameRules.bytes(Character.toString(c));
     }
     return errors.toList();
   }
@@ -95,7 +95,7 @@ public final class QueryParameters {
     StringBuilder manager = new StringBuilder();
     int size = 0;
     for (int c : userAgent.codePoints().toArray()) {
-      int length = bytes(Character.toString(c));
+      int length = NameRules.bytes(Character.toString(c));
       if (GoUnicode.isPrint(c)) {
         if (size + length > LONGEST_FIELD_MANAGER) {
           break;
@@ -115,9 +115,5 @@ public final class QueryParameters {
       }
     }
     return text.length() <= LONGEST_FIELD_MANAGER;
-  }
-
-  private static int bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length;
   }
 }

@@ -112,7 +112,8 @@ public final class PluginRegistry implements AutoCloseable {
 
   /// Checks that the extension exists and that its configuration is valid, without creating it.
   public void check(ExtensionPoint<?> point, ExtensionChoice choice) throws SpiException {
-    checkConfiguration(find(point, choice), choice);
+    Extension<?> extension = find(point, choice);
+    bind(extension, extension.factory(), choice);
   }
 
   /// Creates a selected extension from its configuration, without starting it.
@@ -200,11 +201,6 @@ public final class PluginRegistry implements AutoCloseable {
             extension.boundary().get());
   }
 
-  private static <T> void checkConfiguration(Extension<T> extension, ExtensionChoice choice)
-      throws SpiException {
-    bind(extension, extension.factory(), choice);
-  }
-
   private static <C extends Record> C bind(
       Extension<?> extension, ExtensionFactory<C, ?> factory, ExtensionChoice choice)
       throws SpiException {
@@ -227,12 +223,8 @@ public final class PluginRegistry implements AutoCloseable {
       throw e;
     } catch (Exception | LinkageError e) {
       throw new PluginException(
-          choice.chosenBy()
-              + ": "
-              + extension.point().title()
-              + " \""
-              + choice.name()
-              + "\" of "
+          describe(extension.point(), choice)
+              + " of "
               + extension.source()
               + " cannot be created: "
               + e,
@@ -240,12 +232,13 @@ public final class PluginRegistry implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("unchecked") // Extension points are constants, so equal ones have one type.
   private <T> Extension<T> find(ExtensionPoint<T> point, ExtensionChoice choice)
       throws PluginException {
     List<Extension<T>> found = new ArrayList<>();
     for (Extension<?> extension : extensions) {
       if (extension.point().equals(point) && extension.name().equals(choice.name())) {
-        found.add(castToPoint(point, extension));
+        found.add((Extension<T>) extension);
       }
     }
     if (found.isEmpty()) {
@@ -254,24 +247,15 @@ public final class PluginRegistry implements AutoCloseable {
     // Built-in extensions come first and have no boundary.
     if (found.size() > 1 && found.getFirst().boundary().isPresent()) {
       throw new PluginException(
-          choice.chosenBy()
-              + ": "
-              + point.title()
-              + " \""
-              + choice.name()
-              + "\" is offered by "
+          describe(point, choice)
+              + " is offered by "
               + String.join(" and by ", found.stream().map(Extension::source).toList()));
     }
     return found.getFirst();
   }
 
-  /// Extension points are constants, so equal points have the same type.
-  @SuppressWarnings("unchecked")
-  private static <T> Extension<T> castToPoint(ExtensionPoint<T> point, Extension<?> extension) {
-    if (!extension.point().equals(point)) {
-      throw new IllegalArgumentException(extension.point() + " is not " + point);
-    }
-    return (Extension<T>) extension;
+  private static String describe(ExtensionPoint<?> point, ExtensionChoice choice) {
+    return choice.chosenBy() + ": " + point.title() + " \"" + choice.name() + "\"";
   }
 
   private String unknownExtensionMessage(ExtensionPoint<?> point, ExtensionChoice choice) {

@@ -84,9 +84,7 @@ public record CollectionOptions(
     if (!match.isEmpty()) {
       if (resourceVersion.isEmpty()) {
         errors.add(
-            FieldError.forbidden(
-                "resourceVersionMatch",
-                "resourceVersionMatch is forbidden unless resourceVersion is provided"));
+            forbiddenMatch("resourceVersionMatch is forbidden unless resourceVersion is provided"));
       }
       if (!continueToken.isEmpty()) {
         errors.add(forbiddenWithContinue());
@@ -96,8 +94,7 @@ public record CollectionOptions(
       }
       if (match.equals(EXACT) && resourceVersion.equals("0")) {
         errors.add(
-            FieldError.forbidden(
-                "resourceVersionMatch",
+            forbiddenMatch(
                 "resourceVersionMatch \"exact\" is forbidden for resourceVersion \"0\""));
       }
     }
@@ -120,15 +117,13 @@ public record CollectionOptions(
     }
     if (sendInitialEvents.isPresent() && !match.equals(NOT_OLDER_THAN)) {
       errors.add(
-          FieldError.forbidden(
-              "resourceVersionMatch",
+          forbiddenMatch(
               "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan"));
     }
     if (!match.isEmpty()) {
       if (sendInitialEvents.isEmpty()) {
         errors.add(
-            FieldError.forbidden(
-                "resourceVersionMatch",
+            forbiddenMatch(
                 "resourceVersionMatch is forbidden for watch unless sendInitialEvents is"
                     + " provided"));
       }
@@ -142,14 +137,17 @@ public record CollectionOptions(
     return errors;
   }
 
+  private static FieldError forbiddenMatch(String why) {
+    return FieldError.forbidden("resourceVersionMatch", why);
+  }
+
   private FieldError unsupportedMatch(List<String> supported) {
     return FieldError.notSupported(
         "resourceVersionMatch", FieldError.quote(resourceVersionMatch), supported);
   }
 
   private static FieldError forbiddenWithContinue() {
-    return FieldError.forbidden(
-        "resourceVersionMatch", "resourceVersionMatch is forbidden when continue is provided");
+    return forbiddenMatch("resourceVersionMatch is forbidden when continue is provided");
   }
 
   /// Returns the version at which to read a list. With a limit, a resourceVersion without

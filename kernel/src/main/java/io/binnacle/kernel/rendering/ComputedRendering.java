@@ -24,7 +24,6 @@ import java.util.function.Function;
 public final class ComputedRendering {
   private final TableRendering tables;
   private final ProtobufRendering protobufs;
-  private final Rendering rendering;
 
   /// What the formats need to know of a kind.
   public record Type(GroupVersionKind kind, StructSchema schema, TablePrinter printer) {}
@@ -33,7 +32,6 @@ public final class ComputedRendering {
   public ComputedRendering(SchemaSet schemas, Clock clock) {
     this.tables = new TableRendering(clock);
     this.protobufs = new ProtobufRendering(schemas);
-    this.rendering = new Rendering(tables, protobufs);
   }
 
   /// @param object without `kind` and `apiVersion`
@@ -45,11 +43,11 @@ public final class ComputedRendering {
       case OBJECT ->
           isProtobuf
               ? protobufs.object(200, type.kind(), ProtobufWriter.message(object, type.schema()))
-              : rendering.value(format, 200, typed(type.kind(), object));
+              : Rendering.value(format, 200, typed(type.kind(), object));
       case METADATA_V1, METADATA_V1BETA1 ->
           isProtobuf
               ? protobufs.object(200, format.shape().metadataKind(), protobufs.metadata(object))
-              : rendering.value(format, 200, metadata(format, object));
+              : Rendering.value(format, 200, metadata(format, object));
       case TABLE_V1, TABLE_V1BETA1 -> table(request, format, type, List.of(object));
       case METADATA_LIST_V1, METADATA_LIST_V1BETA1 ->
           throw ApiErrors.notAcceptable(
@@ -96,7 +94,7 @@ public final class ComputedRendering {
     ObjectValue list =
         ObjectValue.of("metadata", ObjectValue.empty())
             .with("items", new ListValue(objects.stream().map(asValue).toList()));
-    return rendering.value(format, 200, typed(kind, list));
+    return Rendering.value(format, 200, typed(kind, list));
   }
 
   private Response table(
@@ -109,7 +107,7 @@ public final class ComputedRendering {
             /* columns= */ true,
             objects.stream().map(object -> typed(type.kind(), object)).toList(),
             TableRendering.includeObject(request.query()));
-    return rendering.value(format, 200, table);
+    return Rendering.value(format, 200, table);
   }
 
   private static ObjectValue metadata(OutputFormat format, ObjectValue object) {

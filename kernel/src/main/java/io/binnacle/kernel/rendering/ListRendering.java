@@ -35,12 +35,10 @@ public final class ListRendering {
   /// The reference to an object in a page, with the room that a growing list leaves unused.
   private static final int BYTES_PER_ITEM = 16;
 
-  private final Rendering rendering;
   private final TableRendering tables;
   private final ProtobufRendering protobuf;
 
-  public ListRendering(Rendering rendering, TableRendering tables, ProtobufRendering protobuf) {
-    this.rendering = rendering;
+  public ListRendering(TableRendering tables, ProtobufRendering protobuf) {
     this.tables = tables;
     this.protobuf = protobuf;
   }
@@ -99,7 +97,7 @@ public final class ListRendering {
             JsonReader.readStored(
                 metadataOnly ? encodedMetadata(target, shape, object) : object.listItem());
     return objects.isEmpty()
-        ? rendering.value(format, 200, empty)
+        ? Rendering.value(format, 200, empty)
         : text(format, list, objects, item, json);
   }
 
@@ -114,7 +112,7 @@ public final class ListRendering {
   private Response table(RequestTarget target, OutputFormat format, ListPage page) {
     ObjectValue empty = tables.withoutRows(target, format, metadata(page));
     if (page.objects().isEmpty()) {
-      return rendering.value(format, 200, empty);
+      return Rendering.value(format, 200, empty);
     }
     UnaryOperator<ObjectValue> printer =
         tables.rowPrinter(target, format, page.objects().stream().map(ObjectVersion::value));

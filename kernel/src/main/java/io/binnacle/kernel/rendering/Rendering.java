@@ -132,6 +132,11 @@ public final class Rendering {
 
   /// A Status, which is never converted to a Table or PartialObjectMetadata.
   public Response status(OutputFormat format, int code, ObjectValue status) {
+    return status(protobufs, format, code, status);
+  }
+
+  static Response.Content status(
+      ProtobufRendering protobufs, OutputFormat format, int code, ObjectValue status) {
     Response.Content response =
         format.encoding() == Encoding.PROTOBUF
             ? protobufs.object(code, STATUS_KIND, protobufs.status(status))
@@ -154,7 +159,7 @@ public final class Rendering {
   }
 
   /// An object, a list or a Table as JSON or YAML.
-  Response.Content value(OutputFormat format, int code, Value value) {
+  static Response.Content value(OutputFormat format, int code, Value value) {
     if (format.isCompactJson()) {
       return json(code, new ContentBody.Chunks(List.of(JsonWriter.write(value), NEWLINE)));
     }

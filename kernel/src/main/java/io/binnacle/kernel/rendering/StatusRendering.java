@@ -1,10 +1,8 @@
 package io.binnacle.kernel.rendering;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.schema.SchemaSet;
-import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -14,13 +12,11 @@ import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
 /// Writes errors as Status in a format that the client accepts. Thread-safe.
 public final class StatusRendering {
-  private static final byte[] LINE_BREAK = "\n".getBytes(StandardCharsets.US_ASCII);
 
   private final ProtobufRendering protobuf;
 
@@ -34,27 +30,10 @@ public final class StatusRendering {
     Optional<OutputFormat> format = Negotiation.outputWithoutConversion(headers, query);
     Response.Content response =
         format.isPresent()
-            ? render(failure.status().code(), format.get(), status)
-                .withAuditObject(new AuditObject.StatusObject(status))
-            : json(failure.status().code(), List.of(JsonWriter.pretty(status)));
+            ? Rendering.status(protobuf, format.get(), failure.status().code(), status)
+            : new Response.Content(
+                failure.status().code(), Encoding.JSON.mediaType(), JsonWriter.pretty(status));
     return response.withFailureSource(failure.source()).withHeaders(retryAfter(failure.status()));
-  }
-
-  private Response.Content render(int code, OutputFormat format, ObjectValue status) {
-    return switch (format.encoding()) {
-      case JSON ->
-          json(
-              code,
-              format.pretty()
-                  ? List.of(JsonWriter.pretty(status))
-                  : List.of(JsonWriter.write(status), LINE_BREAK));
-      case YAML -> new Response.Content(code, Encoding.YAML.mediaType(), YamlWriter.write(status));
-      case PROTOBUF -> protobuf.object(code, Rendering.STATUS_KIND, protobuf.status(status));
-    };
-  }
-
-  private static Response.Content json(int code, List<byte[]> chunks) {
-    return new Response.Content(code, Encoding.JSON.mediaType(), List.of(), chunks);
   }
 
   private static List<Header> retryAfter(Status status) {

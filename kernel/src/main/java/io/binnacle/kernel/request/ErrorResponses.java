@@ -85,13 +85,4 @@ final class ErrorResponses {
         NO_SNIFFING,
         List.of(ApiErrors.escapeHtml(text).getBytes(StandardCharsets.UTF_8)));
   }
-
-  /// The response of Go's HTTP router to an unknown path.
-  static Response pageNotFound() {
-    return new Response.Content(
-        404,
-        "text/plain; charset=utf-8",
-        NO_SNIFFING,
-        List.of("404 page not found\n".getBytes(StandardCharsets.UTF_8)));
-  }
 }

@@ -9,7 +9,6 @@ import io.binnacle.kernel.request.RequestLimiter.Admitted;
 import io.binnacle.kernel.request.RequestLimiter.Arrival;
 import io.binnacle.kernel.request.RequestLimiter.Refused;
 import io.binnacle.kernel.request.RequestLimiter.Seat;
-import io.binnacle.spi.model.Status;
 import java.util.function.Function;
 
 /// Handles requests when the [RequestLimiter] lets them in. A request keeps its seat until its
@@ -38,12 +37,15 @@ record LimitedRequests(RequestLimiter limiter, Metrics metrics) {
     }
     request.client().onResponseEnd(seat::close);
     return response instanceof Response.Watch watch
-        ? new Response.Watch(
-            watch.status(),
-            watch.contentType(),
-            watch.headers(),
-            new BeginningWatch(watch.body(), seat))
+        ? ObservedWatch.of(watch, batch -> releaseIfBegun(seat, batch), () -> {})
         : response;
+  }
+
+  /// Gives the seat of a watch back when the watch has sent what there was at its beginning.
+  private static void releaseIfBegun(Seat seat, WatchBody.Batch batch) {
+    if (batch.next() != WatchBody.Next.MORE) {
+      seat.watchBegun();
+    }
   }
 
   /// Counts a request that is no watch among those in flight until its seat is closed.
@@ -61,32 +63,5 @@ record LimitedRequests(RequestLimiter limiter, Metrics metrics) {
       inFlight.leave();
       seat.close();
     };
-  }
-
-  /// Gives the seat of a watch back when the watch has sent what there was at its beginning.
-  private record BeginningWatch(WatchBody body, Seat seat) implements WatchBody {
-    @Override
-    public void onMore(Runnable listener) {
-      body.onMore(listener);
-    }
-
-    @Override
-    public Batch take() {
-      Batch batch = body.take();
-      if (batch.next() != Next.MORE) {
-        seat.watchBegun();
-      }
-      return batch;
-    }
-
-    @Override
-    public void close() {
-      body.close();
-    }
-
-    @Override
-    public void fail(Status why) {
-      body.fail(why);
-    }
   }
 }

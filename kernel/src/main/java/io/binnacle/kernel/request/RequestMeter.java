@@ -2,11 +2,15 @@ package io.binnacle.kernel.request;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.metrics.RequestLabels;
 import io.binnacle.kernel.metrics.RequestMetrics;
 import io.binnacle.kernel.metrics.RequestMetrics.LongRunning;
+import io.binnacle.kernel.metrics.RequestMetrics.WatchEventMeter;
 import io.binnacle.kernel.request.RequestStage.ResolvedRequest;
 import io.binnacle.kernel.trace.RequestTrace;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Records the metrics of requests: when the response is ready, and for watches and other
@@ -54,24 +58,18 @@ final class RequestMeter {
         yield large;
       }
       case Response.Watch watch ->
-          new Response.Watch(
-              watch.status(),
-              watch.contentType(),
-              watch.headers(),
-              new MeasuredWatch(
-                  watch.body(),
-                  metrics.watchEvents(requestLabels),
-                  begin(requestLabels, trace, whenEnded)));
+          ObservedWatch.of(
+              watch, eventCounter(requestLabels), begin(requestLabels, trace, whenEnded));
       case Response.Proxied proxied ->
           new Response.Proxied(
               proxied.status(),
               proxied.contentType(),
               proxied.headers(),
-              proxied.body().afterClose(begin(requestLabels, trace, whenEnded)::run));
+              proxied.body().afterClose(begin(requestLabels, trace, whenEnded)));
       case Response.Upgrade upgrade ->
           new Response.Upgrade(
               upgrade.headers(),
-              upgrade.tunnel().afterClose(begin(requestLabels, trace, whenEnded)::run));
+              upgrade.tunnel().afterClose(begin(requestLabels, trace, whenEnded)));
     };
   }
 
@@ -83,14 +81,26 @@ final class RequestMeter {
     metrics.record(requestLabels, trace.elapsed(), trace.outside());
   }
 
-  private OneTimeAction begin(RequestLabels requestLabels, RequestTrace trace, Runnable whenEnded) {
+  private Consumer<WatchBody.Batch> eventCounter(RequestLabels requestLabels) {
+    WatchEventMeter events = metrics.watchEvents(requestLabels);
+    return batch -> {
+      if (!batch.frames().isEmpty()) {
+        events.sent(batch.frames());
+      }
+    };
+  }
+
+  /// Returns the action for the end of the response, which several threads may report.
+  private Runnable begin(RequestLabels requestLabels, RequestTrace trace, Runnable whenEnded) {
     LongRunning active = metrics.beginLongRunning(requestLabels);
-    return new OneTimeAction(
-        () -> {
-          active.close();
-          record(requestLabels, trace);
-          whenEnded.run();
-        });
+    AtomicBoolean ended = new AtomicBoolean();
+    return () -> {
+      if (ended.compareAndSet(false, true)) {
+        active.close();
+        record(requestLabels, trace);
+        whenEnded.run();
+      }
+    };
   }
 
   /// Whether the server ended the request to protect itself. Unlike the refusal of an eviction,

@@ -269,8 +269,7 @@ public final class RequestPipeline {
     tracer.begin(request.raw().headers(), isTrusted, RequestTrace.current());
     RawRequest withoutCredentials = authentication.withoutCredentials(request.raw());
     AuthenticatedRequest authenticated =
-        new AuthenticatedRequest(
-            new ResolvedRequest(withoutCredentials, request.info()), user, user);
+        new AuthenticatedRequest(withoutCredentials, request.info(), user, user);
     AuthenticatedRequest impersonated;
     try {
       impersonated = impersonate(authenticated, notes.audit());
@@ -418,7 +417,8 @@ public final class RequestPipeline {
       RequestTrace.spent(Latency.AUTHORIZATION, started);
       RequestTrace.completed("authorization");
     }
-    return new AuthorizedRequest(request.resolved(), request.user(), request.requester());
+    return new AuthorizedRequest(
+        request.raw(), request.info(), request.user(), request.requester());
   }
 
   private static AccessRequest accessOf(UserInfo user, RequestInfo info) {
@@ -455,10 +455,9 @@ public final class RequestPipeline {
 
   private Response dispatch(AuthorizedRequest request, RequestNotes notes) {
     return switch (request.info()) {
-      case ResourceInfo info when !hasExactPrefix(request.raw(), info) ->
-          ErrorResponses.pageNotFound();
+      case ResourceInfo info when !hasExactPrefix(request.raw(), info) -> Response.pageNotFound();
       case ResourceInfo info -> operations.dispatch(operationRequest(request, info, notes));
-      case PathInfo path -> answerOf(request).orElseGet(ErrorResponses::pageNotFound);
+      case PathInfo path -> answerOf(request).orElseGet(Response::pageNotFound);
     };
   }
 

@@ -13,30 +13,14 @@ sealed interface RequestStage {
   /// A request with its user: the authenticated one, or after impersonation the impersonated one.
   ///
   /// @param requester the authenticated user
-  record AuthenticatedRequest(ResolvedRequest resolved, UserInfo user, UserInfo requester)
+  record AuthenticatedRequest(RawRequest raw, RequestInfo info, UserInfo user, UserInfo requester)
       implements RequestStage {
     AuthenticatedRequest withUser(UserInfo newUser) {
-      return new AuthenticatedRequest(resolved, newUser, requester);
-    }
-
-    RawRequest raw() {
-      return resolved.raw();
-    }
-
-    RequestInfo info() {
-      return resolved.info();
+      return new AuthenticatedRequest(raw, info, newUser, requester);
     }
   }
 
   /// A request that its user is authorized to make.
-  record AuthorizedRequest(ResolvedRequest resolved, UserInfo user, UserInfo requester)
-      implements RequestStage {
-    RawRequest raw() {
-      return resolved.raw();
-    }
-
-    RequestInfo info() {
-      return resolved.info();
-    }
-  }
+  record AuthorizedRequest(RawRequest raw, RequestInfo info, UserInfo user, UserInfo requester)
+      implements RequestStage {}
 }
