@@ -68,6 +68,9 @@ final class LiteralChecks {
 
   private void checkArguments(String function, Predicate<CelValue> isValid) {
     for (CelExpr part : callsOf(function)) {
+      if (part.call().args().isEmpty()) {
+        continue;
+      }
       CelExpr first = part.call().args().getFirst();
       if (first.getKind() == CelExpr.ExprKind.Kind.CONSTANT
           && !isValid.test(Planner.literal(first.constant()))) {
