@@ -2,10 +2,10 @@ package io.binnacle.kernel.request;
 
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
-/// A watch that reports each batch that is taken from it, and each call of [#close].
 import io.binnacle.spi.model.Status;
 import java.util.function.Consumer;
 
+/// A watch that reports each batch that is taken from it, and each call of [#close].
 record ObservedWatch(WatchBody body, Consumer<Batch> onBatch, Runnable onClose)
     implements WatchBody {
   static Response of(Response.Watch watch, Consumer<Batch> onBatch, Runnable onClose) {

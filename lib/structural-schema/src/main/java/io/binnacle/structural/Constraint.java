@@ -7,7 +7,7 @@ import java.util.List;
 /// Keywords of a schema that restrict values without describing their structure. Limits that the
 /// schema does not set have values that allow everything.
 ///
-/// They are declared in the order in which kube-openapi's validator reports their errors.
+/// [SchemaCompiler] lists them in the order in which kube-openapi's validator reports their errors.
 sealed interface Constraint {
 
   /// Returns whether this constraint and the later ones are checked after the content of a value:

@@ -16,9 +16,9 @@ import io.binnacle.cel.value.OpaqueValue;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.Bytes;
 
-/// The costs of function calls at run time. The cost of an overload takes precedence over that of
-/// its function. All other functions cost 1. The estimates before an evaluation are in
-/// `EstimatedCall`.
+/// The costs of function calls at run time, as cel-go, its extensions and Kubernetes'
+/// `CostEstimator` define them. The cost of an overload takes precedence over that of its function.
+/// All other functions cost 1. The estimates before an evaluation are in `EstimatedCall`.
 public final class ActualCallCosts {
   /// The cost of reading one character or byte (`StringTraversalCostFactor` in cel-go).
   private static final double TRAVERSAL_FACTOR = 0.1;
@@ -91,6 +91,7 @@ public final class ActualCallCosts {
 
   private static ActualCallCost ofFunction(String function, boolean hasOverload) {
     return switch (function) {
+      // cel-go has the costs of sorting by overload, so they need the type of the elements.
       case "sort" -> hasOverload ? (list, _, _) -> pairwiseCost(list) : ONE;
       case "@sortByAssociatedKeys" -> hasOverload ? (_, keys, _) -> pairwiseCost(keys) : ONE;
       case "check" -> (_, _, _) -> PERMISSION_CHECK;
