@@ -9,7 +9,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
@@ -80,16 +79,11 @@ final class EtcdMaintenance implements Maintenance {
     StoreRevision state = stateAt(session.store().revision(Consistency.LINEARIZABLE));
     SortedMap<Long, Long> leases = new TreeMap<>();
     session.leases().list().forEach(lease -> leases.put(lease.id(), lease.ttl().toMillis()));
-    state
-        .state()
-        .visit(
-            KeyRange.all(),
-            entry -> {
-              if (entry.leaseId() != 0) {
-                leases.putIfAbsent(entry.leaseId(), ENDED_LEASE_MILLIS);
-              }
-              return true;
-            });
+    for (Entry entry : state.state()) {
+      if (entry.leaseId() != 0) {
+        leases.putIfAbsent(entry.leaseId(), ENDED_LEASE_MILLIS);
+      }
+    }
     try {
       Backup.write(state, leases, out);
     } catch (IOException e) {

@@ -1,7 +1,6 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
@@ -31,22 +30,8 @@ public record Backup(long revision, SortedMap<Long, Long> leases, List<Entry> en
   public static void write(StoreRevision revision, Map<Long, Long> leases, OutputStream out)
       throws IOException {
     BackupWriter writer = new BackupWriter(out, revision.number(), leases, revision.state().size());
-    List<IOException> failures = new ArrayList<>();
-    revision
-        .state()
-        .visit(
-            KeyRange.all(),
-            entry -> {
-              try {
-                writer.add(entry);
-                return true;
-              } catch (IOException e) {
-                failures.add(e);
-                return false;
-              }
-            });
-    if (!failures.isEmpty()) {
-      throw failures.getFirst();
+    for (Entry entry : revision.state()) {
+      writer.add(entry);
     }
     writer.finish();
   }

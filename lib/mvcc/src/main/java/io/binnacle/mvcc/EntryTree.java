@@ -5,13 +5,13 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// The live entries of one revision in order of their keys. Immutable: revisions share most of
 /// their nodes, and a reader needs no lock.
-public final class EntryTree {
+public final class EntryTree implements Iterable<Entry> {
   private static final EntryTree EMPTY =
       new EntryTree(PersistentTree.empty(Entry::key, Bytes::compareTo));
 
@@ -101,14 +101,14 @@ public final class EntryTree {
     return Math.max(0, end - entries.rank(range.start()));
   }
 
-  /// Visits the range's entries in order until `visitor` returns false.
-  public void visit(KeyRange range, Predicate<Entry> visitor) {
+  /// Returns the range's entries in order.
+  public Iterable<Entry> range(KeyRange range) {
     Optional<Bytes> end = range.end();
-    for (Entry entry :
-        entries().range(range.start(), key -> end.isEmpty() || key.compareTo(end.get()) < 0)) {
-      if (!visitor.test(entry)) {
-        return;
-      }
-    }
+    return entries().range(range.start(), key -> end.isEmpty() || key.compareTo(end.get()) < 0);
+  }
+
+  @Override
+  public Iterator<Entry> iterator() {
+    return range(KeyRange.all()).iterator();
   }
 }

@@ -3,7 +3,6 @@ package io.binnacle.mvcc;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
@@ -35,7 +34,7 @@ public final class LeaseTable<L> {
   public LeaseTable(SortedMap<Long, L> leases, long lastId, EntryTree state) {
     this.leases.putAll(leases);
     this.lastId = lastId;
-    attachAll(state);
+    state.forEach(this::attach);
   }
 
   /// Returns the TTL that a lease gets.
@@ -53,7 +52,7 @@ public final class LeaseTable<L> {
     leases.putAll(loaded);
     keys.clear();
     lastId = loaded.isEmpty() ? lastId : Math.max(lastId, loaded.lastKey());
-    attachAll(state);
+    state.forEach(this::attach);
   }
 
   /// Fills this empty table from another one, without visiting the entries.
@@ -119,15 +118,6 @@ public final class LeaseTable<L> {
         attach(put.entry());
       }
     }
-  }
-
-  private void attachAll(EntryTree state) {
-    state.visit(
-        KeyRange.all(),
-        entry -> {
-          attach(entry);
-          return true;
-        });
   }
 
   private void attach(Entry entry) {

@@ -3,7 +3,6 @@ package io.binnacle.mvcc;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
 import java.util.List;
 
@@ -20,12 +19,7 @@ public final class LiveDataQuota {
 
   /// Adds the size of all entries of a restored state.
   public void addEntries(EntryTree state) {
-    state.visit(
-        KeyRange.all(),
-        entry -> {
-          adjustUsed(size(entry));
-          return true;
-        });
+    state.forEach(entry -> adjustUsed(size(entry)));
   }
 
   /// Returns the size of the live keys and values in bytes.

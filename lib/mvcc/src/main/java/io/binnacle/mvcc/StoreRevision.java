@@ -96,34 +96,20 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
   public Page page(KeyRange range, ListOptions options) {
     int limit = options.limit() == 0 ? Integer.MAX_VALUE : options.limit();
     List<Entry> entries = new ArrayList<>();
-    // The key after the page, if there is one. It is in a list so that the lambda can set it.
-    List<Bytes> next = new ArrayList<>(1);
-    state.visit(
-        range,
-        entry -> {
-          if (entries.size() == limit) {
-            next.add(entry.key());
-            return false;
-          }
-          entries.add(options.keysOnly() ? entry.withValue(Bytes.empty()) : entry);
-          return true;
-        });
-    if (next.isEmpty()) {
-      return new Page(number, entries, Optional.empty(), 0);
+    for (Entry entry : state.range(range)) {
+      if (entries.size() == limit) {
+        Bytes next = entry.key();
+        return new Page(number, entries, Optional.of(next), state.count(range.from(next)));
+      }
+      entries.add(options.keysOnly() ? entry.withValue(Bytes.empty()) : entry);
     }
-    Bytes key = next.getFirst();
-    return new Page(number, entries, Optional.of(key), state.count(range.from(key)));
+    return new Page(number, entries, Optional.empty(), 0);
   }
 
   /// Computes a hash over all live entries, to compare members.
   public Bytes hash() {
     StateHash hash = new StateHash();
-    state.visit(
-        KeyRange.all(),
-        entry -> {
-          hash.add(entry);
-          return true;
-        });
+    state.forEach(hash::add);
     return hash.finish();
   }
 

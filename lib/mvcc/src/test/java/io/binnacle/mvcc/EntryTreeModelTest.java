@@ -70,7 +70,7 @@ class EntryTreeModelTest {
 
   private static List<Entry> entries(EntryTree tree, KeyRange range) {
     List<Entry> entries = new ArrayList<>();
-    tree.visit(range, entries::add);
+    tree.range(range).forEach(entries::add);
     return entries;
   }
 

@@ -6,7 +6,6 @@ import io.binnacle.backend.raft.machine.StoreState;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -102,26 +101,16 @@ final class StateWriter {
   /// Visits the entries of the oldest revision, then the events of the later ones.
   private void visitAll(EntryVisitor entries, EventVisitor events) throws IOException {
     try {
-      state
-          .revisions()
-          .getFirst()
-          .state()
-          .visit(
-              KeyRange.all(),
-              entry -> {
-                try {
-                  entries.visit(entry);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-                return true;
-              });
+      for (Entry entry : state.revisions().getFirst().state()) {
+        entries.visit(entry);
+      }
       for (ChangeBatch batch : changes) {
         for (int i = 0; i < batch.events().size(); i++) {
           events.visit(batch, i, batch.events().get(i));
         }
       }
     } catch (UncheckedIOException e) {
+      // A value could not be read from its file.
       throw e.getCause();
     }
   }

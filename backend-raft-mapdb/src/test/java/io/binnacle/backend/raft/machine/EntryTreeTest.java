@@ -86,7 +86,7 @@ class EntryTreeTest {
 
   private static List<Entry> entries(EntryTree tree) {
     List<Entry> entries = new ArrayList<>();
-    tree.visit(KeyRange.all(), entries::add);
+    tree.forEach(entries::add);
     return entries;
   }
 

@@ -7,7 +7,6 @@ import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
@@ -191,17 +190,13 @@ class StoreStateMachineTest {
   private static List<Entry> entries(StoreStateMachine machine, long revision)
       throws StorageException {
     List<Entry> entries = new ArrayList<>();
-    machine.timeline().at(Math.max(1, revision)).state().visit(KeyRange.all(), entries::add);
+    machine.timeline().at(Math.max(1, revision)).state().forEach(entries::add);
     return entries;
   }
 
   private static List<String> keys(StoreStateMachine machine) {
     List<String> keys = new ArrayList<>();
-    machine
-        .timeline()
-        .newest()
-        .state()
-        .visit(KeyRange.all(), entry -> keys.add(entry.key().utf8()));
+    machine.timeline().newest().state().forEach(entry -> keys.add(entry.key().utf8()));
     return keys;
   }
 

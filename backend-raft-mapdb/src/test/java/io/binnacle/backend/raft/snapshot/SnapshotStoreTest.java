@@ -20,7 +20,6 @@ import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -492,7 +491,7 @@ class SnapshotStoreTest {
 
   private static List<Entry> entries(StoreRevision revision) {
     List<Entry> entries = new ArrayList<>();
-    revision.state().visit(KeyRange.all(), entries::add);
+    revision.state().forEach(entries::add);
     return entries;
   }
 
