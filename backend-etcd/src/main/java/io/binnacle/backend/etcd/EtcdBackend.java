@@ -2,6 +2,7 @@ package io.binnacle.backend.etcd;
 
 import io.binnacle.backend.etcd.client.EtcdClient;
 import io.binnacle.backend.etcd.client.TlsFiles;
+import io.binnacle.mvcc.ForwardingLeases;
 import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Checkable;
@@ -231,7 +232,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
 
   @Override
   public Leases leases() {
-    return calls;
+    return new ForwardingLeases(() -> session().leases());
   }
 
   @Override

@@ -5,8 +5,6 @@ import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.KeyRange;
-import io.binnacle.spi.storage.Lease;
-import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
@@ -16,11 +14,9 @@ import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
-import java.time.Duration;
-import java.util.List;
 
-/// The [Store] and the [Leases] that the server gets before the store has started. Thread-safe.
-final class SessionCalls implements Store, Leases {
+/// The [Store] that the server gets before the store has started. Thread-safe.
+final class SessionCalls implements Store {
   private final EtcdBackend backend;
 
   SessionCalls(EtcdBackend backend) {
@@ -35,11 +31,6 @@ final class SessionCalls implements Store, Leases {
   @Override
   public Page list(KeyRange range, ListOptions options) throws StorageException {
     return backend.session().store().list(range, options);
-  }
-
-  @Override
-  public List<Lease> list() throws StorageException {
-    return backend.session().leases().list();
   }
 
   @Override
@@ -62,25 +53,5 @@ final class SessionCalls implements Store, Leases {
   @Override
   public long revision(Consistency consistency) throws StorageException {
     return backend.session().store().revision(consistency);
-  }
-
-  @Override
-  public Lease grant(Duration ttl) throws StorageException {
-    return backend.session().leases().grant(ttl);
-  }
-
-  @Override
-  public Lease keepAlive(long id) throws StorageException {
-    return backend.session().leases().keepAlive(id);
-  }
-
-  @Override
-  public void revoke(long id) throws StorageException {
-    backend.session().leases().revoke(id);
-  }
-
-  @Override
-  public Lease timeToLive(long id) throws StorageException {
-    return backend.session().leases().timeToLive(id);
   }
 }

@@ -5,6 +5,7 @@ import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Journal;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -79,10 +80,7 @@ final class CommitWriter {
   ///
   /// @return the result of `changes`
   <T> T write(PendingWrite.Changes<T> changes, Deadline deadline) throws StorageException {
-    if (deadline.passed()) {
-      throw new StorageException(
-          StorageException.Code.TIMEOUT, "the deadline passed before the commit began");
-    }
+    StoreErrors.checkDeadline(deadline);
     checkServing();
     PendingWrite<T> write = new PendingWrite<>(changes);
     waiting.add(write);

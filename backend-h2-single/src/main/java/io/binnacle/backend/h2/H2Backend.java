@@ -1,7 +1,7 @@
 package io.binnacle.backend.h2;
 
 import io.binnacle.backend.h2.log.DamagedFileException;
-import io.binnacle.mvcc.ClosedLeases;
+import io.binnacle.mvcc.ForwardingLeases;
 import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.mvcc.RecentLatencies;
@@ -99,7 +99,7 @@ final class H2Backend implements StorageBackend {
 
   @Override
   public Leases leases() {
-    return running.get().<Leases>map(Engine::leases).orElse(ClosedLeases.INSTANCE);
+    return new ForwardingLeases(() -> openEngine().leases());
   }
 
   @Override
@@ -152,9 +152,13 @@ final class H2Backend implements StorageBackend {
   }
 
   Engine engine() throws StorageException {
-    Engine engine = running.get().orElseThrow(RevisionTimeline::closedException);
+    Engine engine = openEngine();
     engine.checkServing();
     return engine;
+  }
+
+  private Engine openEngine() throws StorageException {
+    return running.get().orElseThrow(RevisionTimeline::closedException);
   }
 
   void checkNotStarted() {

@@ -8,6 +8,7 @@ import io.binnacle.files.Fsync;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
@@ -172,15 +173,12 @@ final class H2Maintenance implements Maintenance {
               StorageException.Code.TIMEOUT, "the tables do not have all changes yet");
         }
         quota(engine.storageQuota().limit()); // Writes a frame, and changes nothing.
-        TimeUnit.MILLISECONDS.sleep(PURGE_PAUSE_MILLIS);
+        StoreErrors.pause(PURGE_PAUSE_MILLIS, StorageException.Code.TIMEOUT, "interrupted");
       } while (engine.journal().firstFrame() <= last
           || engine.tables().metadata().cleanedRevision() < compactedRevision());
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.CORRUPT, "the tables cannot be read: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StorageException(StorageException.Code.TIMEOUT, "interrupted", e);
     }
     defragment();
   }

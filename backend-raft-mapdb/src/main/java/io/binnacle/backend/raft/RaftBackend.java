@@ -5,7 +5,7 @@ import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.MemberSettings;
 import io.binnacle.backend.raft.peer.RaftMember;
-import io.binnacle.mvcc.ClosedLeases;
+import io.binnacle.mvcc.ForwardingLeases;
 import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.mvcc.RecentLatencies;
@@ -120,7 +120,8 @@ final class RaftBackend implements StorageBackend {
 
   @Override
   public Leases leases() {
-    return running.get().<Leases>map(RaftLeases::new).orElse(ClosedLeases.INSTANCE);
+    return new ForwardingLeases(
+        () -> running.get().map(RaftLeases::new).orElseThrow(RevisionTimeline::closedException));
   }
 
   @Override

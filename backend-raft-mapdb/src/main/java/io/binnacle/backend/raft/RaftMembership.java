@@ -2,6 +2,7 @@ package io.binnacle.backend.raft;
 
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.membership.MemberChange;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.Release;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /// Lists, promotes and removes the members of the cluster, for the storage SPI. Thread-safe.
 final class RaftMembership implements Membership {
@@ -67,13 +67,8 @@ final class RaftMembership implements Membership {
             StorageException.Code.INDETERMINATE,
             id + " is not the leader yet, but the leadership transfer may still complete");
       }
-      try {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new StorageException(
-            StorageException.Code.INDETERMINATE, "the wait was interrupted", e);
-      }
+      StoreErrors.pause(
+          POLL_MILLIS, StorageException.Code.INDETERMINATE, "the wait was interrupted");
     }
   }
 

@@ -7,6 +7,7 @@ import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.apply.DiskSpaceGuard;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.mvcc.TimelineStore;
 import io.binnacle.spi.storage.Commit;
@@ -33,10 +34,7 @@ final class RaftStore extends TimelineStore {
   @Override
   public CommitResult commit(Commit commit) throws StorageException {
     StorageLimits.check(commit);
-    if (commit.deadline().passed()) {
-      throw new StorageException(
-          StorageException.Code.TIMEOUT, "the deadline passed before the commit began");
-    }
+    StoreErrors.checkDeadline(commit.deadline());
     long began = System.nanoTime();
     Outcome outcome = propose(commit);
     long duration = System.nanoTime() - began;

@@ -6,8 +6,6 @@ import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +59,6 @@ public record Backup(long revision, SortedMap<Long, Long> leases, List<Entry> en
     BackupReader reader = BackupReader.open(in);
     while (reader.hasNext()) {
       consumer.accept(reader.next());
-    }
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
     }
   }
 }

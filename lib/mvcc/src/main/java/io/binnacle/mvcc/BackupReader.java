@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
@@ -23,7 +24,7 @@ public final class BackupReader {
   /// The maximum length of a key or value. Only a damaged file has a greater one.
   private static final int MAX_LENGTH = 64 << 20;
 
-  private final MessageDigest digest = Backup.sha256();
+  private final MessageDigest digest = Sha256.newDigest();
   private final DataInputStream data;
   private final long revision;
   private final SortedMap<Long, Long> leases = new TreeMap<>();

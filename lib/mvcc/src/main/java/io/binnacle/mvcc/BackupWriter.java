@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import java.io.BufferedOutputStream;
@@ -15,7 +16,7 @@ import java.util.Map;
 public final class BackupWriter {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private final MessageDigest digest = Backup.sha256();
+  private final MessageDigest digest = Sha256.newDigest();
   private final OutputStream out;
   private final DataOutputStream data;
 

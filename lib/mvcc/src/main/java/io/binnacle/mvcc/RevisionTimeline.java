@@ -273,7 +273,7 @@ public final class RevisionTimeline {
     }
   }
 
-  private StorageException compactedException(long revision) {
+  public StorageException compactedException(long revision) {
     return new StorageException(
         StorageException.Code.COMPACTED,
         "revision " + revision + " is compacted; the oldest is " + compactedRevision,

@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import java.nio.ByteBuffer;
@@ -8,7 +9,7 @@ import java.security.MessageDigest;
 /// Computes the hash by which members and copies of a store are compared. Different releases must
 /// compute the same. Confined to one thread.
 public final class StateHash {
-  private final MessageDigest digest = Backup.sha256();
+  private final MessageDigest digest = Sha256.newDigest();
 
   /// Adds the next live entry in the order of the keys.
   public void add(Entry entry) {

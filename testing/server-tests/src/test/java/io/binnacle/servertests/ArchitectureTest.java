@@ -176,6 +176,7 @@ class ArchitectureTest {
               "org.jspecify..",
               "io.binnacle.spi..",
               "io.binnacle.apimachinery.collection..",
+              "io.binnacle.apimachinery.hash..",
               "io.binnacle.mvcc..")
           .because("every store may build on it, whatever its log and its files are");
 

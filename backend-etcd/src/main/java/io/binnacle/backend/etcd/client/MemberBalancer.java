@@ -2,6 +2,7 @@ package io.binnacle.backend.etcd.client;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.backend.etcd.client.EtcdMember.State;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -156,12 +157,7 @@ final class MemberBalancer implements AutoCloseable {
   }
 
   static void pause() throws StorageException {
-    try {
-      Thread.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StorageException(Code.TIMEOUT, "interrupted while waiting for etcd", e);
-    }
+    StoreErrors.pause(PAUSE.toMillis(), Code.TIMEOUT, "interrupted while waiting for etcd");
   }
 
   @Override

@@ -74,11 +74,7 @@ final class MemoryState {
   StoreRevision at(long revision) throws StorageException {
     checkOpen();
     if (revision < FIRST_REVISION) {
-      long oldest = timeline.compactedRevision();
-      throw new StorageException(
-          StorageException.Code.COMPACTED,
-          "revision " + revision + " is compacted; the oldest is " + oldest,
-          oldest);
+      throw timeline.compactedException(revision);
     }
     return timeline.at(revision);
   }

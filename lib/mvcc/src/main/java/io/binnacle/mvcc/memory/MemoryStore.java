@@ -2,6 +2,7 @@ package io.binnacle.mvcc.memory;
 
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.mvcc.TimelineStore;
 import io.binnacle.spi.storage.Commit;
@@ -45,10 +46,7 @@ final class MemoryStore extends TimelineStore {
 
   private CommitResult checkAndApply(Commit commit) throws StorageException {
     StoreRevision newest = state.newest();
-    if (commit.deadline().passed()) {
-      throw new StorageException(
-          StorageException.Code.TIMEOUT, "the deadline passed before the commit began");
-    }
+    StoreErrors.checkDeadline(commit.deadline());
     Optional<CommitResult.Conflict> conflict = newest.conflict(commit.conditions());
     if (conflict.isPresent()) {
       return conflict.get();

@@ -10,6 +10,7 @@ import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.backend.raft.peer.read.NoQuorumException;
 import io.binnacle.backend.raft.peer.read.ReadIndex;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
@@ -118,12 +119,7 @@ public final class LeaseManager {
               "no leader responded to the lease request: " + e.getMessage());
         }
       }
-      try {
-        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new StorageException(StorageException.Code.TIMEOUT, "the wait was interrupted", e);
-      }
+      StoreErrors.pause(RETRY_MILLIS, StorageException.Code.TIMEOUT, "the wait was interrupted");
     }
   }
 

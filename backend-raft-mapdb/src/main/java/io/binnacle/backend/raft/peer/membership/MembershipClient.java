@@ -7,6 +7,7 @@ import io.binnacle.backend.raft.peer.call.StallTimeout;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.backend.raft.peer.read.ReadBarrier;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
@@ -201,13 +202,10 @@ public final class MembershipClient {
           throw e;
         }
       }
-      try {
-        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new StorageException(
-            StorageException.Code.INDETERMINATE, "the wait for the change was interrupted", e);
-      }
+      StoreErrors.pause(
+          RETRY_MILLIS,
+          StorageException.Code.INDETERMINATE,
+          "the wait for the change was interrupted");
     }
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer.membership;
 import io.binnacle.backend.raft.peer.call.StallTimeout;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.backend.raft.peer.transfer.SnapshotTransferState;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
@@ -243,7 +244,10 @@ public final class RaftReconfiguration {
         throw new IOException(
             failure == null ? "Ratis gave no reason" : failure.getMessage(), failure);
       }
-      pause();
+      StoreErrors.pause(
+          RETRY_MILLIS,
+          StorageException.Code.INDETERMINATE,
+          "the wait for the change was interrupted");
     }
   }
 
@@ -258,15 +262,6 @@ public final class RaftReconfiguration {
           throw e;
         }
       }
-    }
-  }
-
-  private static void pause() throws StorageException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw indeterminate("the wait for the change was interrupted");
     }
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer.read;
 
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.backend.raft.peer.status.AppliedIndex;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.util.concurrent.ExecutionException;
@@ -45,7 +46,8 @@ public final class ReadBarrier {
         throw new StorageException(
             StorageException.Code.TIMEOUT, "the read was not confirmed before the deadline", e);
       } catch (InterruptedException e) {
-        throw interrupted(e);
+        Thread.currentThread().interrupt();
+        throw new StorageException(StorageException.Code.TIMEOUT, "the wait was interrupted", e);
       }
       if (deadline.passed()
           || System.nanoTime() - began
@@ -53,16 +55,7 @@ public final class ReadBarrier {
         throw new StorageException(
             StorageException.Code.NO_LEADER, "no leader with a quorum: " + failure);
       }
-      try {
-        TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-      } catch (InterruptedException e) {
-        throw interrupted(e);
-      }
+      StoreErrors.pause(RETRY_MILLIS, StorageException.Code.TIMEOUT, "the wait was interrupted");
     }
-  }
-
-  private static StorageException interrupted(InterruptedException e) {
-    Thread.currentThread().interrupt();
-    return new StorageException(StorageException.Code.TIMEOUT, "the wait was interrupted", e);
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer.repair;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.call.Proposer;
+import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.StorageException;
@@ -45,16 +46,13 @@ public final class HistoryPurge {
               "cannot delete the old log files yet; a lagging member may still need them");
         }
         step(last);
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        StoreErrors.pause(PAUSE_MILLIS, StorageException.Code.TIMEOUT, "interrupted");
       }
       // A deleted file keeps its contents for as long as it is open.
       machine.valueFiles().closeAllDeleted();
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.CORRUPT, "the files cannot be listed: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StorageException(StorageException.Code.TIMEOUT, "interrupted", e);
     }
   }
 

@@ -1,37 +1,41 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.spi.storage.Lease;
+/// The leases that a store hands out whether or not it is open. Thread-safe.
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
 
-/// The leases of a store that is not open: every call fails.
-public enum ClosedLeases implements Leases {
-  INSTANCE;
+public record ForwardingLeases(Source source) implements Leases {
+  /// Returns the leases of the open store, and fails if it is not open.
+  @FunctionalInterface
+  public interface Source {
+    Leases get() throws StorageException;
+  }
 
   @Override
   public Lease grant(Duration ttl) throws StorageException {
-    throw RevisionTimeline.closedException();
+    return source.get().grant(ttl);
   }
 
   @Override
   public Lease keepAlive(long id) throws StorageException {
-    throw RevisionTimeline.closedException();
+    return source.get().keepAlive(id);
   }
 
   @Override
   public void revoke(long id) throws StorageException {
-    throw RevisionTimeline.closedException();
+    source.get().revoke(id);
   }
 
   @Override
   public Lease timeToLive(long id) throws StorageException {
-    throw RevisionTimeline.closedException();
+    return source.get().timeToLive(id);
   }
 
   @Override
   public List<Lease> list() throws StorageException {
-    throw RevisionTimeline.closedException();
+    return source.get().list();
   }
 }
