@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,18 +132,8 @@ final class H2Leases implements Leases {
 
   @Override
   public void revoke(long id) throws StorageException {
-    boolean ended =
-        writer.write(
-            batch -> {
-              ActiveLease lease = leases.find(id);
-              boolean marked = lease.markEnding();
-              if (marked) {
-                addEnd(lease, batch);
-              }
-              return marked;
-            },
-            Deadline.usual());
-    if (!ended) {
+    if (!writer.write(
+        batch -> endIf(leases.find(id), ActiveLease::markEnding, batch), Deadline.usual())) {
       throw LeaseTable.notFound(id);
     }
   }
@@ -162,7 +152,7 @@ final class H2Leases implements Leases {
 
   /// Returns the TTLs of the leases in milliseconds, by lease id.
   Map<Long, Long> ttls() {
-    Map<Long, Long> times = new ConcurrentSkipListMap<>();
+    Map<Long, Long> times = new TreeMap<>();
     leases.all().forEach((id, lease) -> times.put(id, lease.ttl.toMillis()));
     return times;
   }
@@ -179,7 +169,12 @@ final class H2Leases implements Leases {
   }
 
   /// Adds the end of a lease and the deletion of its keys to a batch.
-  private void addEnd(ActiveLease lease, WriteBatch batch) {
+  ///
+  /// @return false if `mark` does not mark the lease as ending, so that nothing was added
+  private boolean endIf(ActiveLease lease, Predicate<ActiveLease> mark, WriteBatch batch) {
+    if (!mark.test(lease)) {
+      return false;
+    }
     // Keys that this batch attached to the lease are not in the table yet.
     Set<Bytes> candidates = new TreeSet<>(leases.keys(lease.id));
     for (StoreRevision revision : batch.revisions()) {
@@ -199,6 +194,7 @@ final class H2Leases implements Leases {
     batch.apply(deletions);
     batch.add(new StoreMutation.LeaseEnded(lease.id), () -> leases.remove(lease.id));
     batch.reversals().add(lease::unmarkEnding);
+    return true;
   }
 
   private void expire() {
@@ -212,14 +208,7 @@ final class H2Leases implements Leases {
   private void expire(ActiveLease lease) {
     try {
       writer.write(
-          batch -> {
-            boolean marked = lease.markEndingIfExpired();
-            if (marked) {
-              addEnd(lease, batch);
-            }
-            return marked;
-          },
-          Deadline.usual());
+          batch -> endIf(lease, ActiveLease::markEndingIfExpired, batch), Deadline.usual());
     } catch (StorageException e) {
       LOG.atDebug().setCause(e).log("failed to expire a lease; retrying");
     }

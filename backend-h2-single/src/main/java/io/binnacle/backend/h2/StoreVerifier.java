@@ -76,7 +76,7 @@ final class StoreVerifier {
       var _ = tables.leases(); // Fails if they cannot be read.
       cleanedRevision = metadata.cleanedRevision();
       lastRevision = Math.max(Engine.FIRST_REVISION, cleanedRevision);
-      tables.visitRowsAndDamage(new RowVerifier(metadata.revision()));
+      verifyRows(tables, metadata.revision());
       checkNoneMissing(metadata.revision());
       verifyJournal(Journal.verify(journal, tablesFile, metadata.appliedFrame()));
     } finally {
@@ -86,29 +86,21 @@ final class StoreVerifier {
 
   /// Verifies the rows of the tables. Rows above the tables' newest revision are ignored: they are
   /// left over from an interrupted apply, and the journal contains them as well.
-  private final class RowVerifier implements Tables.RowVisitor {
-    private final long newest;
-
-    RowVerifier(long newest) {
-      this.newest = newest;
-    }
-
-    @Override
-    public void visitRow(Row row) {
-      if (row.revision() <= newest) {
-        verifyChange(row);
-      }
-    }
-
-    @Override
-    public void visitDamage(long revision, String damage) {
-      if (revision <= newest) {
-        checkNoneMissing(revision - 1);
-        lastRevision = Math.max(lastRevision, revision);
-        incomplete = true;
-        report(damage);
-      }
-    }
+  private void verifyRows(Tables tables, long newest) throws IOException {
+    tables.visitRows(
+        row -> {
+          if (row.revision() <= newest) {
+            verifyChange(row);
+          }
+        },
+        (revision, damage) -> {
+          if (revision <= newest) {
+            checkNoneMissing(revision - 1);
+            lastRevision = Math.max(lastRevision, revision);
+            incomplete = true;
+            report(damage);
+          }
+        });
   }
 
   private void verifyJournal(List<Frame> frames) {

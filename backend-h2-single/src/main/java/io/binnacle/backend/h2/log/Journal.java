@@ -1,10 +1,10 @@
 package io.binnacle.backend.h2.log;
 
+import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -95,13 +95,9 @@ public final class Journal implements AutoCloseable {
 
   private static NavigableMap<Long, Path> segments(Path directory) throws IOException {
     TreeMap<Long, Path> segments = new TreeMap<>();
-    if (Files.isDirectory(directory)) {
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-        for (Path file : files) {
-          if (Segment.isSegment(file)) {
-            segments.put(Segment.firstFrame(file), file);
-          }
-        }
+    for (Path file : DurableDirectory.list(directory)) {
+      if (Segment.isSegment(file)) {
+        segments.put(Segment.firstFrame(file), file);
       }
     }
     return segments;
@@ -150,17 +146,7 @@ public final class Journal implements AutoCloseable {
 
   /// Returns whether a directory holds files of a journal.
   public static boolean exists(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return false;
-    }
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-      for (Path file : files) {
-        if (Segment.isSegment(file)) {
-          return true;
-        }
-      }
-      return false;
-    }
+    return DurableDirectory.list(directory).stream().anyMatch(Segment::isSegment);
   }
 
   /// Returns the number of the last frame.

@@ -1,8 +1,10 @@
 package io.binnacle.backend.h2.sql;
 
+import io.binnacle.backend.h2.log.DamagedFileException;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
+import java.nio.ByteBuffer;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -102,34 +104,18 @@ final class ChangesTable {
     }
   }
 
-  /// Visits every row in the order of revisions; fails at the first damaged row.
-  static void visitRows(Connection connection, Consumer<Row> visitor)
-      throws SQLException, DamagedRowException {
-    try (PreparedStatement select = connection.prepareStatement(SELECT_ALL)) {
-      select.setFetchSize(1000);
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          visitor.accept(readRow(rows, 0));
-        }
-      }
-    }
-  }
-
   /// Visits every row in the order of revisions, including damaged rows.
-  static void visitRowsAndDamage(Connection connection, Tables.RowVisitor visitor)
-      throws SQLException {
+  static void visitRows(Connection connection, Consumer<Row> visitor, Tables.DamageVisitor damaged)
+      throws SQLException, DamagedFileException {
     try (PreparedStatement select = connection.prepareStatement(SELECT_ALL)) {
       select.setFetchSize(1000);
       try (ResultSet rows = select.executeQuery()) {
         while (rows.next()) {
-          Row row;
           try {
-            row = readRow(rows, 0);
+            visitor.accept(readRow(rows, 0));
           } catch (DamagedRowException e) {
-            visitor.visitDamage(rows.getLong(1) / IDS_PER_REVISION, String.valueOf(e.getMessage()));
-            continue;
+            damaged.visit(rows.getLong(1) / IDS_PER_REVISION, String.valueOf(e.getMessage()));
           }
-          visitor.visitRow(row);
         }
       }
     }
@@ -172,7 +158,7 @@ final class ChangesTable {
   /// @return the last of the revisions
   static long deleteReplaced(Connection connection, long after, long upTo, long maxBytes)
       throws SQLException {
-    boolean anyObsolete = false;
+
     long bytes = 0;
     long current = after;
     long last = upTo;
@@ -192,17 +178,13 @@ final class ChangesTable {
           byte[] key = rows.getBytes(2);
           if (rows.getLong(3) != 0) {
             addDeletion(delete, rows.getLong(3), key);
-            anyObsolete = true;
           }
           if (rows.getBoolean(4)) {
             addDeletion(delete, revision, key);
-            anyObsolete = true;
           }
         }
       }
-      if (anyObsolete) {
-        delete.executeBatch();
-      }
+      delete.executeBatch();
       return last;
     }
   }
@@ -233,10 +215,7 @@ final class ChangesTable {
   }
 
   static void deleteAbove(Connection connection, long revision) throws SQLException {
-    try (PreparedStatement delete = connection.prepareStatement(DELETE_ABOVE)) {
-      delete.setLong(1, firstId(revision + 1));
-      delete.executeUpdate();
-    }
+    H2Database.update(connection, DELETE_ABOVE, firstId(revision + 1));
   }
 
   private static void addDeletion(PreparedStatement delete, long revision, byte[] key)
@@ -298,15 +277,11 @@ final class ChangesTable {
         return Bytes.wrap(bytes);
       }
     }
-    byte[] value = new byte[length];
-    int at = 0;
+    ByteBuffer value = ByteBuffer.allocate(length);
     for (Object piece : pieces) {
-      if (piece instanceof byte[] bytes) {
-        System.arraycopy(bytes, 0, value, at, bytes.length);
-        at += bytes.length;
-      }
+      value.put((byte[]) piece);
     }
-    return Bytes.wrap(value);
+    return Bytes.wrap(value.array());
   }
 
   /// Thrown for a row whose contents have changed since it was written.

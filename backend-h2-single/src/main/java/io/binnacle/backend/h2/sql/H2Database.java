@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
@@ -75,6 +76,10 @@ final class H2Database {
 
   interface Work<T> {
     T run(Connection connection) throws SQLException, IOException, ChangesTable.DamagedRowException;
+  }
+
+  interface Transaction {
+    void run(Connection connection) throws SQLException;
   }
 
   /// Copies all tables to another database.
@@ -274,6 +279,16 @@ final class H2Database {
     }
   }
 
+  /// Runs a statement with parameters.
+  static void update(Connection connection, String sql, Object... parameters) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setObject(i + 1, parameters[i]);
+      }
+      statement.executeUpdate();
+    }
+  }
+
   static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
@@ -281,7 +296,7 @@ final class H2Database {
   }
 
   /// Runs work in one transaction.
-  void transaction(Work<Boolean> work) throws IOException {
+  void transaction(Transaction work) throws IOException {
     call(
         _ -> {
           endWriteDelay();

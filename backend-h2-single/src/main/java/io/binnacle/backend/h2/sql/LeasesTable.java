@@ -29,26 +29,16 @@ final class LeasesTable {
   }
 
   static void put(Connection connection, long id, long ttlMillis) throws SQLException {
-    try (PreparedStatement merge =
-        connection.prepareStatement("MERGE INTO leases KEY (id) VALUES (?, ?)")) {
-      merge.setLong(1, id);
-      merge.setLong(2, ttlMillis);
-      merge.executeUpdate();
-    }
+    H2Database.update(connection, "MERGE INTO leases KEY (id) VALUES (?, ?)", id, ttlMillis);
   }
 
   static void remove(Connection connection, long id) throws SQLException {
-    try (PreparedStatement delete =
-        connection.prepareStatement("DELETE FROM leases WHERE id = ?")) {
-      delete.setLong(1, id);
-      delete.executeUpdate();
-    }
+    H2Database.update(connection, "DELETE FROM leases WHERE id = ?", id);
   }
 
-  /// Writes the leases of one database to another.
-  static void copy(Connection from, Connection to) throws SQLException {
-    for (Map.Entry<Long, Long> lease : read(from).entrySet()) {
-      put(to, lease.getKey(), lease.getValue());
+  static void putAll(Connection connection, Map<Long, Long> leases) throws SQLException {
+    for (Map.Entry<Long, Long> lease : leases.entrySet()) {
+      put(connection, lease.getKey(), lease.getValue());
     }
   }
 }

@@ -45,12 +45,8 @@ final class MetaTable {
   }
 
   static void write(Connection connection, Name name, long number) throws SQLException {
-    try (PreparedStatement merge =
-        connection.prepareStatement("MERGE INTO meta KEY (name) VALUES (?, ?)")) {
-      merge.setString(1, name.name().toLowerCase(Locale.ROOT));
-      merge.setLong(2, number);
-      merge.executeUpdate();
-    }
+    String row = name.name().toLowerCase(Locale.ROOT);
+    H2Database.update(connection, "MERGE INTO meta KEY (name) VALUES (?, ?)", row, number);
   }
 
   /// Writes the numbers of one database to another.

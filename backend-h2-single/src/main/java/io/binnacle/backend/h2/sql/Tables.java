@@ -86,12 +86,9 @@ public final class Tables implements AutoCloseable {
   /// @param end the last revision that was searched
   public record Changes(List<RowWithPrevious> rows, long end) {}
 
-  /// Visits all rows, including damaged ones.
-  public interface RowVisitor {
-    void visitRow(Row row);
-
-    /// Called for a damaged row of a revision.
-    void visitDamage(long revision, String damage);
+  /// Called for a damaged row of a revision.
+  public interface DamageVisitor {
+    void visit(long revision, String damage) throws DamagedFileException;
   }
 
   /// Opens the database, or creates it in an empty directory.
@@ -120,17 +117,14 @@ public final class Tables implements AutoCloseable {
   }
 
   public Metadata metadata() throws IOException {
-    return database.call(
-        connection -> {
-          Map<MetaTable.Name, Long> metadata = MetaTable.read(connection);
-          return new Metadata(
-              metadata.getOrDefault(MetaTable.Name.FRAME, 0L),
-              metadata.getOrDefault(MetaTable.Name.REVISION, 1L),
-              metadata.getOrDefault(MetaTable.Name.COMPACTED, 0L),
-              metadata.getOrDefault(MetaTable.Name.CLEANED, 0L),
-              metadata.getOrDefault(MetaTable.Name.QUOTA, 0L),
-              metadata.getOrDefault(MetaTable.Name.LEASE, 0L));
-        });
+    Map<MetaTable.Name, Long> metadata = database.call(MetaTable::read);
+    return new Metadata(
+        metadata.getOrDefault(MetaTable.Name.FRAME, 0L),
+        metadata.getOrDefault(MetaTable.Name.REVISION, 1L),
+        metadata.getOrDefault(MetaTable.Name.COMPACTED, 0L),
+        metadata.getOrDefault(MetaTable.Name.CLEANED, 0L),
+        metadata.getOrDefault(MetaTable.Name.QUOTA, 0L),
+        metadata.getOrDefault(MetaTable.Name.LEASE, 0L));
   }
 
   /// Checks tables that no server has started with, and so only a restore can have written. A
@@ -138,8 +132,7 @@ public final class Tables implements AutoCloseable {
   ///
   /// @throws DamagedFileException if the restore was interrupted
   public void checkRestoreFinished() throws IOException {
-    if (!database.call(
-        connection -> MetaTable.read(connection).containsKey(MetaTable.Name.REVISION))) {
+    if (!database.call(MetaTable::read).containsKey(MetaTable.Name.REVISION)) {
       throw new DamagedFileException(
           file(directory),
           "a restore or import has not finished writing it; delete it and run that command again");
@@ -147,24 +140,24 @@ public final class Tables implements AutoCloseable {
   }
 
   public SortedMap<Long, Long> leases() throws IOException {
-    return database.call(connection -> LeasesTable.read(connection));
+    return database.call(LeasesTable::read);
   }
 
   /// Visits every row in the order of revisions, on the database's thread; fails at the first
   /// damaged row.
   public void visitRows(Consumer<Row> visitor) throws IOException {
-    database.call(
-        connection -> {
-          ChangesTable.visitRows(connection, visitor);
-          return true;
+    visitRows(
+        visitor,
+        (_, damage) -> {
+          throw new DamagedFileException(file(directory), damage);
         });
   }
 
   /// Visits every row in the order of revisions, including damaged rows, on the database's thread.
-  public void visitRowsAndDamage(RowVisitor visitor) throws IOException {
+  public void visitRows(Consumer<Row> visitor, DamageVisitor damaged) throws IOException {
     database.call(
         connection -> {
-          ChangesTable.visitRowsAndDamage(connection, visitor);
+          ChangesTable.visitRows(connection, visitor, damaged);
           return true;
         });
   }
@@ -204,7 +197,6 @@ public final class Tables implements AutoCloseable {
             MetaTable.write(connection, MetaTable.Name.REVISION, rows.getLast().revision());
           }
           MetaTable.write(connection, MetaTable.Name.FRAME, frames.getLast().number());
-          return true;
         });
     applyUnfinished = false;
   }
@@ -233,11 +225,7 @@ public final class Tables implements AutoCloseable {
       bytes += rows.get(i).size();
       if (bytes >= TRANSACTION_BYTES || i - from == TRANSACTION_ROWS || i == rows.size() - 1) {
         List<Row> batch = rows.subList(from, i + 1);
-        database.transaction(
-            connection -> {
-              ChangesTable.insert(connection, batch);
-              return true;
-            });
+        database.transaction(connection -> ChangesTable.insert(connection, batch));
         from = i + 1;
         bytes = 0;
       }
@@ -246,11 +234,7 @@ public final class Tables implements AutoCloseable {
 
   /// Deletes the rows above a revision, which are left over from an interrupted apply.
   public void deleteAbove(long revision) throws IOException {
-    database.transaction(
-        connection -> {
-          ChangesTable.deleteAbove(connection, revision);
-          return true;
-        });
+    database.transaction(connection -> ChangesTable.deleteAbove(connection, revision));
   }
 
   /// Deletes rows that are obsolete after a compaction, in one small transaction. If their values
@@ -263,7 +247,6 @@ public final class Tables implements AutoCloseable {
         connection -> {
           long last = ChangesTable.deleteReplaced(connection, after, upTo, TRANSACTION_BYTES);
           MetaTable.write(connection, MetaTable.Name.CLEANED, last);
-          return true;
         });
   }
 
@@ -276,14 +259,11 @@ public final class Tables implements AutoCloseable {
     insert(rows);
     database.transaction(
         connection -> {
-          for (Map.Entry<Long, Long> lease : leases.entrySet()) {
-            LeasesTable.put(connection, lease.getKey(), lease.getValue());
-          }
+          LeasesTable.putAll(connection, leases);
           MetaTable.write(connection, MetaTable.Name.REVISION, revision);
           MetaTable.write(connection, MetaTable.Name.COMPACTED, revision);
           MetaTable.write(connection, MetaTable.Name.CLEANED, revision);
           MetaTable.write(connection, MetaTable.Name.LEASE, lastLeaseId);
-          return true;
         });
   }
 
@@ -303,7 +283,7 @@ public final class Tables implements AutoCloseable {
         (source, target) -> {
           ChangesTable.copy(source, target, TRANSACTION_ROWS);
           MetaTable.copy(source, target);
-          LeasesTable.copy(source, target);
+          LeasesTable.putAll(target, LeasesTable.read(source));
         });
   }
 
