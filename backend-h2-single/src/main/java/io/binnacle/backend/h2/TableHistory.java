@@ -39,7 +39,7 @@ final class TableHistory implements History {
   private final LargeValues largeValues;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Guarded by the lock.
+  /// Guarded by the lock. Not a Caffeine cache, which every start would have to load.
   private final LinkedHashMap<Long, EntryTree> cache = new LinkedHashMap<>();
 
   TableHistory(Tables tables, LargeValues largeValues) {

@@ -31,12 +31,12 @@ final class RaftMembership implements Membership {
 
   @Override
   public List<Member> members() throws StorageException {
-    return backend.member().members();
+    return backend.member().membership().members();
   }
 
   @Override
   public List<Member> joining() throws StorageException {
-    return backend.member().joining();
+    return backend.member().membership().joining();
   }
 
   /// Always fails: members of this store add themselves, since each one generates its own id.
@@ -74,7 +74,7 @@ final class RaftMembership implements Membership {
 
   private void change(MemberChange change) throws StorageException {
     try {
-      backend.member().change(change);
+      backend.member().membership().change(change);
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.INDETERMINATE,

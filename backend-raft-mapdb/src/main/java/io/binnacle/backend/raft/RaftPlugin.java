@@ -61,7 +61,6 @@ public final class RaftPlugin implements Plugin {
   }
 
   private static StorageBackend create(Config config, PluginContext context) throws SpiException {
-
     return new RaftBackend(
         context.dataDirectory(),
         config.historyLimits(),

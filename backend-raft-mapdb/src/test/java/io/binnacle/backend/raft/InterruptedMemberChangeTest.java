@@ -129,7 +129,7 @@ class InterruptedMemberChangeTest {
     begin(1);
     MemberChange lost =
         new MemberChange.Add("x-lost", "x", "127.0.0.1:" + TestNetwork.freePort(), false);
-    assertThatThrownBy(() -> cluster.member("a").member().change(lost))
+    assertThatThrownBy(() -> cluster.member("a").member().membership().change(lost))
         .hasMessageContaining("cannot reach x");
     assertThat(membership().joining()).extracting(Member::reachable).containsExactly(false);
     assertThatThrownBy(() -> membership().promote("x")).hasMessageContaining("unreachable");
@@ -137,7 +137,7 @@ class InterruptedMemberChangeTest {
     cluster.join("x", false);
     assertThat(voters()).containsExactly("a", "x");
     assertThat(membership().joining()).isEmpty();
-    assertThatThrownBy(() -> cluster.member("a").member().change(lost))
+    assertThatThrownBy(() -> cluster.member("a").member().membership().change(lost))
         .hasMessageContaining("was removed");
   }
 
@@ -149,10 +149,12 @@ class InterruptedMemberChangeTest {
     MemberChange add =
         new MemberChange.Add("c-new", "c", "127.0.0.1:" + TestNetwork.freePort(), false, former);
     RaftMember follower = cluster.member("b").member();
-    assertThatThrownBy(() -> follower.change(add)).hasMessageContaining("still running");
+    assertThatThrownBy(() -> follower.membership().change(add))
+        .hasMessageContaining("still running");
     cluster.stop("c");
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertThatThrownBy(() -> follower.change(add)).hasMessageContaining("cannot reach c");
+      assertThatThrownBy(() -> follower.membership().change(add))
+          .hasMessageContaining("cannot reach c");
       assertThat(voters()).containsExactly("a", "b");
     }
   }

@@ -18,7 +18,8 @@ final class RefusalLog {
 
   private final LongSupplier nanoTime;
 
-  /// When each reason was logged last, oldest first.
+  /// When each reason was logged last, oldest first. Not a Caffeine cache, which every start would
+  /// have to load.
   private final Map<String, Long> loggedAt = new LinkedHashMap<>();
 
   /// @param nanoTime the monotonic clock

@@ -1,7 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.apimachinery.thread.PeriodicTasks;
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.call.CallKind;
@@ -124,12 +123,9 @@ final class CorruptionChecker {
       throws InterruptedException {
     try {
       byte[] answer =
-          connections
-              .call(
-                  member,
-                  ConnectionType.REQUESTS,
-                  CallKind.STATE_HASH.code(),
-                  ByteBuffer.allocate(Long.BYTES).putLong(revision).array())
+          CallKind.STATE_HASH
+              .request(
+                  connections, member, ByteBuffer.allocate(Long.BYTES).putLong(revision).array())
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return Optional.of(Bytes.wrap(answer));
     } catch (ExecutionException | TimeoutException e) {

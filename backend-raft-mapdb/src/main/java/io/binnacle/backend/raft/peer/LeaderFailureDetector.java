@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
@@ -111,9 +110,7 @@ final class LeaderFailureDetector {
   private boolean hasEnded(String member) throws InterruptedException {
     for (int i = 0; i < ATTEMPTS && isFollowing(member); i++) {
       try {
-        connections
-            .call(member, ConnectionType.REQUESTS, CallKind.PROGRESS.code(), new byte[0])
-            .get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+        CallKind.PROGRESS.request(connections, member).get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
         return false;
       } catch (ExecutionException e) {
         if (e.getCause() instanceof ConnectException) {

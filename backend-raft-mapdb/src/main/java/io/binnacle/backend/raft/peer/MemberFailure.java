@@ -1,8 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
 import io.binnacle.backend.raft.channel.Refusal;
-import io.binnacle.backend.raft.peer.membership.DuplicateMarker;
-import io.binnacle.backend.raft.peer.membership.RemovedMemberMarker;
+import io.binnacle.backend.raft.peer.membership.RejectionMarker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -62,20 +61,12 @@ final class MemberFailure {
   }
 
   private static String describe(Refusal refusal) {
-    return refusal.reason()
-        + "; "
-        + (refusal.kind() == Refusal.Kind.DUPLICATE
-            ? DuplicateMarker.ADVICE
-            : "to reuse this server, empty the data directory and join again");
+    return RejectionMarker.of(refusal).withAdvice(refusal.reason());
   }
 
   private void mark(Refusal refusal) {
     try {
-      if (refusal.kind() == Refusal.Kind.DUPLICATE) {
-        DuplicateMarker.write(directory, refusal.reason());
-      } else {
-        RemovedMemberMarker.write(directory, refusal.reason());
-      }
+      RejectionMarker.of(refusal).write(directory, refusal.reason());
     } catch (IOException e) {
       LOG.atError()
           .setCause(e)

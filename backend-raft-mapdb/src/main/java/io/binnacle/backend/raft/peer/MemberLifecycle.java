@@ -68,15 +68,15 @@ record MemberLifecycle(
       }
       BackupRestore.proposeSavedBackup(files.directory(), batcher);
       leases.renewAll(); // The restored leases have no deadlines yet.
-      peers.ifPresent(PeerCommunication::startedAsOnlyVoter);
+      peers.ifPresent(others -> others.startup().startedAsOnlyVoter());
     } else {
-      peers.orElseThrow().enterCluster();
+      peers.orElseThrow().startup().run();
     }
     leases.start();
     if (files.startup().rejoin().isPresent()) {
       scrubber.endReplacement();
     }
-    peers.ifPresent(PeerCommunication::advertise);
+    peers.ifPresent(others -> others.startup().advertise());
     corruption.start();
   }
 

@@ -20,9 +20,10 @@ import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Answers the calls of other members, by passing each call to the responsible part of this member.
 /// Thread-safe.
@@ -44,13 +45,8 @@ record PeerCallHandler(
     CorruptionChecker corruption,
     MemberReleases releases)
     implements CallHandler {
-  private static final Map<Byte, CallKind> KINDS = new HashMap<>();
-
-  static {
-    for (CallKind kind : CallKind.values()) {
-      KINDS.put(kind.code(), kind);
-    }
-  }
+  private static final Map<Byte, CallKind> KINDS =
+      Stream.of(CallKind.values()).collect(Collectors.toMap(CallKind::code, kind -> kind));
 
   @Override
   public void handle(String from, byte kind, byte[] body, Answer answer) {

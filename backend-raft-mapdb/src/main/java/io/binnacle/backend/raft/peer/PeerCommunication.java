@@ -4,7 +4,6 @@ import io.binnacle.backend.raft.channel.PeerListener;
 import io.binnacle.backend.raft.channel.Refusal;
 import io.binnacle.backend.raft.peer.membership.MemberStartup;
 import io.binnacle.backend.raft.peer.membership.PeerDiscovery;
-import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -50,24 +49,8 @@ final class PeerCommunication {
     connectionKeeper.start();
   }
 
-  /// Joins the cluster or catches up with it, see [MemberStartup#run].
-  void enterCluster() throws StorageException, InterruptedException {
-    startup.run();
-  }
-
-  /// See [MemberStartup#startedAsOnlyVoter].
-  void startedAsOnlyVoter() {
-    startup.startedAsOnlyVoter();
-  }
-
-  /// Makes this member's name and address known to the others.
-  void advertise() {
-    startup.advertise();
-  }
-
-  /// Returns whether this member has caught up with the cluster since its start.
-  boolean hasCaughtUp() {
-    return startup.hasCaughtUp();
+  MemberStartup startup() {
+    return startup;
   }
 
   /// Closes the connections of a removed member after a short delay.

@@ -22,10 +22,8 @@ import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.peer.log.LogSyncLatency;
 import io.binnacle.backend.raft.peer.log.LogSyncReporter;
 import io.binnacle.backend.raft.peer.membership.CatchUpProgress;
-import io.binnacle.backend.raft.peer.membership.DuplicateMarker;
 import io.binnacle.backend.raft.peer.membership.ElectionPause;
 import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
-import io.binnacle.backend.raft.peer.membership.MemberChange;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.membership.MemberLookup;
 import io.binnacle.backend.raft.peer.membership.MemberReleases;
@@ -34,8 +32,8 @@ import io.binnacle.backend.raft.peer.membership.MembershipClient;
 import io.binnacle.backend.raft.peer.membership.MembershipCoordinator;
 import io.binnacle.backend.raft.peer.membership.PeerDiscovery;
 import io.binnacle.backend.raft.peer.membership.RaftReconfiguration;
+import io.binnacle.backend.raft.peer.membership.RejectionMarker;
 import io.binnacle.backend.raft.peer.membership.RemovalDetector;
-import io.binnacle.backend.raft.peer.membership.RemovedMemberMarker;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.backend.raft.peer.proposal.ProposalForwarder;
 import io.binnacle.backend.raft.peer.proposal.RatisProposer;
@@ -61,7 +59,6 @@ import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.FileProblem;
-import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -122,8 +119,7 @@ public final class RaftMember {
     LogLimits limits = settings.limits();
     InstantSource clock = InstantSource.system();
     failure = new MemberFailure(directory, whenFailed);
-    RemovedMemberMarker.checkNotRemoved(directory);
-    DuplicateMarker.checkNotDuplicate(directory);
+    RejectionMarker.checkNone(directory);
     name = MemberIdentity.name(network);
     files =
         MemberFiles.open(
@@ -449,22 +445,12 @@ public final class RaftMember {
     return files.damaged().problems();
   }
 
-  /// Returns the leader's list of the members, or this member's own list if no leader answers.
-  public List<Member> members() {
-    return membership.members();
-  }
-
-  public List<Member> joining() {
-    return membership.joining();
+  public MembershipClient membership() {
+    return membership;
   }
 
   public MemberReleases releases() {
     return releases;
-  }
-
-  /// Changes the members through the leader.
-  public void change(MemberChange change) throws StorageException, IOException {
-    membership.change(change);
   }
 
   /// Returns the cluster's id.
@@ -492,7 +478,7 @@ public final class RaftMember {
 
   /// Returns whether this member is the leader or has caught up with the cluster since its start.
   public boolean hasCaughtUp() {
-    return status.isLeader() || peers.map(PeerCommunication::hasCaughtUp).orElse(false);
+    return status.isLeader() || peers.map(others -> others.startup().hasCaughtUp()).orElse(false);
   }
 
   /// Describes the leader's snapshot that this member is receiving or loading, if there is one.

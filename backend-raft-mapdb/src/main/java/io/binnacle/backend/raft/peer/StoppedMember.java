@@ -9,7 +9,7 @@ import io.binnacle.backend.raft.peer.log.LogReplay;
 import io.binnacle.backend.raft.peer.log.LostWrites;
 import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
-import io.binnacle.backend.raft.peer.membership.RemovedMemberMarker;
+import io.binnacle.backend.raft.peer.membership.RejectionMarker;
 import io.binnacle.backend.raft.peer.repair.MemberReplacement;
 import io.binnacle.backend.raft.peer.repair.StoreVerifier;
 import io.binnacle.mvcc.Backup;
@@ -135,7 +135,7 @@ public final class StoppedMember {
             others,
             replay.term(),
             replay.index(),
-            knowsItsRemoval || RemovedMemberMarker.exists(directory)));
+            knowsItsRemoval || RejectionMarker.REMOVED.exists(directory)));
   }
 
   /// Makes a directory without a log that of the first member of a cluster which replaces the

@@ -1,7 +1,12 @@
 package io.binnacle.backend.raft.peer.call;
 
+import io.binnacle.backend.raft.channel.ConnectionType;
+import io.binnacle.backend.raft.channel.PeerConnections;
+import java.util.concurrent.CompletableFuture;
+
 /// The kinds of calls between members. The codes must never change, since members of different
 /// versions call each other.
+
 public enum CallKind {
   /// Ratis asks for a vote.
   VOTE(1),
@@ -39,5 +44,16 @@ public enum CallKind {
 
   public byte code() {
     return code;
+  }
+
+  /// Makes this call on the connection for requests, see [PeerConnections#call].
+  public CompletableFuture<byte[]> request(
+      PeerConnections connections, String member, byte[] body) {
+    return connections.call(member, ConnectionType.REQUESTS, code, body);
+  }
+
+  /// The same for a call without a body.
+  public CompletableFuture<byte[]> request(PeerConnections connections, String member) {
+    return request(connections, member, new byte[0]);
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.backend.raft.peer.call;
 
 import io.binnacle.backend.raft.channel.CallFailedException;
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import java.io.IOException;
 import java.util.Optional;
@@ -22,16 +21,8 @@ public final class LeaderCalls {
   /// Whether the last call failed, so that the next one may have to open a connection first.
   private volatile boolean mayBeDisconnected;
 
-  /// A call to a leader. Compared by identity.
-  private static final class UnansweredCall {
-    private final String leader;
-    private final CompletableFuture<byte[]> answer;
-
-    UnansweredCall(String leader, CompletableFuture<byte[]> answer) {
-      this.leader = leader;
-      this.answer = answer;
-    }
-  }
+  /// A call to a leader. No two are equal, since futures are compared by identity.
+  private record UnansweredCall(String leader, CompletableFuture<byte[]> answer) {}
 
   /// @param currentLeader returns the leader's id as far as this member knows it
   public LeaderCalls(PeerConnections connections, Supplier<Optional<String>> currentLeader) {
@@ -46,7 +37,9 @@ public final class LeaderCalls {
   @SuppressWarnings("FutureReturnValueIgnored")
   public CompletableFuture<byte[]> call(String leader, CallKind kind, byte[] body) {
     CompletableFuture<byte[]> answer =
-        mayBeDisconnected ? callFromThread(leader, kind, body) : callDirectly(leader, kind, body);
+        mayBeDisconnected
+            ? callFromThread(leader, kind, body)
+            : kind.request(connections, leader, body);
     UnansweredCall call = new UnansweredCall(leader, answer);
     unanswered.add(call);
     answer.whenComplete(
@@ -59,10 +52,6 @@ public final class LeaderCalls {
     return answer;
   }
 
-  private CompletableFuture<byte[]> callDirectly(String leader, CallKind kind, byte[] body) {
-    return connections.call(leader, ConnectionType.REQUESTS, kind.code(), body);
-  }
-
   @SuppressWarnings("FutureReturnValueIgnored")
   private CompletableFuture<byte[]> callFromThread(String leader, CallKind kind, byte[] body) {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
@@ -70,7 +59,7 @@ public final class LeaderCalls {
         .name("raft-leader-call")
         .start(
             () ->
-                callDirectly(leader, kind, body)
+                kind.request(connections, leader, body)
                     .whenComplete(
                         (result, failure) -> {
                           if (failure == null) {

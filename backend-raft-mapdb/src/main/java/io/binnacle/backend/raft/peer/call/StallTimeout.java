@@ -1,6 +1,10 @@
 package io.binnacle.backend.raft.peer.call;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /// A timeout that begins again whenever there is progress. Used by one thread.
@@ -25,5 +29,19 @@ public final class StallTimeout {
       lastProgressAt = System.nanoTime();
     }
     return System.nanoTime() - lastProgressAt > limit.toNanos();
+  }
+
+  /// Waits for a result for as long as there is progress.
+  public <T> T await(Future<T> result)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    while (true) {
+      try {
+        return result.get(1, TimeUnit.SECONDS);
+      } catch (TimeoutException e) {
+        if (hasExpired()) {
+          throw e;
+        }
+      }
+    }
   }
 }

@@ -4,7 +4,8 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.OptionalLong;
+import java.time.Duration;
+import java.util.Optional;
 
 /// A request to the leader for the remaining time of a store lease. Also encodes and decodes the
 /// answer.
@@ -22,14 +23,15 @@ public record LeaseCall(long leaseId, boolean renew) {
     return new LeaseCall(in.readLong(), in.readByte() == 1);
   }
 
-  /// @param remainingNanos empty when there is no such lease
-  public static byte[] encodeAnswer(OptionalLong remainingNanos) {
-    return ByteBuffer.allocate(Long.BYTES).putLong(remainingNanos.orElse(NOT_FOUND)).array();
+  /// @param remaining empty when there is no such lease
+  public static byte[] encodeAnswer(Optional<Duration> remaining) {
+    long nanos = remaining.map(Duration::toNanos).orElse(NOT_FOUND);
+    return ByteBuffer.allocate(Long.BYTES).putLong(nanos).array();
   }
 
-  /// Returns the remaining time in nanoseconds; empty when there is no such lease.
-  static OptionalLong decodeAnswer(byte[] answer) throws IOException {
+  /// Returns the remaining time; empty when there is no such lease.
+  static Optional<Duration> decodeAnswer(byte[] answer) throws IOException {
     long nanos = new DataInputStream(new ByteArrayInputStream(answer)).readLong();
-    return nanos == NOT_FOUND ? OptionalLong.empty() : OptionalLong.of(nanos);
+    return nanos == NOT_FOUND ? Optional.empty() : Optional.of(Duration.ofNanos(nanos));
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.lease;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +37,10 @@ final class LeaseDeadlines {
     expired.remove(id);
   }
 
-  /// Returns the remaining time in nanoseconds; empty for an unknown or expired lease.
-  Optional<Long> remainingNanos(long id) {
+  /// Returns the remaining time; empty for an unknown or expired lease.
+  Optional<Duration> remaining(long id) {
     return Optional.ofNullable(deadlines.get(id))
-        .map(deadline -> Math.max(0, deadline - System.nanoTime()));
+        .map(deadline -> Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
   }
 
   /// Renews a lease unless [#findExpired] has returned it.

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -107,10 +106,7 @@ public final class LeaseManager {
     long began = System.nanoTime();
     while (true) {
       try {
-        OptionalLong nanos = requestTimeToLive(call);
-        return nanos.isEmpty()
-            ? Optional.empty()
-            : Optional.of(Duration.ofNanos(nanos.getAsLong()));
+        return requestTimeToLive(call);
       } catch (IOException e) {
         if (System.nanoTime() - began
             > TimeUnit.MILLISECONDS.toNanos(ProposalBatcher.NO_LEADER_TIMEOUT_MILLIS)) {
@@ -123,7 +119,7 @@ public final class LeaseManager {
     }
   }
 
-  private OptionalLong requestTimeToLive(LeaseCall call) throws IOException {
+  private Optional<Duration> requestTimeToLive(LeaseCall call) throws IOException {
     if (status.isLeader()) {
       return timeToLiveAsLeader(call);
     }
@@ -145,20 +141,14 @@ public final class LeaseManager {
   /// Answers as the leader.
   ///
   /// @throws IOException when this member does not lead
-  public OptionalLong timeToLiveAsLeader(LeaseCall call) throws IOException {
+  public Optional<Duration> timeToLiveAsLeader(LeaseCall call) throws IOException {
     LeaseDeadlines current =
         deadlinesAsLeader()
             .orElseThrow(() -> new NoQuorumException("this member is not the leader"));
     Optional<Long> ttl = store.get().leaseTtl(call.leaseId());
     boolean alive =
         ttl.isPresent() && (!call.renew() || current.renewIfAlive(call.leaseId(), ttl.get()));
-    OptionalLong timeToLive =
-        alive
-            ? current
-                .remainingNanos(call.leaseId())
-                .map(OptionalLong::of)
-                .orElse(OptionalLong.empty())
-            : OptionalLong.empty();
+    Optional<Duration> timeToLive = alive ? current.remaining(call.leaseId()) : Optional.empty();
     // Only answer if this member is still the leader: a deposed leader can neither renew a lease
     // nor measure its time.
     try {

@@ -4,7 +4,6 @@ import io.binnacle.files.DurableDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /// A file of the Raft log. It contains a header, the entries one after the other, and zeros up to
@@ -93,16 +91,11 @@ public record LogFile(Path path, long first, Optional<Long> last) {
 
   /// Lists the log files in a directory in the order of their entries; none if it does not exist.
   public static List<LogFile> list(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> paths = Files.list(directory)) {
-      return paths
-          .map(LogFile::of)
-          .flatMap(Optional::stream)
-          .sorted(Comparator.comparingLong(LogFile::first))
-          .toList();
-    }
+    return DurableDirectory.list(directory).stream()
+        .map(LogFile::of)
+        .flatMap(Optional::stream)
+        .sorted(Comparator.comparingLong(LogFile::first))
+        .toList();
   }
 
   /// Takes the entries of a log in their order.

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft.peer.log;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
 /// One entry in a file of the Raft log, as Ratis writes it: its length as a varint, the entry
 /// itself, and the CRC32C of both. All positions are offsets in the file.
@@ -67,17 +68,9 @@ record LogFrame(int start, int end, long term, long index) {
 
   /// Reads the length of an entry; empty if it is not a valid length.
   static Optional<Length> length(ByteBuffer file, int position) {
-    long value = 0;
-    for (int i = 0; i < MAX_LENGTH_BYTES && position + i < file.limit(); i++) {
-      byte next = file.get(position + i);
-      value |= (long) (next & 0x7f) << (7 * i);
-      if (next >= 0) {
-        return value > 0 && value <= LogLimits.MAX_ENTRY_BYTES
-            ? Optional.of(new Length(position + i + 1, (int) value))
-            : Optional.empty();
-      }
-    }
-    return Optional.empty();
+    return readVarint(file, position, Math.min(file.limit(), position + MAX_LENGTH_BYTES))
+        .filter(length -> length.value() > 0 && length.value() <= LogLimits.MAX_ENTRY_BYTES)
+        .map(length -> new Length(length.end(), (int) length.value()));
   }
 
   /// Returns whether the file ends inside the varint of an entry's length.
@@ -95,7 +88,7 @@ record LogFrame(int start, int end, long term, long index) {
     for (int width = 1; width < MAX_LENGTH_BYTES; width++) {
       int body = position + width;
       int bytes = end - CHECKSUM_BYTES - body;
-      if (bytes > 0 && width == varintBytes(bytes)) {
+      if (bytes > 0 && width == CodedOutputStream.computeUInt32SizeNoTag(bytes)) {
         ByteBuffer length = ByteBuffer.allocate(width);
         for (int i = 0; i < width; i++) {
           int more = i == width - 1 ? 0 : 0x80;
@@ -110,15 +103,6 @@ record LogFrame(int start, int end, long term, long index) {
       }
     }
     return false;
-  }
-
-  /// Returns the size of a length's varint.
-  private static int varintBytes(int length) {
-    int width = 1;
-    while (length >> (7 * width) != 0) {
-      width++;
-    }
-    return width;
   }
 
   static boolean beginsWithTerm(ByteBuffer file, Length length) {

@@ -1,7 +1,6 @@
 package io.binnacle.backend.raft.peer.membership;
 
 import io.binnacle.backend.raft.channel.CallFailedException;
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.spi.storage.Release;
@@ -71,8 +70,8 @@ public final class MemberReleases {
     // On another thread, since a call blocks while it connects.
     return CompletableFuture.supplyAsync(
             () ->
-                connections
-                    .call(member, ConnectionType.REQUESTS, CallKind.RELEASE.code(), new byte[0])
+                CallKind.RELEASE
+                    .request(connections, member)
                     .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                     .handle((body, failure) -> failure == null ? decode(body) : releaseOf(failure))
                     .join(),

@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.call.StallTimeout;
@@ -13,11 +12,11 @@ import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -146,13 +145,10 @@ public final class MembershipClient {
 
   private void send(MemberChange change, String member) throws StorageException, IOException {
     try {
+      Future<byte[]> answer =
+          CallKind.CHANGE_MEMBERS.request(connections, member, MemberChange.encode(change));
       MemberChangeResponse.checkDone(
-          await(
-              connections.call(
-                  member,
-                  ConnectionType.REQUESTS,
-                  CallKind.CHANGE_MEMBERS.code(),
-                  MemberChange.encode(change))));
+          new StallTimeout(STALL_TIMEOUT, catchUp::progressCount).await(answer));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StorageException(
@@ -162,20 +158,6 @@ public final class MembershipClient {
           StorageException.Code.INDETERMINATE, "the leader did not respond in time", e);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
-    }
-  }
-
-  private byte[] await(CompletableFuture<byte[]> answer)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    StallTimeout stallTimeout = new StallTimeout(STALL_TIMEOUT, catchUp::progressCount);
-    while (true) {
-      try {
-        return answer.get(1, TimeUnit.SECONDS);
-      } catch (TimeoutException e) {
-        if (stallTimeout.hasExpired()) {
-          throw e;
-        }
-      }
     }
   }
 
@@ -215,8 +197,8 @@ public final class MembershipClient {
     if (leader.isPresent()) {
       try {
         return MemberListCodec.decode(
-            connections
-                .call(leader.get(), ConnectionType.REQUESTS, CallKind.MEMBERS.code(), new byte[0])
+            CallKind.MEMBERS
+                .request(connections, leader.get())
                 .get(ANSWER_MILLIS, TimeUnit.MILLISECONDS));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -235,13 +217,9 @@ public final class MembershipClient {
   }
 
   /// Returns the addresses to which a request to join can be sent: all except this member's own.
-  static List<String> seeds(Iterable<String> addresses, String ownAddress) {
-    List<String> seeds = new ArrayList<>();
-    for (String address : addresses) {
-      if (!address.isEmpty() && !address.equals(ownAddress)) {
-        seeds.add(address);
-      }
-    }
-    return seeds;
+  static List<String> seeds(Collection<String> addresses, String ownAddress) {
+    return addresses.stream()
+        .filter(address -> !address.isEmpty() && !address.equals(ownAddress))
+        .toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.Operation;
@@ -141,9 +140,7 @@ public final class MembershipCoordinator {
   private Optional<Long> appliedIndex(String member, long timeoutMillis) {
     try {
       byte[] answer =
-          connections
-              .call(member, ConnectionType.REQUESTS, CallKind.PROGRESS.code(), new byte[0])
-              .get(timeoutMillis, TimeUnit.MILLISECONDS);
+          CallKind.PROGRESS.request(connections, member).get(timeoutMillis, TimeUnit.MILLISECONDS);
       return Optional.of(ByteBuffer.wrap(answer).getLong());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

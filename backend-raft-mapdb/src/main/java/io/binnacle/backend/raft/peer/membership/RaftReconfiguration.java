@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -213,7 +212,9 @@ public final class RaftReconfiguration {
     for (int attempt = 1; ; attempt++) {
       Throwable failure;
       try {
-        RaftClientReply reply = await(id, request.send());
+        RaftClientReply reply =
+            new StallTimeout(STALL_TIMEOUT, () -> transfers.progressCount(id))
+                .await(request.send());
         if (reply.isSuccess()) {
           return;
         }
@@ -248,20 +249,6 @@ public final class RaftReconfiguration {
           RETRY_MILLIS,
           StorageException.Code.INDETERMINATE,
           "the wait for the change was interrupted");
-    }
-  }
-
-  private RaftClientReply await(String id, CompletableFuture<RaftClientReply> reply)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    StallTimeout stallTimeout = new StallTimeout(STALL_TIMEOUT, () -> transfers.progressCount(id));
-    while (true) {
-      try {
-        return reply.get(1, TimeUnit.SECONDS);
-      } catch (TimeoutException e) {
-        if (stallTimeout.hasExpired()) {
-          throw e;
-        }
-      }
     }
   }
 

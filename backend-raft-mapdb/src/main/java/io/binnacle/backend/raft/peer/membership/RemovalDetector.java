@@ -1,7 +1,6 @@
 package io.binnacle.backend.raft.peer.membership;
 
 import io.binnacle.apimachinery.thread.PeriodicTasks;
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
@@ -69,8 +68,8 @@ public final class RemovalDetector {
   /// member was removed, `TlsPeerConnections` reports that.
   private void call(String member) throws InterruptedException {
     try {
-      connections
-          .call(member, ConnectionType.REQUESTS, CallKind.PROGRESS.code(), new byte[0])
+      CallKind.PROGRESS
+          .request(connections, member)
           .get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       LOG.atDebug().setCause(e).log("no response from a member while there is no leader");

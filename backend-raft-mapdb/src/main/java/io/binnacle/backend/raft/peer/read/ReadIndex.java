@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer.read;
 
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.call.LeaderCalls;
@@ -108,8 +107,8 @@ public final class ReadIndex {
   // Only answers are counted, so failed calls can be ignored.
   @SuppressWarnings("FutureReturnValueIgnored")
   private void ask(String member, byte[] question, Confirmations confirmations) {
-    connections
-        .call(member, ConnectionType.REQUESTS, CallKind.CONFIRM_TERM.code(), question)
+    CallKind.CONFIRM_TERM
+        .request(connections, member, question)
         .whenComplete(
             (body, failure) -> {
               if (failure == null && body.length == 1 && body[0] == 1) {

@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer.repair;
 
-import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.channel.Handshake;
 import io.binnacle.backend.raft.channel.LocalProcess;
 import io.binnacle.backend.raft.channel.PeerConnections;
@@ -74,8 +73,8 @@ public record QuorumProbe(
       throws IOException, InterruptedException {
     try {
       var _ =
-          connections
-              .call(address, ConnectionType.REQUESTS, CallKind.READ_INDEX.code(), new byte[0])
+          CallKind.READ_INDEX
+              .request(connections, address)
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (ExecutionException | TimeoutException e) {

@@ -18,11 +18,7 @@ import org.apache.ratis.server.leader.LogAppender;
 /// creates an instance by the name of this class, and passes it the objects that [#parameters]
 /// collects.
 public final class RatisTransportType implements RpcType {
-  private static final String WAITING_FOLLOWERS = "binnacle.waiting-followers";
-  private static final String CONNECTIONS = "binnacle.connections";
-  private static final String TRANSFERS = "binnacle.snapshot-transfers";
-  private static final String REPORTS = "binnacle.file-reports";
-  private static final String LOG_DIRECTORY = "binnacle.log-directory";
+  private static final String FACTORY = "binnacle.factory";
 
   public static Parameters parameters(
       PeerConnections connections,
@@ -30,12 +26,11 @@ public final class RatisTransportType implements RpcType {
       SnapshotTransferState transfers,
       LogDirectory logDirectory,
       StorageMonitoring reports) {
+    RatisTransport transport =
+        new RatisTransport(new RatisTransportType(), connections, logDirectory);
     Parameters parameters = new Parameters();
-    parameters.put(WAITING_FOLLOWERS, waitingFollowers, WaitingFollowers.class);
-    parameters.put(CONNECTIONS, connections, PeerConnections.class);
-    parameters.put(TRANSFERS, transfers, SnapshotTransferState.class);
-    parameters.put(LOG_DIRECTORY, logDirectory, LogDirectory.class);
-    parameters.put(REPORTS, reports, StorageMonitoring.class);
+    parameters.put(
+        FACTORY, new Factory(transport, waitingFollowers, transfers, reports), Factory.class);
     return parameters;
   }
 
@@ -46,14 +41,7 @@ public final class RatisTransportType implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
-    return new Factory(
-        new RatisTransport(
-            this,
-            parameters.getNonNull(CONNECTIONS, PeerConnections.class),
-            parameters.getNonNull(LOG_DIRECTORY, LogDirectory.class)),
-        parameters.getNonNull(WAITING_FOLLOWERS, WaitingFollowers.class),
-        parameters.getNonNull(TRANSFERS, SnapshotTransferState.class),
-        parameters.getNonNull(REPORTS, StorageMonitoring.class));
+    return parameters.getNonNull(FACTORY, Factory.class);
   }
 
   private record Factory(

@@ -294,12 +294,8 @@ public final class SnapshotSender implements AutoCloseable {
     try {
       ByteBuffer answer =
           ByteBuffer.wrap(
-              connections
-                  .call(
-                      member,
-                      ConnectionType.REQUESTS,
-                      CallKind.PROGRESS.code(),
-                      transfer.getBytes(StandardCharsets.UTF_8))
+              CallKind.PROGRESS
+                  .request(connections, member, transfer.getBytes(StandardCharsets.UTF_8))
                   .get(POLL_MILLIS, TimeUnit.MILLISECONDS));
       // The first number is the index of the last applied log entry. Members of the first release
       // send only that.

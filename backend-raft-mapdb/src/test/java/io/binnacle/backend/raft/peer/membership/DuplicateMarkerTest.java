@@ -12,12 +12,12 @@ class DuplicateMarkerTest {
   /// The name and content of the file are a stored format.
   @Test
   void aMarkedDirectoryIsNotOpened(@TempDir Path directory) throws IOException {
-    DuplicateMarker.checkNotDuplicate(directory);
+    RejectionMarker.checkNone(directory);
 
-    DuplicateMarker.write(directory, "the reason");
+    RejectionMarker.DUPLICATE.write(directory, "the reason");
 
     assertThat(directory.resolve("duplicate")).content().isEqualTo("the reason\n");
-    assertThatThrownBy(() -> DuplicateMarker.checkNotDuplicate(directory))
+    assertThatThrownBy(() -> RejectionMarker.checkNone(directory))
         .hasMessageContaining("was rejected as a copy");
   }
 }

@@ -12,10 +12,10 @@ class RemovedMemberMarkerTest {
   void anInterruptedElectionLeftTheDirectoryUnmarked(@TempDir Path directory) throws IOException {
     Thread.currentThread().interrupt();
     try {
-      RemovedMemberMarker.write(directory, "removed");
+      RejectionMarker.REMOVED.write(directory, "removed");
     } finally {
       assertThat(Thread.interrupted()).as("still interrupted").isTrue();
     }
-    assertThat(RemovedMemberMarker.exists(directory)).isTrue();
+    assertThat(RejectionMarker.REMOVED.exists(directory)).isTrue();
   }
 }
