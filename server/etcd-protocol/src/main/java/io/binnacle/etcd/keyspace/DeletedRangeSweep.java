@@ -1,5 +1,6 @@
 package io.binnacle.etcd.keyspace;
 
+import com.google.common.collect.Lists;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
@@ -51,11 +52,9 @@ final class DeletedRangeSweep {
 
   private boolean delete(List<Entry> entries) throws StorageException {
     List<Callable<CommitResult>> commits = new ArrayList<>();
-    for (int i = 0; i < entries.size(); i += StorageLimits.COMMIT_CHANGES) {
+    for (List<Entry> part : Lists.partition(entries, StorageLimits.COMMIT_CHANGES)) {
       List<Change> changes =
-          entries.subList(i, Math.min(entries.size(), i + StorageLimits.COMMIT_CHANGES)).stream()
-              .<Change>map(entry -> new Change.Delete(entry.key()))
-              .toList();
+          part.stream().<Change>map(entry -> new Change.Delete(entry.key())).toList();
       commits.add(() -> store.commit(new Commit(sameState, changes, Deadline.usual())));
     }
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

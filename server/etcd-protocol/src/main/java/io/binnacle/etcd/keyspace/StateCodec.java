@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import io.binnacle.etcd.auth.AuthState;
+import io.binnacle.etcd.message.MessageBuilder;
 import io.binnacle.etcd.message.Messages;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
@@ -40,20 +41,20 @@ public final class StateCodec {
   private StateCodec() {}
 
   public static Bytes encode(KeySpaceState state) {
-    UnknownFieldSet.Builder fields = withFormat();
-    put(fields, COMPACTED_REVISION, state.compactedRevision());
-    put(fields, AUTH_REVISION, state.authRevision());
-    put(fields, LOCKED, state.locked() ? 1 : 0);
-    state.alarms().forEach(alarm -> fields.mergeLengthDelimitedField(ALARMS, alarm.toByteString()));
+    MessageBuilder fields = new MessageBuilder().number(FORMAT_FIELD, FORMAT);
+    fields.number(COMPACTED_REVISION, state.compactedRevision());
+    fields.number(AUTH_REVISION, state.authRevision());
+    fields.number(LOCKED, state.locked() ? 1 : 0);
+    state.alarms().forEach(alarm -> fields.bytes(ALARMS, alarm.toByteString()));
     for (KeyRange range : state.deletedRanges()) {
       DeleteRangeRequest deletion =
           DeleteRangeRequest.newBuilder()
               .setKey(Messages.byteString(range.start()))
               .setRangeEnd(range.end().map(Messages::byteString).orElse(ByteString.EMPTY))
               .build();
-      fields.mergeLengthDelimitedField(DELETED_RANGES, deletion.toByteString());
+      fields.bytes(DELETED_RANGES, deletion.toByteString());
     }
-    return Bytes.wrap(fields.build().toByteArray());
+    return fields.encode();
   }
 
   /// @param stored the entry of `/etcd/state`; empty if there is none
@@ -87,16 +88,12 @@ public final class StateCodec {
   }
 
   public static Bytes encode(AuthState auth) {
-    UnknownFieldSet.Builder fields = withFormat();
-    put(fields, ENABLED, auth.enabled() ? 1 : 0);
-    fields.mergeLengthDelimitedField(TOKEN_KEY, auth.tokenKey());
-    auth.users()
-        .values()
-        .forEach(user -> fields.mergeLengthDelimitedField(USERS, user.toByteString()));
-    auth.roles()
-        .values()
-        .forEach(role -> fields.mergeLengthDelimitedField(ROLES, role.toByteString()));
-    return Bytes.wrap(fields.build().toByteArray());
+    MessageBuilder fields = new MessageBuilder().number(FORMAT_FIELD, FORMAT);
+    fields.number(ENABLED, auth.enabled() ? 1 : 0);
+    fields.bytes(TOKEN_KEY, auth.tokenKey());
+    auth.users().values().forEach(user -> fields.bytes(USERS, user.toByteString()));
+    auth.roles().values().forEach(role -> fields.bytes(ROLES, role.toByteString()));
+    return fields.encode();
   }
 
   /// @param stored the entry of `/etcd/auth`; empty if there is none
@@ -124,12 +121,6 @@ public final class StateCodec {
     }
   }
 
-  private static UnknownFieldSet.Builder withFormat() {
-    UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
-    put(fields, FORMAT_FIELD, FORMAT);
-    return fields;
-  }
-
   private static UnknownFieldSet fieldsOf(Entry stored) throws InvalidProtocolBufferException {
     UnknownFieldSet fields = UnknownFieldSet.parseFrom(stored.value().unsafeArray());
     if (Messages.number(fields, FORMAT_FIELD) != FORMAT) {
@@ -137,10 +128,6 @@ public final class StateCodec {
           "it was written by a newer release; upgrade this server");
     }
     return fields;
-  }
-
-  private static void put(UnknownFieldSet.Builder fields, int field, long value) {
-    fields.addField(field, UnknownFieldSet.Field.newBuilder().addVarint(value).build());
   }
 
   private static StorageException damaged(Entry stored, InvalidProtocolBufferException cause) {

@@ -3,7 +3,6 @@ package io.binnacle.etcd.message;
 import static io.binnacle.etcd.message.Messages.number;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
@@ -47,7 +46,7 @@ public final class NewerFields {
 
   /// Marks a response as one whose events go on in the next.
   public static WatchResponse.Builder asFragment(WatchResponse.Builder response) {
-    return response.setUnknownFields(new Builder().number(7, 1).build());
+    return response.setUnknownFields(new MessageBuilder().number(7, 1).build());
   }
 
   public static boolean linearizable(MemberListRequest request) {
@@ -68,8 +67,8 @@ public final class NewerFields {
   }
 
   public static User.Builder withoutPassword(User.Builder user) {
-    ByteString options = new Builder().number(1, 1).build().toByteString();
-    return user.setUnknownFields(new Builder().bytes(4, options).build());
+    ByteString options = new MessageBuilder().number(1, 1).build().toByteString();
+    return user.setUnknownFields(new MessageBuilder().bytes(4, options).build());
   }
 
   public static String hashedPassword(AuthUserAddRequest request) {
@@ -82,19 +81,19 @@ public final class NewerFields {
 
   public static HashKVResponse.Builder withHashRevision(
       HashKVResponse.Builder response, long revision) {
-    return response.setUnknownFields(new Builder().number(4, revision).build());
+    return response.setUnknownFields(new MessageBuilder().number(4, revision).build());
   }
 
   public static SnapshotResponse.Builder withVersion(
       SnapshotResponse.Builder response, String version) {
     return response.setUnknownFields(
-        new Builder().bytes(4, ByteString.copyFromUtf8(version)).build());
+        new MessageBuilder().bytes(4, ByteString.copyFromUtf8(version)).build());
   }
 
   public static StatusResponse.Builder withStorage(
       StatusResponse.Builder response, String storageVersion, long quotaBytes) {
     return response.setUnknownFields(
-        new Builder()
+        new MessageBuilder()
             .bytes(11, ByteString.copyFromUtf8(storageVersion))
             .number(12, quotaBytes)
             .bytes(13, ByteString.EMPTY) // No downgrade is under way.
@@ -102,11 +101,11 @@ public final class NewerFields {
   }
 
   public static Message rangeStreamResponse(RangeResponse chunk) {
-    return new Builder().bytes(1, chunk.toByteString()).message();
+    return new MessageBuilder().bytes(1, chunk.toByteString()).message();
   }
 
   public static Message authStatusResponse(ResponseHeader header, boolean enabled, long revision) {
-    return new Builder()
+    return new MessageBuilder()
         .bytes(1, header.toByteString())
         .number(2, enabled ? 1 : 0)
         .number(3, revision)
@@ -114,9 +113,9 @@ public final class NewerFields {
   }
 
   public static Message leaseLeasesResponse(ResponseHeader header, Collection<Long> ids) {
-    Builder response = new Builder().bytes(1, header.toByteString());
+    MessageBuilder response = new MessageBuilder().bytes(1, header.toByteString());
     for (long id : ids) {
-      response.bytes(2, new Builder().number(1, id).build().toByteString());
+      response.bytes(2, new MessageBuilder().number(1, id).build().toByteString());
     }
     return response.message();
   }
@@ -124,27 +123,5 @@ public final class NewerFields {
   private static ByteString bytes(UnknownFieldSet fields, int field) {
     List<ByteString> values = fields.getField(field).getLengthDelimitedList();
     return values.isEmpty() ? ByteString.EMPTY : values.getLast();
-  }
-
-  private static final class Builder {
-    private final UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
-
-    Builder number(int field, long value) {
-      fields.mergeField(field, UnknownFieldSet.Field.newBuilder().addVarint(value).build());
-      return this;
-    }
-
-    Builder bytes(int field, ByteString value) {
-      fields.mergeLengthDelimitedField(field, value);
-      return this;
-    }
-
-    UnknownFieldSet build() {
-      return fields.build();
-    }
-
-    Message message() {
-      return Empty.newBuilder().setUnknownFields(build()).build();
-    }
   }
 }

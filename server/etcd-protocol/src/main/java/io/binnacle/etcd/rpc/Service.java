@@ -1,6 +1,7 @@
 package io.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
+import io.binnacle.etcd.keyspace.ClientIdentity;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.spi.storage.StorageException;
 import io.grpc.MethodDescriptor;
@@ -14,6 +15,12 @@ public final class Service {
   @FunctionalInterface
   public interface Unary<Q> {
     MessageLite handle(GrpcCall<Q> call, Q request) throws EtcdException, StorageException;
+  }
+
+  /// Answers a request, and needs nothing of its call but the caller.
+  @FunctionalInterface
+  public interface Simple<Q> {
+    MessageLite handle(ClientIdentity caller, Q request) throws EtcdException, StorageException;
   }
 
   /// Answers a request by [GrpcCall#send].
@@ -54,6 +61,10 @@ public final class Service {
         MethodDescriptor.MethodType.UNARY,
         prototype,
         call -> call.sendAtOnce(handler.handle(call, onlyRequest(call))));
+  }
+
+  public <Q extends MessageLite> Service simple(String method, Q prototype, Simple<Q> handler) {
+    return unary(method, prototype, (call, request) -> handler.handle(call.caller(), request));
   }
 
   public <Q extends MessageLite> Service serverStream(

@@ -15,10 +15,7 @@ public final class KvService {
 
   public static Service of(KeyValues keys) {
     return new Service("etcdserverpb.KV")
-        .unary(
-            "Range",
-            RangeRequest.getDefaultInstance(),
-            (call, request) -> keys.range(call.caller(), request))
+        .simple("Range", RangeRequest.getDefaultInstance(), keys::range)
         .serverStream(
             "RangeStream",
             RangeRequest.getDefaultInstance(),
@@ -27,18 +24,9 @@ public final class KvService {
                     call.caller(),
                     request,
                     chunk -> call.send(NewerFields.rangeStreamResponse(chunk))))
-        .unary(
-            "Put",
-            PutRequest.getDefaultInstance(),
-            (call, request) -> keys.put(call.caller(), request))
-        .unary(
-            "DeleteRange",
-            DeleteRangeRequest.getDefaultInstance(),
-            (call, request) -> keys.delete(call.caller(), request))
-        .unary(
-            "Txn",
-            TxnRequest.getDefaultInstance(),
-            (call, request) -> keys.transaction(call.caller(), request))
+        .simple("Put", PutRequest.getDefaultInstance(), keys::put)
+        .simple("DeleteRange", DeleteRangeRequest.getDefaultInstance(), keys::delete)
+        .simple("Txn", TxnRequest.getDefaultInstance(), keys::transaction)
         .unary(
             "Compact",
             CompactionRequest.getDefaultInstance(),

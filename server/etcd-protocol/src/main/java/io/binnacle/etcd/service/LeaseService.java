@@ -17,10 +17,7 @@ public final class LeaseService {
 
   public static Service of(ClientLeases leases) {
     return new Service("etcdserverpb.Lease")
-        .unary(
-            "LeaseGrant",
-            LeaseGrantRequest.getDefaultInstance(),
-            (call, request) -> leases.grant(call.caller(), request))
+        .simple("LeaseGrant", LeaseGrantRequest.getDefaultInstance(), leases::grant)
         .unary(
             "LeaseRevoke",
             LeaseRevokeRequest.getDefaultInstance(),
@@ -29,10 +26,7 @@ public final class LeaseService {
             "LeaseKeepAlive",
             LeaseKeepAliveRequest.getDefaultInstance(),
             call -> keepAlive(leases, call))
-        .unary(
-            "LeaseTimeToLive",
-            LeaseTimeToLiveRequest.getDefaultInstance(),
-            (call, request) -> leases.timeToLive(call.caller(), request))
+        .simple("LeaseTimeToLive", LeaseTimeToLiveRequest.getDefaultInstance(), leases::timeToLive)
         .unary("LeaseLeases", Empty.getDefaultInstance(), (call, _) -> leases.list(call.caller()));
   }
 

@@ -2,11 +2,13 @@ package io.binnacle.etcd.snapshot;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnknownFieldSet;
 import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.etcd.message.Messages;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import io.etcd.jetcd.api.KeyValue;
@@ -21,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.util.AbstractList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -152,10 +153,6 @@ public final class SnapshotReader implements AutoCloseable {
     }
   }
 
-  private static Bytes copy(ByteString bytes) {
-    return Bytes.wrap(bytes.toByteArray());
-  }
-
   /// Collects the state from the rows of the buckets.
   private static final class Buckets {
     private final Set<String> names = new HashSet<>();
@@ -195,7 +192,8 @@ public final class SnapshotReader implements AutoCloseable {
       }
       return new EtcdSnapshot(
           revision,
-          new Entries(List.copyOf(live.values())),
+          // A view, which decodes each entry when it is read.
+          Lists.transform(List.copyOf(live.values()), SnapshotReader::entry),
           leases,
           new EtcdSnapshot.Auth(isAuthEnabled, authRevision, users, roles));
     }
@@ -205,7 +203,7 @@ public final class SnapshotReader implements AutoCloseable {
       String name = "the change at revision " + main;
       KeyValue change = parse(KeyValue.parser(), value, name);
       if (key.length() > EtcdSchema.REVISION_BYTES) {
-        live.remove(copy(change.getKey()));
+        live.remove(Messages.bytes(change.getKey()));
       } else if (value.byteSize() > 0) { // etcdutl raises the revision by an empty row.
         if (change.getKey().isEmpty()
             || change.getModRevision() != main
@@ -214,7 +212,7 @@ public final class SnapshotReader implements AutoCloseable {
             || change.getVersion() < 1) {
           throw SnapshotException.damaged(name + " has no key, or wrong revisions");
         }
-        live.put(copy(change.getKey()), value);
+        live.put(Messages.bytes(change.getKey()), value);
       }
     }
 
@@ -281,7 +279,7 @@ public final class SnapshotReader implements AutoCloseable {
     }
 
     private static void requireName(Bytes key, ByteString name) throws SnapshotException {
-      if (!copy(name).equals(key)) {
+      if (!Messages.bytes(name).equals(key)) {
         throw SnapshotException.damaged(
             "the user or role " + key + " is stored under a key that does not match its name");
       }
@@ -295,33 +293,18 @@ public final class SnapshotReader implements AutoCloseable {
     }
   }
 
-  /// Decodes each entry when it is asked for.
-  private static final class Entries extends AbstractList<Entry> {
-    private final List<MemorySegment> messages;
-
-    Entries(List<MemorySegment> messages) {
-      this.messages = messages;
-    }
-
-    @Override
-    public int size() {
-      return messages.size();
-    }
-
-    @Override
-    public Entry get(int index) {
-      try {
-        KeyValue message = KeyValue.parseFrom(messages.get(index).toArray(JAVA_BYTE));
-        return new Entry(
-            copy(message.getKey()),
-            copy(message.getValue()),
-            message.getCreateRevision(),
-            message.getModRevision(),
-            message.getVersion(),
-            message.getLease());
-      } catch (InvalidProtocolBufferException e) {
-        throw new IllegalStateException("the snapshot has changed since it was opened", e);
-      }
+  private static Entry entry(MemorySegment encoded) {
+    try {
+      KeyValue message = KeyValue.parseFrom(encoded.toArray(JAVA_BYTE));
+      return new Entry(
+          Messages.bytes(message.getKey()),
+          Messages.bytes(message.getValue()),
+          message.getCreateRevision(),
+          message.getModRevision(),
+          message.getVersion(),
+          message.getLease());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the snapshot has changed since it was opened", e);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.binnacle.etcd.snapshot;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnknownFieldSet;
-import com.google.protobuf.UnsafeByteOperations;
 import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.etcd.message.MessageBuilder;
+import io.binnacle.etcd.message.Messages;
 import io.binnacle.etcd.snapshot.BoltWriter.Row;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
@@ -69,7 +69,9 @@ public final class SnapshotWriter {
       sub = !rows.isEmpty() && entry.modRevision() == main ? sub + 1 : 0;
       main = entry.modRevision();
       byte[] revision = EtcdSchema.revision(main, sub, /* isTombstone= */ false);
-      rows.add(new Row(Bytes.wrap(revision), length(entry), () -> encode(entry)));
+      rows.add(
+          new Row(
+              Bytes.wrap(revision), length(entry), () -> Messages.keyValue(entry).toByteArray()));
     }
     if (main < state.revision()) {
       // etcdutl takes the revision from the last row. No client can see the empty key.
@@ -86,23 +88,8 @@ public final class SnapshotWriter {
         CodedOutputStream.computeTagSize(KeyValue.VALUE_FIELD_NUMBER)
             + CodedOutputStream.computeUInt32SizeNoTag(value)
             + value;
-    return withoutValue(entry).build().getSerializedSize() + (value == 0 ? 0 : field);
-  }
-
-  private static byte[] encode(Entry entry) {
-    return withoutValue(entry)
-        .setValue(UnsafeByteOperations.unsafeWrap(entry.value().unsafeArray()))
-        .build()
-        .toByteArray();
-  }
-
-  private static KeyValue.Builder withoutValue(Entry entry) {
-    return KeyValue.newBuilder()
-        .setKey(UnsafeByteOperations.unsafeWrap(entry.key().unsafeArray()))
-        .setCreateRevision(entry.createRevision())
-        .setModRevision(entry.modRevision())
-        .setVersion(entry.version())
-        .setLease(entry.leaseId());
+    KeyValue withoutValue = Messages.keyValue(entry.withValue(Bytes.empty()));
+    return withoutValue.getSerializedSize() + (value == 0 ? 0 : field);
   }
 
   private static List<Row> meta(long revision) {
@@ -122,17 +109,11 @@ public final class SnapshotWriter {
         (id, ttl) ->
             messages.put(
                 number(id),
-                Bytes.wrap(
-                    UnknownFieldSet.newBuilder()
-                        .addField(EtcdSchema.LEASE_ID, varint(id))
-                        .addField(EtcdSchema.LEASE_TTL, varint(ttl))
-                        .build()
-                        .toByteArray())));
+                new MessageBuilder()
+                    .number(EtcdSchema.LEASE_ID, id)
+                    .number(EtcdSchema.LEASE_TTL, ttl)
+                    .encode()));
     return rows(messages);
-  }
-
-  private static UnknownFieldSet.Field varint(long number) {
-    return UnknownFieldSet.Field.newBuilder().addVarint(number).build();
   }
 
   private static List<Row> auth(EtcdSnapshot.Auth auth) {

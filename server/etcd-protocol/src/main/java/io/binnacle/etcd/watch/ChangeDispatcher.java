@@ -1,12 +1,12 @@
 package io.binnacle.etcd.watch;
 
+import io.binnacle.apimachinery.thread.Watermark;
 import io.binnacle.etcd.keyspace.ApiObjects;
 import io.binnacle.etcd.keyspace.KeySpaceUsage;
 import io.binnacle.etcd.message.EtcdError;
 import io.binnacle.etcd.message.EtcdException;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.Consistency;
-import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
@@ -38,7 +38,6 @@ public final class ChangeDispatcher {
   private final Optional<ApiObjects> objects;
   private final KeySpaceUsage usage = new KeySpaceUsage();
   private final ReentrantLock lock = new ReentrantLock();
-  private final java.util.concurrent.locks.Condition advanced = lock.newCondition();
   private final ListenerIndex listeners = new ListenerIndex();
   private final Deque<Recent> recent = new ArrayDeque<>();
   private long recentBytes;
@@ -47,7 +46,7 @@ public final class ChangeDispatcher {
   private long recentAfter;
 
   /// All changes up to this revision have been given to the listeners. Written under the lock.
-  private volatile long revision;
+  private final Watermark dispatched = new Watermark(0);
 
   public ChangeDispatcher(Store store, Optional<ApiObjects> objects) {
     this.store = store;
@@ -67,14 +66,14 @@ public final class ChangeDispatcher {
         if (!resumes) {
           beginAt(store.revision(Consistency.LOCAL));
         }
-        EventTranslator translator = new EventTranslator(store, objects, revision);
+        EventTranslator translator = new EventTranslator(store, objects, dispatched.get());
         StoreFollower.follow(
             store,
             KeyRange.all(),
-            revision,
+            dispatched.get(),
             batch -> {
               // Only a restore takes revisions without changes.
-              boolean isNext = batch.revision() <= revision + (batch.progress() ? 0 : 1);
+              boolean isNext = batch.revision() <= dispatched.get() + (batch.progress() ? 0 : 1);
               if (isNext) {
                 dispatch(batch, translator.translate(batch));
               }
@@ -98,12 +97,11 @@ public final class ChangeDispatcher {
     usage.load(store, first);
     lock.lock();
     try {
-      listeners.clear().forEach(listener -> listener.interrupted(revision));
+      listeners.clear().forEach(listener -> listener.interrupted(dispatched.get()));
       recent.clear();
       recentBytes = 0;
       recentAfter = first;
-      revision = first;
-      advanced.signalAll();
+      dispatched.advance(first);
     } finally {
       lock.unlock();
     }
@@ -117,8 +115,7 @@ public final class ChangeDispatcher {
         listeners.deliver(batch.revision(), events);
         remember(batch.revision(), events);
       }
-      revision = batch.revision();
-      advanced.signalAll();
+      dispatched.advance(batch.revision());
     } finally {
       lock.unlock();
     }
@@ -137,22 +134,13 @@ public final class ChangeDispatcher {
 
   /// Waits until all changes up to a revision that this member has are dispatched.
   public void await(long wanted) throws EtcdException {
-    if (revision >= wanted) {
-      return;
-    }
-    Deadline deadline = Deadline.after(AWAIT_TIMEOUT);
-    lock.lock();
     try {
-      while (revision < wanted) {
-        if (advanced.awaitNanos(deadline.remaining().toNanos()) <= 0) {
-          throw EtcdError.TIMEOUT.exception();
-        }
+      if (!dispatched.await(wanted, AWAIT_TIMEOUT.toNanos())) {
+        throw EtcdError.TIMEOUT.exception();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw EtcdError.STOPPED.exception();
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -195,7 +183,7 @@ public final class ChangeDispatcher {
   void atRevision(LongConsumer action) {
     lock.lock();
     try {
-      action.accept(revision);
+      action.accept(dispatched.get());
     } finally {
       lock.unlock();
     }
@@ -208,7 +196,7 @@ public final class ChangeDispatcher {
   /// @param goesOn whether they want more
   void replayHistory(ListenerIndex behind, long after, LongConsumer reached, BooleanSupplier goesOn)
       throws StorageException, InterruptedException {
-    long target = revision;
+    long target = dispatched.get();
     EventTranslator translator = new EventTranslator(store, objects, after);
     StoreFollower.follow(
         store,
