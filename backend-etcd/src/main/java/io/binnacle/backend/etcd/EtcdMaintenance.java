@@ -26,7 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Compaction, snapshots and status. Thread-safe.
-final class EtcdMaintenance implements Maintenance {
+record EtcdMaintenance(EtcdBackend backend, ServerDirectory directory) implements Maintenance {
   /// How long the status waits for the [StoreUsage] to include the newest revision.
   private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -34,14 +34,6 @@ final class EtcdMaintenance implements Maintenance {
 
   /// The TTL in a snapshot of a lease that has ended since the snapshot's revision.
   private static final long ENDED_LEASE_MILLIS = 1000;
-
-  private final EtcdBackend backend;
-  private final ServerDirectory directory;
-
-  EtcdMaintenance(EtcdBackend backend, ServerDirectory directory) {
-    this.backend = backend;
-    this.directory = directory;
-  }
 
   /// Compacts the history of all prefixes: etcd cannot compact one alone.
   @Override

@@ -16,12 +16,7 @@ import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
 
 /// The [Store] that the server gets before the store has started. Thread-safe.
-final class SessionCalls implements Store {
-  private final EtcdBackend backend;
-
-  SessionCalls(EtcdBackend backend) {
-    this.backend = backend;
-  }
+record SessionCalls(EtcdBackend backend) implements Store {
 
   @Override
   public ReadResult read(Bytes key, ReadOptions options) throws StorageException {

@@ -15,9 +15,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
 
 /// Finds out what a prefix in etcd holds, and opens or creates the store there.
-final class StorePrefix {
-  private final EtcdClient client;
-  private final KeyLayout layout;
+record StorePrefix(EtcdClient client, KeyLayout layout) {
 
   /// What a prefix can hold.
   sealed interface Contents {
@@ -27,11 +25,6 @@ final class StorePrefix {
 
     /// @param stored the store record
     record Existing(KeyValue stored) implements Contents {}
-  }
-
-  StorePrefix(EtcdClient client, KeyLayout layout) {
-    this.client = client;
-    this.layout = layout;
   }
 
   /// @throws SpiException if the prefix has keys of kube-apiserver, or keys that are not understood

@@ -16,13 +16,7 @@ import java.util.Optional;
 
 /// The store's leases for the storage SPI. Grants and revokes them through the Raft log; the leader
 /// renews them. Thread-safe.
-final class RaftLeases implements Leases {
-
-  private final RaftMember member;
-
-  RaftLeases(RaftMember member) {
-    this.member = member;
-  }
+record RaftLeases(RaftMember member) implements Leases {
 
   @Override
   public Lease grant(Duration ttl) throws StorageException {

@@ -16,17 +16,10 @@ import java.util.Optional;
 
 /// Answers a query when what it reads has changed since the client's index. Indexes are revisions.
 /// Thread-safe.
-final class BlockingQueries {
-  private final KeySpace keySpace;
-  private final ChangeDispatcher changes;
+record BlockingQueries(KeySpace keySpace, ChangeDispatcher changes) {
 
   /// @param index the client's own if nothing has changed
   record Result(long index, List<Entry> entries) {}
-
-  BlockingQueries(KeySpace keySpace, ChangeDispatcher changes) {
-    this.keySpace = keySpace;
-    this.changes = changes;
-  }
 
   Result run(ClientIdentity caller, KvQuery query, Http1DisconnectMonitor client)
       throws EtcdException, StorageException {
