@@ -139,7 +139,7 @@ final class CommitWriter {
     refuseWaiting();
   }
 
-  private void writeBatch(List<PendingWrite<?>> writes) throws IOException {
+  private void writeBatch(List<PendingWrite<?>> writes) throws IOException, InterruptedException {
     WriteBatch batch = new WriteBatch(timeline.newest(), offload);
     List<Runnable> responses = new ArrayList<>(writes.size());
     for (PendingWrite<?> write : writes) {
@@ -180,7 +180,7 @@ final class CommitWriter {
   /// Reserves space for a frame. If this fails, nothing was written.
   ///
   /// @return the error for the callers if it failed
-  private Optional<StorageException> reserve(ByteBuffer bytes) {
+  private Optional<StorageException> reserve(ByteBuffer bytes) throws InterruptedException {
     try {
       applier.awaitCapacity();
       watched(() -> journal.reserve(bytes));

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +34,7 @@ final class JournalApplier {
   private final Journal journal;
   private final RevisionTimeline timeline;
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-
-  /// This field and the next four are changed only under the lock.
+  /// This field and the next four are changed only under this object's monitor.
   private final ArrayDeque<Frame> waiting = new ArrayDeque<>();
 
   private long waitingBytes;
@@ -79,31 +75,21 @@ final class JournalApplier {
   }
 
   /// Queues a durable frame, to be applied later.
-  void add(Frame frame) {
-    lock.lock();
-    try {
-      waiting.add(frame);
-      waitingBytes += frame.size();
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void add(Frame frame) {
+    waiting.add(frame);
+    waitingBytes += frame.size();
+    notifyAll();
   }
 
   /// Waits until the queue has room for another frame.
   ///
   /// @throws IOException when the tables cannot be written
-  void awaitCapacity() throws IOException {
-    lock.lock();
-    try {
-      while (waitingBytes > MAX_WAITING_BYTES && !closing) {
-        if (problem.isPresent()) {
-          throw problem.get();
-        }
-        changed.awaitUninterruptibly();
+  synchronized void awaitCapacity() throws IOException, InterruptedException {
+    while (waitingBytes > MAX_WAITING_BYTES && !closing) {
+      if (problem.isPresent()) {
+        throw problem.get();
       }
-    } finally {
-      lock.unlock();
+      wait();
     }
   }
 
@@ -123,13 +109,10 @@ final class JournalApplier {
   }
 
   private void end(boolean abandon) {
-    lock.lock();
-    try {
+    synchronized (this) {
       closing = true;
       abandoned = abandon;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     Uninterruptibly.join(thread);
   }
@@ -152,7 +135,7 @@ final class JournalApplier {
               .setCause(e)
               .log("cannot write to the H2 database; retrying; check the disk and its free space");
           setProblem(Optional.of(e));
-          pause(RETRY_DELAY_NANOS);
+          pause(RETRY_DELAY_NANOS, () -> false);
         }
       }
       if (!abandoned) {
@@ -168,40 +151,30 @@ final class JournalApplier {
   }
 
   /// Waits for work. Returns false when the store is closing and no work is left.
-  private boolean awaitWork() throws InterruptedException {
-    lock.lock();
-    try {
-      while (!abandoned) {
-        if (!waiting.isEmpty()) {
-          if (!closing && waitingBytes < BATCH_BYTES) {
-            // Wait for more frames, so that fewer transactions are needed.
-            long remainingNanos = BATCH_WAIT_NANOS;
-            while (remainingNanos > 0 && !closing && waitingBytes < BATCH_BYTES) {
-              remainingNanos = changed.awaitNanos(remainingNanos);
-            }
-          }
-          return !abandoned;
-        }
-        if (closing) {
-          return false;
-        }
-        if (cleanedRevision < cleanableRevision()) {
+  private synchronized boolean awaitWork() throws InterruptedException {
+    while (!abandoned) {
+      if (!waiting.isEmpty()) {
+        // Wait for more frames, so that fewer transactions are needed.
+        pause(BATCH_WAIT_NANOS, () -> waitingBytes >= BATCH_BYTES);
+        return !abandoned;
+      }
+      if (closing) {
+        return false;
+      }
+      if (cleanedRevision < cleanableRevision()) {
+        return true;
+      }
+      if (appliedFrame == checkpointedFrame) {
+        wait();
+      } else {
+        long remainingNanos = checkpointDue - System.nanoTime();
+        if (remainingNanos <= 0) {
           return true;
         }
-        if (appliedFrame == checkpointedFrame) {
-          changed.await();
-        } else {
-          long remainingNanos = checkpointDue - System.nanoTime();
-          if (remainingNanos <= 0) {
-            return true;
-          }
-          changed.awaitNanos(remainingNanos);
-        }
+        TimeUnit.NANOSECONDS.timedWait(this, remainingNanos);
       }
-      return false;
-    } finally {
-      lock.unlock();
     }
+    return false;
   }
 
   private void applyAndClean() throws IOException {
@@ -249,27 +222,21 @@ final class JournalApplier {
   }
 
   /// Returns the queued frames to apply next. They stay in the queue until they are applied.
-  private List<Frame> nextFrames() {
-    lock.lock();
-    try {
-      List<Frame> frames = new ArrayList<>();
-      long bytes = 0;
-      for (Frame frame : waiting) {
-        if (bytes >= BATCH_BYTES) {
-          break;
-        }
-        frames.add(frame);
-        bytes += frame.size();
+  private synchronized List<Frame> nextFrames() {
+    List<Frame> frames = new ArrayList<>();
+    long bytes = 0;
+    for (Frame frame : waiting) {
+      if (bytes >= BATCH_BYTES) {
+        break;
       }
-      return frames;
-    } finally {
-      lock.unlock();
+      frames.add(frame);
+      bytes += frame.size();
     }
+    return frames;
   }
 
   private void removeApplied(List<Frame> frames) {
-    lock.lock();
-    try {
+    synchronized (this) {
       for (Frame frame : frames) {
         waiting.remove();
         waitingBytes -= frame.size();
@@ -285,9 +252,7 @@ final class JournalApplier {
         }
       }
       appliedFrame = frames.getLast().number();
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     timeline.markFlushed(appliedRevision);
   }
@@ -300,25 +265,16 @@ final class JournalApplier {
     checkpointDue = System.nanoTime() + CHECKPOINT_INTERVAL_NANOS;
   }
 
-  private void pause(long nanos) throws InterruptedException {
-    lock.lock();
-    try {
-      long remainingNanos = nanos;
-      while (remainingNanos > 0 && !closing) {
-        remainingNanos = changed.awaitNanos(remainingNanos);
-      }
-    } finally {
-      lock.unlock();
+  private synchronized void pause(long nanos, BooleanSupplier endsEarly)
+      throws InterruptedException {
+    long end = System.nanoTime() + nanos;
+    while (end - System.nanoTime() > 0 && !closing && !endsEarly.getAsBoolean()) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
   }
 
-  private void setProblem(Optional<IOException> newProblem) {
-    lock.lock();
-    try {
-      problem = newProblem;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void setProblem(Optional<IOException> newProblem) {
+    problem = newProblem;
+    notifyAll();
   }
 }

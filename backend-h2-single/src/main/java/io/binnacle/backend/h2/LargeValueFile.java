@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
@@ -78,10 +77,9 @@ final class LargeValueFile {
   /// Held for reading while a value is read, and for writing while it gets another place.
   private final ReentrantReadWriteLock placeLock = new ReentrantReadWriteLock();
 
-  /// Held while the file is written. Guards the fields below.
-  private final ReentrantLock fileLock = new ReentrantLock();
-
+  /// Guarded by this object's monitor, like the next field and all writes to the file.
   private final RangeAllocator allocator = new RangeAllocator();
+
   private final TreeMap<Long, Place> byOffset = new TreeMap<>();
 
   LargeValueFile(Path path) throws IOException {
@@ -100,35 +98,25 @@ final class LargeValueFile {
   /// Adds a value.
   ///
   /// @return reads the value; it throws an [UncheckedIOException] if the disk fails
-  Supplier<byte[]> add(byte[] value) throws IOException {
-    fileLock.lock();
+  synchronized Supplier<byte[]> add(byte[] value) throws IOException {
+    long bytes = roundUpToBlocks(value.length);
+    long offset = allocator.allocate(bytes);
     try {
-      long bytes = roundUpToBlocks(value.length);
-      long offset = allocator.allocate(bytes);
-      try {
-        write(offset, value);
-      } catch (IOException e) {
-        allocator.release(offset, bytes);
-        throw e;
-      }
-      Place place = new Place(value.length, offset);
-      byOffset.put(offset, place);
-      Reader reader = new Reader(place);
-      CLEANER.register(reader, () -> remove(place));
-      return reader;
-    } finally {
-      fileLock.unlock();
+      write(offset, value);
+    } catch (IOException e) {
+      allocator.release(offset, bytes);
+      throw e;
     }
+    Place place = new Place(value.length, offset);
+    byOffset.put(offset, place);
+    Reader reader = new Reader(place);
+    CLEANER.register(reader, () -> remove(place));
+    return reader;
   }
 
   /// Returns the size of the file.
-  long bytes() {
-    fileLock.lock();
-    try {
-      return allocator.end();
-    } finally {
-      fileLock.unlock();
-    }
+  synchronized long bytes() {
+    return allocator.end();
   }
 
   private byte[] read(Place place) {
@@ -154,12 +142,9 @@ final class LargeValueFile {
   }
 
   private void remove(Place place) {
-    fileLock.lock();
-    try {
+    synchronized (this) {
       byOffset.remove(place.offset);
       allocator.release(place.offset, place.allocatedBytes());
-    } finally {
-      fileLock.unlock();
     }
     try {
       while (moveLast()) {
@@ -174,49 +159,39 @@ final class LargeValueFile {
   /// Moves the last value to a free place before it, if more than half of the file is free.
   ///
   /// @return whether a value was moved
-  private boolean moveLast() throws IOException {
-    fileLock.lock();
-    try {
-      if (allocator.freeBytes() <= Math.max(MAX_FREE_BYTES, allocator.end() / 2)
-          || byOffset.isEmpty()) {
-        return false;
-      }
-      Place last = byOffset.lastEntry().getValue();
-      Optional<Long> hole = allocator.allocateHole(last.allocatedBytes());
-      if (hole.isEmpty()) {
-        return false;
-      }
-      try {
-        write(hole.get(), read(last));
-      } catch (IOException | UncheckedIOException e) {
-        allocator.release(hole.get(), last.allocatedBytes());
-        throw e;
-      }
-      long before = last.offset;
-      placeLock.writeLock().lock();
-      try {
-        last.offset = hole.get();
-      } finally {
-        placeLock.writeLock().unlock();
-      }
-      byOffset.remove(before);
-      byOffset.put(last.offset, last);
-      allocator.release(before, last.allocatedBytes());
-      return true;
-    } finally {
-      fileLock.unlock();
+  private synchronized boolean moveLast() throws IOException {
+    if (allocator.freeBytes() <= Math.max(MAX_FREE_BYTES, allocator.end() / 2)
+        || byOffset.isEmpty()) {
+      return false;
     }
+    Place last = byOffset.lastEntry().getValue();
+    Optional<Long> hole = allocator.allocateHole(last.allocatedBytes());
+    if (hole.isEmpty()) {
+      return false;
+    }
+    try {
+      write(hole.get(), read(last));
+    } catch (IOException | UncheckedIOException e) {
+      allocator.release(hole.get(), last.allocatedBytes());
+      throw e;
+    }
+    long before = last.offset;
+    placeLock.writeLock().lock();
+    try {
+      last.offset = hole.get();
+    } finally {
+      placeLock.writeLock().unlock();
+    }
+    byOffset.remove(before);
+    byOffset.put(last.offset, last);
+    allocator.release(before, last.allocatedBytes());
+    return true;
   }
 
   /// Truncates the file after the last value.
-  private void truncate() throws IOException {
-    fileLock.lock();
-    try {
-      if (writer.length() > allocator.end() + MAX_FREE_BYTES) {
-        writer.setLength(allocator.end());
-      }
-    } finally {
-      fileLock.unlock();
+  private synchronized void truncate() throws IOException {
+    if (writer.length() > allocator.end() + MAX_FREE_BYTES) {
+      writer.setLength(allocator.end());
     }
   }
 

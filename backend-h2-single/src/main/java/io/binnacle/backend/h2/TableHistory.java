@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 
 /// Reads old states and changes, which are no longer in memory, from the tables.
 ///
@@ -37,9 +36,8 @@ final class TableHistory implements History {
 
   private final Tables tables;
   private final LargeValues largeValues;
-  private final ReentrantLock lock = new ReentrantLock();
 
-  /// Guarded by the lock. Not a Caffeine cache, which every start would have to load.
+  /// Guarded by this. Not a Caffeine cache, which every start would have to load.
   private final LinkedHashMap<Long, EntryTree> cache = new LinkedHashMap<>();
 
   TableHistory(Tables tables, LargeValues largeValues) {
@@ -48,22 +46,18 @@ final class TableHistory implements History {
   }
 
   @Override
-  public EntryTree at(long revision, StoreRevision oldestInMemory) throws StorageException {
-    lock.lock();
-    try {
-      // Removed and added again, so that the least recently used state comes first.
-      EntryTree state = cache.remove(revision);
-      if (state == null) {
-        state = undo(revision, oldestInMemory);
-      }
-      cache.put(revision, state);
-      if (cache.size() > CACHE_SIZE) {
-        cache.pollFirstEntry();
-      }
-      return state;
-    } finally {
-      lock.unlock();
+  public synchronized EntryTree at(long revision, StoreRevision oldestInMemory)
+      throws StorageException {
+    // Removed and added again, so that the least recently used state comes first.
+    EntryTree state = cache.remove(revision);
+    if (state == null) {
+      state = undo(revision, oldestInMemory);
     }
+    cache.put(revision, state);
+    if (cache.size() > CACHE_SIZE) {
+      cache.pollFirstEntry();
+    }
+    return state;
   }
 
   @Override

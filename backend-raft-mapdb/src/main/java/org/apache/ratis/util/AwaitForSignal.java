@@ -1,8 +1,8 @@
 package org.apache.ratis.util;
 
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
 /// Lets one thread wait for signals. Thread-safe.
@@ -14,11 +14,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public class AwaitForSignal {
   private final String name;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition signalled = lock.newCondition();
 
-  /// Whether a signal came since the last wait. Guarded by the lock.
-  private boolean isSignalled;
+  /// Has an element if a signal came since the last wait.
+  private final BlockingQueue<Boolean> signals = new ArrayBlockingQueue<>(1);
 
   /// @param name names the waiting thread in [#toString]
   public AwaitForSignal(Object name) {
@@ -27,44 +25,19 @@ public class AwaitForSignal {
 
   /// Waits until there was a signal since the last wait.
   public void await() throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      while (!isSignalled) {
-        signalled.await();
-      }
-      isSignalled = false;
-    } finally {
-      lock.unlock();
-    }
+    var _ = signals.take();
   }
 
   /// Waits until there was a signal since the last wait, or the time is over.
   ///
   /// @return whether there was a signal
   public boolean await(long time, TimeUnit unit) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      long remaining = unit.toNanos(time);
-      while (!isSignalled && remaining > 0) {
-        remaining = signalled.awaitNanos(remaining);
-      }
-      boolean wasSignalled = isSignalled;
-      isSignalled = false;
-      return wasSignalled;
-    } finally {
-      lock.unlock();
-    }
+    return signals.poll(time, unit) != null;
   }
 
   /// Wakes the thread that waits, or else ends its next wait at once.
   public void signal() {
-    lock.lock();
-    try {
-      isSignalled = true;
-      signalled.signal();
-    } finally {
-      lock.unlock();
-    }
+    var _ = signals.offer(true);
   }
 
   @Override

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import org.h2.store.fs.FileBase;
+import org.h2.store.fs.FileBaseDefault;
 
 /// A channel with synchronous writes, which writes the last sector of each buffer separately after
 /// the rest.
 ///
 /// H2 ends each chunk with a footer and ignores a chunk without one. Since the footer reaches the
 /// disk after the rest of the chunk, a chunk with a footer is complete.
-final class OrderedFileChannel extends FileBase {
+final class OrderedFileChannel extends FileBaseDefault {
   private static final int SECTOR_BYTES = 512;
 
   private final FileChannel channel;
@@ -22,20 +22,8 @@ final class OrderedFileChannel extends FileBase {
   }
 
   @Override
-  public int read(ByteBuffer target) throws IOException {
-    return channel.read(target);
-  }
-
-  @Override
   public synchronized int read(ByteBuffer target, long position) throws IOException {
     return channel.read(target, position);
-  }
-
-  @Override
-  public int write(ByteBuffer source) throws IOException {
-    int written = write(source, channel.position());
-    channel.position(channel.position() + written);
-    return written;
   }
 
   @Override
@@ -53,25 +41,13 @@ final class OrderedFileChannel extends FileBase {
   }
 
   @Override
-  public long position() throws IOException {
-    return channel.position();
-  }
-
-  @Override
-  public FileChannel position(long position) throws IOException {
-    channel.position(position);
-    return this;
-  }
-
-  @Override
   public long size() throws IOException {
     return channel.size();
   }
 
   @Override
-  public FileChannel truncate(long size) throws IOException {
+  protected void implTruncate(long size) throws IOException {
     channel.truncate(size);
-    return this;
   }
 
   @Override

@@ -13,13 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -175,18 +175,8 @@ public final class RatisSnapshotStorage implements StateMachineStorage {
   }
 
   private static SnapshotInfo info(SnapshotFile file) {
-    return new SnapshotInfo() {
-      @Override
-      public TermIndex getTermIndex() {
-        return TermIndex.valueOf(file.term(), file.index());
-      }
-
-      @Override
-      public List<FileInfo> getFiles() {
-        // No digest: it is computed while the file is sent.
-        return List.of(new FileInfo(file.path(), null));
-      }
-    };
+    // No digest: it is computed while the file is sent.
+    return new SingleFileSnapshotInfo(new FileInfo(file.path(), null), file.term(), file.index());
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.binnacle.backend.raft.peer.membership;
 
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import java.io.IOException;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.LeaderElectionManagementRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -24,7 +23,6 @@ public final class ElectionPause {
   private final RaftServer.Division division;
   private final RaftStatus status;
   private final ClientId client = ClientId.randomId();
-  private final ReentrantLock lock = new ReentrantLock();
   private boolean isPaused;
 
   public ElectionPause(RaftServer.Division division) {
@@ -34,16 +32,8 @@ public final class ElectionPause {
 
   /// Pauses or resumes the elections. Must be called right after each message from a leader, while
   /// the election timeout has just begun: Ratis does not make up for an election that it skipped.
-  public void update() {
-    lock.lock();
-    try {
-      setPaused(!status.isVoter(status.self()));
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void setPaused(boolean shouldPause) {
+  public synchronized void update() {
+    boolean shouldPause = !status.isVoter(status.self());
     try {
       // In any other state, Ratis starts no election and refuses the request.
       if (shouldPause != isPaused

@@ -6,7 +6,6 @@ import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -128,21 +127,8 @@ final class PendingOperation {
     } catch (InterruptedException e) {
       fail(StorageException.Code.TIMEOUT, "the wait was interrupted");
       Thread.currentThread().interrupt();
-      return outcomeAfterWait();
-    }
-  }
-
-  /// Returns the outcome after [#fail], which has no effect if an outcome arrived at the last
-  /// moment.
-  private Outcome outcomeAfterWait() throws StorageException {
-    try {
-      // There is an outcome by now, so the default is never returned.
-      return outcome.getNow(new Outcome.Done());
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof StorageException failure) {
-        throw failure;
-      }
-      throw e;
+      // There is an outcome now: that failure, or one that arrived at the last moment.
+      return await();
     }
   }
 }
