@@ -19,7 +19,6 @@ import io.binnacle.backend.raft.peer.call.Proposer;
 import io.binnacle.backend.raft.peer.lease.LeaseManager;
 import io.binnacle.backend.raft.peer.log.LogDirectory;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.log.LogSyncLatency;
 import io.binnacle.backend.raft.peer.log.LogSyncReporter;
 import io.binnacle.backend.raft.peer.membership.CatchUpProgress;
 import io.binnacle.backend.raft.peer.membership.ElectionPause;
@@ -505,7 +504,7 @@ public final class RaftMember {
   /// Returns the median duration of the last syncs of the log to the disk; zero before the first
   /// one.
   public Duration syncLatency() {
-    return LogSyncLatency.median(
+    return LogSyncReporter.median(
         RaftGroupMemberId.valueOf(RaftPeerId.valueOf(identity.member()), identity.groupId()));
   }
 }

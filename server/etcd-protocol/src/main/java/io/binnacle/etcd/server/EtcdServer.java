@@ -68,11 +68,15 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /// The options that do not concern listening.
-  private record Limits(
+  private record Settings(
+      Optional<ApiObjects> objects,
       LongSupplier quotaBytes,
       Duration progressInterval,
       BooleanSupplier memoryIsShort,
-      MemoryBudget memory) {}
+      MemoryBudget memory,
+      Meters meters,
+      Clock clock,
+      RandomGenerator random) {}
 
   /// A server that does not listen yet.
   private record Parts(
@@ -104,22 +108,18 @@ public final class EtcdServer implements AutoCloseable {
   /// @param storage a store that is started, and stays so until this server is closed
   /// @throws SpiException if it cannot listen
   public static EtcdServer start(StorageBackend storage, EtcdOptions options) throws SpiException {
-    Limits limits =
-        new Limits(
+    Settings settings =
+        new Settings(
+            options.objects(),
             options.quotaBytes(),
             options.progressInterval(),
             options.memoryIsShort(),
-            options.memory());
-    ClusterMembers members = new ClusterMembers(storage, options.serverName());
-    Parts parts =
-        assemble(
-            storage,
-            options.objects(),
-            members,
-            limits,
+            options.memory(),
+            options.meters(),
             options.clock(),
-            options.random(),
-            options.meters());
+            options.random());
+    ClusterMembers members = new ClusterMembers(storage, options.serverName());
+    Parts parts = assemble(storage, members, settings);
     GrpcServer grpc = parts.grpc();
     InetSocketAddress address;
     Optional<URI> insecureUrl = Optional.empty();
@@ -167,17 +167,17 @@ public final class EtcdServer implements AutoCloseable {
     ClusterMembers members = new ClusterMembers(storage, "default");
     members.setClientUrl(clientUrl.toString());
     members.setInsecureUrl(clientUrl.toString());
-    Limits limits =
-        new Limits(() -> quotaBytes, TEST_PROGRESS_INTERVAL, () -> false, MemoryBudget.ofProcess());
-    Parts parts =
-        assemble(
-            storage,
+    Settings settings =
+        new Settings(
             Optional.empty(),
-            members,
-            limits,
+            () -> quotaBytes,
+            TEST_PROGRESS_INTERVAL,
+            () -> false,
+            MemoryBudget.ofProcess(),
+            Meters.none(),
             Clock.systemUTC(),
-            new SecureRandom(),
-            Meters.none());
+            new SecureRandom());
+    Parts parts = assemble(storage, members, settings);
     try {
       InetSocketAddress address = parts.grpc().listenInsecurely(0);
       return new EtcdServer(parts, address, Optional.of(clientUrl), Optional.empty());
@@ -187,25 +187,19 @@ public final class EtcdServer implements AutoCloseable {
     }
   }
 
-  private static Parts assemble(
-      StorageBackend storage,
-      Optional<ApiObjects> objects,
-      ClusterMembers members,
-      Limits limits,
-      Clock clock,
-      RandomGenerator random,
-      Meters meters) {
-    KeySpace keySpace = new KeySpace(storage.store(), objects, clock);
-    ChangeDispatcher changes = new ChangeDispatcher(storage.store(), objects);
+  private static Parts assemble(StorageBackend storage, ClusterMembers members, Settings settings) {
+    Meters meters = settings.meters();
+    KeySpace keySpace = new KeySpace(storage.store(), settings.objects(), settings.clock());
+    ChangeDispatcher changes = new ChangeDispatcher(storage.store(), settings.objects());
     BooleanSupplier hasLeader = () -> storage.health().leader();
     meters.gauge("bytes_in_use", changes.usage()::bytes);
-    meters.gauge("quota_bytes", limits.quotaBytes()::getAsLong);
+    meters.gauge("quota_bytes", settings.quotaBytes()::getAsLong);
     GrpcServer grpc =
         new GrpcServer(
-            services(storage, keySpace, changes, members, limits, random),
+            services(storage, keySpace, changes, members, settings),
             new Probes(keySpace, hasLeader).byPath(),
             hasLeader,
-            limits.memory(),
+            settings.memory(),
             meters);
     return new Parts(grpc, keySpace, changes, members, hasLeader);
   }
@@ -215,21 +209,21 @@ public final class EtcdServer implements AutoCloseable {
       KeySpace keySpace,
       ChangeDispatcher changes,
       ClusterMembers members,
-      Limits limits,
-      RandomGenerator random) {
+      Settings settings) {
+    RandomGenerator random = settings.random();
     ResponseHeaders headers = members.headers();
     Alarms alarms =
         new Alarms(
             keySpace,
             changes.usage(),
-            limits.quotaBytes(),
-            limits.memoryIsShort(),
+            settings.quotaBytes(),
+            settings.memoryIsShort(),
             headers.memberId());
     ClientLeases leases = new ClientLeases(keySpace, storage, changes, alarms, headers, random);
     KeyValues keys = new KeyValues(keySpace, storage.maintenance(), leases, alarms, headers);
     return List.of(
         KvService.of(keys),
-        new WatchService(keySpace, changes, headers, limits.progressInterval(), limits.memory())
+        new WatchService(keySpace, changes, headers, settings.progressInterval(), settings.memory())
             .service(),
         LeaseService.of(leases),
         new ClusterService(keySpace, members, headers).service(),

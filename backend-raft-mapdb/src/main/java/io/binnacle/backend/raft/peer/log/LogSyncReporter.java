@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
+import org.apache.ratis.metrics.impl.DefaultTimekeeperImpl;
 import org.apache.ratis.metrics.impl.RatisMetricRegistryImpl;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.server.metrics.RaftLogMetricsBase;
@@ -39,6 +40,15 @@ public final class LogSyncReporter {
               .getDropWizardMetricRegistry()
               .register(fullName, new Timer(new ReportingReservoir(listener)));
     }
+  }
+
+  /// Returns the median duration of the last syncs; zero before the first one.
+  public static Duration median(RaftGroupMemberId member) {
+    return RaftLogMetricsBase.createRegistry(member)
+                .timer(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME)
+            instanceof DefaultTimekeeperImpl timer
+        ? Duration.ofNanos((long) timer.getTimer().getSnapshot().getMedian())
+        : Duration.ZERO;
   }
 
   private static final class ReportingReservoir extends ExponentiallyDecayingReservoir {
