@@ -1,10 +1,10 @@
 package io.binnacle.backend.h2;
 
-import io.binnacle.backend.h2.sql.Tables;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
@@ -57,7 +57,7 @@ class DamageTest {
   }
 
   @Test
-  void tablesOfAnInterruptedRestoreAreRefused() throws IOException, SpiException {
+  void tablesOfAnInterruptedRestoreAreRejected() throws IOException, SpiException {
     Path restored = directory.resolve("restored");
     Tables.open(restored).close();
     H2Backend store = new H2Backend(restored, HistoryLimits.NONE, (_, _) -> {});
@@ -70,14 +70,14 @@ class DamageTest {
   }
 
   @Test
-  void aFlippedByteInTheJournalIsRefused() throws IOException {
+  void aFlippedByteInTheJournalIsRejected() throws IOException {
     Path journal = newestJournal();
     flip(journal, "value-of-20-here");
     refusedNaming(journal);
   }
 
   @Test
-  void aFlippedByteInTheLastFrameIsRefused() throws IOException {
+  void aFlippedByteInTheLastFrameIsRejected() throws IOException {
     Path journal = newestJournal();
     flip(journal, "value-of-39-here");
     refusedNaming(journal);
@@ -113,7 +113,7 @@ class DamageTest {
   }
 
   @Test
-  void aFlippedByteInTheTablesIsRefused() throws IOException, SpiException {
+  void aFlippedByteInTheTablesIsRejected() throws IOException, SpiException {
     open().close();
     Path tables = directory.resolve("tables.mv.db");
     flip(tables, "value-of-20-here");
@@ -121,7 +121,7 @@ class DamageTest {
   }
 
   @Test
-  void tablesThatLackARowAreRefused() throws IOException, SpiException, SQLException {
+  void tablesThatLackARowAreRejected() throws IOException, SpiException, SQLException {
     open().close();
     delete("id / 1048576 = 20");
     Path tables = directory.resolve("tables.mv.db");
@@ -129,7 +129,7 @@ class DamageTest {
   }
 
   @Test
-  void tablesThatAreMissingAreRefused() throws IOException, SpiException {
+  void tablesThatAreMissingAreRejected() throws IOException, SpiException {
     leaveTheBeginningToTheTables();
     Path tables = directory.resolve("tables.mv.db");
     Files.delete(tables);
@@ -153,7 +153,7 @@ class DamageTest {
   }
 
   @Test
-  void aJournalThatIsMissingIsRefused() throws IOException, SpiException {
+  void aJournalThatIsMissingIsRejected() throws IOException, SpiException {
     open().close();
     for (Path file : files(directory.resolve("journal"))) {
       Files.delete(file);
@@ -231,7 +231,7 @@ class DamageTest {
   }
 
   @Test
-  void everyDamagedRowIsTold() throws IOException, SpiException {
+  void everyDamagedRowIsReported() throws IOException, SpiException {
     open().close();
     Path tables = directory.resolve("tables.mv.db");
     flip(tables, "value-of-20-here");
@@ -246,7 +246,7 @@ class DamageTest {
   }
 
   @Test
-  void rowsThatAreMissingAreTold() throws IOException, SpiException, SQLException {
+  void rowsThatAreMissingAreReported() throws IOException, SpiException, SQLException {
     H2Backend store = open();
     store
         .store()
@@ -280,7 +280,7 @@ class DamageTest {
   }
 
   @Test
-  void whatAStartWouldRefuseIsTold() throws IOException, SpiException {
+  void damageThatWouldFailStartupIsReported() throws IOException, SpiException {
     Path journal = newestJournal();
     byte[] whole = Files.readAllBytes(journal);
     flip(journal, "value-of-20-here");

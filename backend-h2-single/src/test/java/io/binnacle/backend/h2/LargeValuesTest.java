@@ -34,7 +34,7 @@ class LargeValuesTest {
 
   /// Values are replaced at random, while others read them, and most are given up in the end.
   @Test
-  void placesOfReplacedValuesAreUsedAgainAndGivenBack() throws Exception {
+  void theSpaceOfReplacedValuesIsReusedAndReleased() throws Exception {
     LargeValueFile file = new LargeValueFile(directory.resolve("values"));
     Random random = new Random(20);
     List<Bytes> values = new ArrayList<>();

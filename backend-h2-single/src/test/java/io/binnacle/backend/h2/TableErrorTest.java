@@ -17,7 +17,7 @@ class TableErrorTest {
 
   /// Taken for a failure of the disk, it was tried again every second for ever.
   @Test
-  void anErrorOfTheTablesThreadReachesWhoAsked() throws Exception {
+  void anErrorOfTheTablesThreadReachesTheCaller() throws Exception {
     Tables tables = Tables.open(directory);
     try {
       Row row = new Row(2, 0, Bytes.utf8("k"), Bytes.utf8("v"), false, 2, 1, 0, 0);

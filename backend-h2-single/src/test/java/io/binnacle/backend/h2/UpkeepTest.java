@@ -65,7 +65,7 @@ class UpkeepTest {
   }
 
   @Test
-  void defragmentationGivesBackWhatCompactionFreed() throws SpiException, IOException {
+  void defragmentationReleasesCompactedSpace() throws SpiException, IOException {
     H2Backend store = open(HistoryLimits.NONE);
     for (int i = 0; i < 2000; i++) {
       put(store, "/k" + i % 10);
@@ -94,7 +94,7 @@ class UpkeepTest {
   }
 
   @Test
-  void whatAnUnfinishedDefragmentationLeftIsRemoved() throws SpiException, IOException {
+  void theFileOfAnUnfinishedDefragmentationIsRemoved() throws SpiException, IOException {
     H2Backend store = open(HistoryLimits.NONE);
     long revision = put(store, "/a");
     store.close();
@@ -111,7 +111,7 @@ class UpkeepTest {
   /// H2's own writer takes the roots of its trees one after the other, also while a transaction
   /// ends: what it writes may hold half of it.
   @Test
-  void nobodyWritesPagesBesideTheTablesThread() throws SpiException {
+  void onlyTheTablesThreadWritesPages() throws SpiException {
     H2Backend store = open(HistoryLimits.NONE);
     put(store, "/a");
     put(store, "/b");

@@ -69,7 +69,7 @@ class FailuresTest {
   }
 
   @Test
-  void aCommitWithoutAnAnswerIsUnknownAndMayBeApplied() throws Exception {
+  void aCommitWithoutAResponseIsIndeterminate() throws Exception {
     Revisions watched = Revisions.watch(backend);
     assertThat(failureWhileBlocked("DEFERRED")).isEqualTo(Code.INDETERMINATE);
     watched.awaitAllThrough(put(backend, "/next", "1"));
@@ -138,7 +138,7 @@ class FailuresTest {
   }
 
   @Test
-  void aWrongPasswordRefusesTheStart() throws Exception {
+  void aWrongPasswordFailsStartup() throws Exception {
     Optional<Path> password = Optional.of(Files.writeString(folder.resolve("password"), "wrong"));
     PostgresPlugin.Config wrong =
         new PostgresPlugin.Config(config.url(), password, 2, config.compactionInterval());

@@ -84,7 +84,7 @@ class OtherSessionsTest {
   }
 
   @Test
-  void theSessionOfAnotherProgramIsNamedButNotEnded() throws Exception {
+  void theSessionOfAnotherProgramIsReportedButNotEnded() throws Exception {
     PostgresBackend a = servers.start(config, "a");
     try (Connection connection = new ConnectionSource(config).getConnection();
         Connection ofBackup = new ConnectionSource(config).getConnection()) {

@@ -149,7 +149,7 @@ class TablesTest {
   }
 
   @Test
-  void tablesOfANewerFormatAreRefused() throws Exception {
+  void tablesOfANewerFormatAreRejected() throws Exception {
     servers.start(config, "a").close();
     TestDatabase.execute(config, "UPDATE binnacle_state SET format = 2");
     assertThatThrownBy(() -> servers.start(config, "a")).hasMessageContaining("have the format 2");

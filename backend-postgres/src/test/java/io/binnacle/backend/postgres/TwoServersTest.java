@@ -71,7 +71,7 @@ class TwoServersTest {
   }
 
   @Test
-  void whatOneHasAcknowledgedTheOtherReads() throws Exception {
+  void aServerReadsWritesThatAnotherAcknowledged() throws Exception {
     for (int i = 0; i < 50; i++) {
       put(i % 2 == 0 ? a : b, "/key", "v" + i);
       assertThat(get(i % 2 == 0 ? b : a, "/key")).contains("v" + i);
@@ -109,7 +109,7 @@ class TwoServersTest {
   }
 
   @Test
-  void theOtherHearsOfCommitsSoonerThanItsRenewalsWouldTell() throws Exception {
+  void theOtherServerIsNotifiedOfCommitsBeforeItsNextRenewal() throws Exception {
     Revisions onB = Revisions.watch(b);
     // With renewals alone, no series would be prompt. A busy machine only needs more attempts.
     Polling.eventually(
@@ -176,7 +176,7 @@ class TwoServersTest {
   }
 
   @Test
-  void aNameThatIsInUseIsRefused(@TempDir Path elsewhere) {
+  void aNameThatIsInUseIsRejected(@TempDir Path elsewhere) {
     try (Servers others = new Servers(elsewhere)) {
       assertThatThrownBy(() -> others.start(config, "a"))
           .hasMessage("another server \"a\" uses the database; choose another --name");
@@ -227,7 +227,7 @@ class TwoServersTest {
   }
 
   @Test
-  void bothGoOnAfterACrashOfTheDatabase() throws Exception {
+  void bothContinueAfterACrashOfTheDatabase() throws Exception {
     Revisions onB = Revisions.watch(b);
     put(a, "/before", "1");
 

@@ -81,7 +81,7 @@ class ClusterTest {
   }
 
   @Test
-  void membersTellTheirReleases() throws Exception {
+  void membersReportTheirReleases() throws Exception {
     Membership members = cluster.begin("a").membership().orElseThrow();
     cluster.join("b", true);
     Optional<Release> ofA = Optional.of(new Release("of a", Set.of("old", "new")));
@@ -92,7 +92,7 @@ class ClusterTest {
   }
 
   @Test
-  void oneGrowsToThreeAndEachTakesWrites() throws Exception {
+  void aClusterGrowsToThreeMembersThatAllAcceptWrites() throws Exception {
     StorageBackend first = cluster.begin("a");
     put(first, "/before", "1");
     cluster.join("b", false);
@@ -145,7 +145,7 @@ class ClusterTest {
   }
 
   @Test
-  void theOthersGoOnWithoutTheLeader() throws Exception {
+  void theOthersContinueWithoutTheLeader() throws Exception {
     three();
     put(cluster.member("b"), "/key", "1");
     String leader = cluster.leader();
@@ -159,7 +159,7 @@ class ClusterTest {
   }
 
   @Test
-  void oneOfThreeAloneRefusesInTimeAndHeals() throws Exception {
+  void anIsolatedMemberRejectsRequestsInTimeAndRecovers() throws Exception {
     three();
     put(cluster.member("a"), "/key", "1");
     cluster.stop("b");
@@ -232,7 +232,7 @@ class ClusterTest {
   }
 
   @Test
-  void leadershipMovesAndMembersGo() throws Exception {
+  void leadershipIsTransferredAndMembersAreRemoved() throws Exception {
     three();
     Membership membership = cluster.member("b").membership().orElseThrow();
     membership.moveLeadership("c");
@@ -257,7 +257,7 @@ class ClusterTest {
   /// Writers once stood still for seconds. Here heartbeats and elections are ten minutes away, so a
   /// write that had to wait for one would fail.
   @Test
-  void writesGoOnWhileADeadMemberIsRemoved() throws Exception {
+  void writesContinueWhileADeadMemberIsRemoved() throws Exception {
     try (Cluster quiet =
             new Cluster(
                 directory.resolve("quiet"),
@@ -306,7 +306,7 @@ class ClusterTest {
   }
 
   @Test
-  void whoLagsBehindTheLogGetsASnapshot() throws Exception {
+  void aMemberBehindTheLogGetsASnapshot() throws Exception {
     try (Cluster small = new Cluster(directory.resolve("small"), new LogLimits(100, 64 << 10))) {
       small.begin("a");
       small.join("b", false);
@@ -331,7 +331,7 @@ class ClusterTest {
   }
 
   @Test
-  void aMemberThatDiffersIsToldOf() throws Exception {
+  void aMemberWithDifferentStateIsReported() throws Exception {
     try (Cluster watched =
         new Cluster(directory.resolve("watched"), LogLimits.DEFAULT, Duration.ofMillis(100))) {
       StorageBackend first = watched.begin("a");

@@ -60,7 +60,7 @@ class FullDiskTest {
   }
 
   @Test
-  void whatWasAcknowledgedIsThereWhenThereIsSpaceAgain() throws Exception {
+  void acknowledgedWritesSurviveAFullDisk() throws Exception {
     RaftBackend store = open();
     StorageException failure = fill(store);
     assertThat(failure.reason()).isEqualTo(StorageException.Code.NO_SPACE);
@@ -148,7 +148,7 @@ class FullDiskTest {
   }
 
   @Test
-  void aStartOnAFullDiskSaysSoAtOnce() throws Exception {
+  void startupReportsAFullDiskImmediately() throws Exception {
     open().close();
     Path other = leaveFree(4 << 20);
     assertThatThrownBy(this::open)

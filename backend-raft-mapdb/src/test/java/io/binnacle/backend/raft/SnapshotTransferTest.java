@@ -60,7 +60,7 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void whatIsSentIsReadOnceAndNotHashed() throws Exception {
+  void aSentSnapshotIsReadOnceAndNotHashed() throws Exception {
     long size = Files.size(snapshots("a").getLast());
     DigestCounter digests = new DigestCounter();
     try (RecordingStream reads = new RecordingStream()) {
@@ -85,7 +85,7 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void aTransferGoesOnAfterTheConnectionBroke() throws Exception {
+  void aTransferContinuesAfterTheConnectionBroke() throws Exception {
     int port = TestNetwork.freePort();
     try (Gateway gateway = new Gateway(port, HALF, Gateway.Harm.CUT)) {
       assertSame(cluster.join("b", false, port, gateway.port()));
@@ -136,7 +136,7 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void whatAnEndedMemberHadReceivedIsRemoved() throws Exception {
+  void filesReceivedBeforeAMemberStoppedAreRemoved() throws Exception {
     int port = TestNetwork.freePort();
     try (Gateway gateway = new Gateway(port, HALF, Gateway.Harm.HOLD)) {
       FutureTask<RaftBackend> joining =

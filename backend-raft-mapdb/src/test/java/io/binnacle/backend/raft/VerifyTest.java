@@ -72,7 +72,7 @@ class VerifyTest {
   }
 
   @Test
-  void whatIsWholeIsFoundWhole() throws Exception {
+  void intactFilesPassVerification() throws Exception {
     assertThat(files("/log_\\d+-\\d+")).hasSizeGreaterThan(2);
     assertThat(files("/log_0-\\d+")).as("what the snapshots cover").isEmpty();
     assertThat(files("/snapshot-.*")).hasSize(2);
@@ -81,7 +81,7 @@ class VerifyTest {
   }
 
   @Test
-  void aFlippedByteIsNamedWhereverItIs() throws Exception {
+  void aFlippedByteIsReportedWhereverItIs() throws Exception {
     Random random = new Random(5);
     List<Path> files = files("/(log_|snapshot-).*");
     for (Path file : files) {
@@ -105,7 +105,7 @@ class VerifyTest {
   }
 
   @Test
-  void aFlippedByteInASnapshotOrAFileOfTheLogIsRefusedOrMadeUpFor() throws Exception {
+  void aFlippedByteInASnapshotOrALogFileIsRejectedOrRepaired() throws Exception {
     for (Path file : files("/(log_|snapshot-).*")) {
       byte[] sound = Files.readAllBytes(file);
       byte[] bytes = sound.clone();
@@ -117,7 +117,7 @@ class VerifyTest {
   }
 
   @Test
-  void aFileCutShortIsNamedAndRefusedOrMadeUpFor() throws Exception {
+  void aTruncatedFileIsReportedAndRejectedOrRepaired() throws Exception {
     for (Path file : files("/(log_\\d+-|snapshot-).*")) {
       for (long length : new long[] {0, 7, 3000}) {
         byte[] sound = Files.readAllBytes(file);
@@ -130,7 +130,7 @@ class VerifyTest {
   }
 
   @Test
-  void aMissingFileOfTheLogIsNamedAndRefusedOrMadeUpFor() throws Exception {
+  void aMissingLogFileIsReportedAndRejectedOrRepaired() throws Exception {
     List<Path> closed = files("/log_\\d+-\\d+");
     for (Path file : closed.subList(1, closed.size())) {
       byte[] sound = Files.readAllBytes(file);
@@ -143,7 +143,7 @@ class VerifyTest {
   }
 
   @Test
-  void theFirstFileOfTheLogIsNeededWithTheOlderSnapshotOnly() throws Exception {
+  void theFirstLogFileIsNeededWithTheOlderSnapshotOnly() throws Exception {
     Files.delete(files("/log_\\d+-\\d+").getFirst());
     assertThat(verify()).isEmpty();
     Path newest = files("/snapshot-.*").getLast();
@@ -158,7 +158,7 @@ class VerifyTest {
   }
 
   @Test
-  void aMissingNewestFileOfTheLogIsRefused() throws Exception {
+  void aMissingNewestLogFileIsRejected() throws Exception {
     Path newest = files("/log_inprogress_.*").getFirst();
     Files.delete(newest);
     assertThat(verify()).singleElement().asString().contains("its newest file is missing");
@@ -166,7 +166,7 @@ class VerifyTest {
   }
 
   @Test
-  void anEmptyNewestFileOfTheLogIsRefused() throws Exception {
+  void anEmptyNewestLogFileIsRejected() throws Exception {
     Path newest = files("/log_inprogress_.*").getFirst();
     Files.write(newest, new byte[0]);
     assertThat(verify())
@@ -177,7 +177,7 @@ class VerifyTest {
   }
 
   @Test
-  void aLogThatIsGoneIsRefused() throws Exception {
+  void aLogThatIsGoneIsRejected() throws Exception {
     for (Path file : files("/log_.*")) {
       Files.delete(file);
     }
@@ -199,7 +199,7 @@ class VerifyTest {
   }
 
   @Test
-  void aMissingSnapshotIsMadeUpForAndTwoAreRefused() throws Exception {
+  void aMissingSnapshotIsRepairedAndTwoAreRejected() throws Exception {
     List<Path> snapshots = files("/snapshot-.*");
     Path older = snapshots.get(0);
     Path newest = snapshots.get(1);
@@ -218,7 +218,7 @@ class VerifyTest {
   }
 
   @Test
-  void metadataThatMakesNoSenseIsNamedAndRepaired() throws Exception {
+  void metadataThatMakesNoSenseIsReportedAndRepaired() throws Exception {
     for (Path file : files("/(raft-meta|raft-meta.conf|member|metadata|last-index)")) {
       for (String text : List.of("", "\u0000\u0001\u0002", "garbage = 1\nmore\nmore", "\u00ff")) {
         Files.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
@@ -231,7 +231,7 @@ class VerifyTest {
   }
 
   @Test
-  void missingMetadataIsNamedAndRepaired() throws Exception {
+  void missingMetadataIsReportedAndRepaired() throws Exception {
     for (Path file : files("/(raft-meta|raft-meta.conf|member)")) {
       Files.delete(file);
       named(file, "without " + file);
@@ -240,7 +240,7 @@ class VerifyTest {
   }
 
   @Test
-  void withoutItsCopyTheIdentityOfAnotherIsNamedAndRefused() throws Exception {
+  void withoutItsCopyTheIdentityOfAnotherIsReportedAndRejected() throws Exception {
     Files.delete(directory.resolve("metadata"));
     Path file = files("/member").getFirst();
     String sound = Files.readString(file);
@@ -252,7 +252,7 @@ class VerifyTest {
   }
 
   @Test
-  void aTermThatTheLogIsPastIsNamedAndMadeUpFor() throws Exception {
+  void aTermThatTheLogIsPastIsReportedAndRepaired() throws Exception {
     Path file = files("/raft-meta").getFirst();
     Files.writeString(file, Files.readString(file).replaceAll("term=\\d+", "term=0"));
     named(file, "term 0");
@@ -261,7 +261,7 @@ class VerifyTest {
   }
 
   @Test
-  void aStateToBeginWithThatIsDamagedIsNamed() throws Exception {
+  void aDamagedInitialStateIsReported() throws Exception {
     Path file = directory.resolve("restore");
     Files.writeString(file, "not a snapshot");
     named(file, "restore");

@@ -29,7 +29,7 @@ class DurableFileTest {
   }
 
   @Test
-  void whatCannotBeWrittenWholeLeavesTheOldFile() throws Exception {
+  void aFailedWriteLeavesTheOldFile() throws Exception {
     Path file = Files.writeString(folder.resolve("a"), "old");
     Path unfinished = folder.resolve("a.tmp");
     assertThatThrownBy(
@@ -60,7 +60,7 @@ class DurableFileTest {
   }
 
   @Test
-  void directoriesThatAreMissingAreMadeAndOthersKeepTheirPermissions() throws Exception {
+  void missingDirectoriesAreCreatedAndOthersKeepTheirPermissions() throws Exception {
     Path there = Files.createDirectory(folder.resolve("there"));
     Files.setPosixFilePermissions(there, PosixFilePermissions.fromString("rwxr-x---"));
     DurableDirectory.make(there.resolve("a/b"), ReadAccess.OWNER);

@@ -78,7 +78,7 @@ class FileWatcherTest {
   }
 
   @Test
-  void tellsWhetherTheContentOfFilesIsInForce() throws Exception {
+  void reportsWhetherTheContentOfFilesIsLoaded() throws Exception {
     Path file = Files.writeString(directory.resolve("n"), "1");
     var _ = number(file);
     List<Path> asked = List.of(directory.resolve("x/../n"));

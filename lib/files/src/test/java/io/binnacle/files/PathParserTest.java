@@ -24,13 +24,13 @@ class PathParserTest {
   }
 
   @Test
-  void whatIsThereIsTakenWhateverItIsCalled(@TempDir Path folder) throws Exception {
+  void anExistingFileIsAcceptedWithAnyName(@TempDir Path folder) throws Exception {
     Path odd = Files.createDirectory(folder.resolve("d\uFFFDt"));
     assertThat(PathParser.parse(odd.toString())).isEqualTo(odd);
   }
 
   @Test
-  void aNameThatTheLocaleLostIsRefused() {
+  void aNameThatTheLocaleLostIsRejected() {
     // What Java makes of the arguments with LC_ALL=C.
     assertThatThrownBy(() -> PathParser.parse("d\uFFFD\uFFFDt"))
         .isInstanceOf(IllegalArgumentException.class)
@@ -40,7 +40,7 @@ class PathParserTest {
   }
 
   @Test
-  void aFailureSaysWhyAndNotOnlyWhere() {
+  void aFailureIncludesItsReason() {
     assertThat(FileErrors.reason(new AccessDeniedException("/data")))
         .isEqualTo("permission denied");
     assertThat(FileErrors.reason(new FileSystemException("/data", null, "Read-only file system")))

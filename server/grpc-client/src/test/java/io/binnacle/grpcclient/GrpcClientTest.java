@@ -122,7 +122,7 @@ class GrpcClientTest {
   }
 
   @Test
-  void aServiceThatDoesNotAnswerIsGivenUp() {
+  void aCallTimesOutIfTheServiceDoesNotRespond() {
     assertThatThrownBy(() -> client(Duration.ofMillis(100)).call("/a.B/C", new byte[0]))
         .isInstanceOf(GrpcException.class)
         .hasMessageContaining("DeadlineExceeded");
@@ -130,7 +130,7 @@ class GrpcClientTest {
 
   @Test
   @Timeout(30)
-  void aServiceThatAcceptsNoConnectionIsGivenUp() throws Exception {
+  void aCallTimesOutIfTheServiceAcceptsNoConnection() throws Exception {
     Path socket = directory.resolve("full");
     try (ServerSocketChannel full = unopened()) {
       full.bind(UnixDomainSocketAddress.of(socket), 1);

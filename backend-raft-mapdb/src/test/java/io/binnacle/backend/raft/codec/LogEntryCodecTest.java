@@ -56,7 +56,7 @@ class LogEntryCodecTest {
   }
 
   @Test
-  void anEntryCutShortIsRefused() {
+  void aTruncatedEntryIsRejected() {
     byte[] whole = LogEntryCodec.encode(EVERY_KIND);
     for (int length = 0; length < whole.length; length++) {
       byte[] cut = Arrays.copyOf(whole, length);
@@ -65,7 +65,7 @@ class LogEntryCodecTest {
   }
 
   @Test
-  void aLaterVersionIsRefusedByNumber() {
+  void aLaterVersionIsRejectedByNumber() {
     byte[] bytes = LogEntryCodec.encode(EVERY_KIND);
     bytes[0] = 2;
     assertThatThrownBy(() -> LogEntryCodec.decode(bytes))

@@ -49,7 +49,7 @@ class EntryTreeTest {
   }
 
   @Test
-  void aTreeOfEntriesOutOfOrderIsRefused() {
+  void aTreeOfEntriesOutOfOrderIsRejected() {
     assertThatThrownBy(() -> EntryTree.of(List.of(entry(2), entry(1))))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> EntryTree.of(List.of(entry(1), entry(1))))

@@ -31,7 +31,7 @@ class StoreStateMachineTest {
   }
 
   @Test
-  void whatWasAppliedIsKnownAfterASnapshot() {
+  void appliedOperationsAreRememberedAfterASnapshot() {
     StoreStateMachine machine = new StoreStateMachine(StoreStateMachine.emptyState());
     Operation put = put("/a", "1", 0);
     machine.apply(1, List.of(put));
@@ -40,7 +40,7 @@ class StoreStateMachineTest {
   }
 
   @Test
-  void anUnmetConditionChangesNothingAndTellsWhatIsThere() {
+  void anUnmetConditionChangesNothingAndReturnsCurrentEntries() {
     StoreStateMachine machine = new StoreStateMachine(StoreStateMachine.emptyState());
     machine.apply(1, List.of(put("/a", "1", 0)));
     Outcome outcome =
@@ -67,7 +67,7 @@ class StoreStateMachineTest {
   }
 
   @Test
-  void theKeysOfALeaseGoWithItInOneRevision() {
+  void theKeysOfALeaseAreDeletedInOneRevision() {
     StoreStateMachine machine = new StoreStateMachine(StoreStateMachine.emptyState());
     machine.apply(
         1, List.of(new Operation.GrantLease(next(), 1000), put("/a", "1", 1), put("/b", "1", 1)));
@@ -96,7 +96,7 @@ class StoreStateMachineTest {
   }
 
   @Test
-  void whoWasStruckOutOfTheBookStaysOut() {
+  void aRemovedMemberCannotBeRegisteredAgain() {
     StoreStateMachine machine = new StoreStateMachine(StoreStateMachine.emptyState());
     machine.apply(
         1,

@@ -178,7 +178,7 @@ class LogDirectoryTest {
   }
 
   @Test
-  void aCandidatesOwnVoteIsOnTheDiskBeforeItAsksForOthers() throws Exception {
+  void aCandidateSyncsItsOwnVoteBeforeItRequestsVotes() throws Exception {
     Electors others = new Electors();
     try (RaftServer server = server(others)) {
       server.start();

@@ -211,7 +211,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void whatWasNeverFinishedIsRemoved() throws IOException {
+  void unfinishedFilesAreRemoved() throws IOException {
     store.write(1, 1, state(1));
     Path left = directory.resolve("snapshot-0000000000000001-0000000000000002.mapdb.tmp");
     Files.write(left, new byte[5000]);
@@ -220,7 +220,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void aSnapshotIsWrittenOverWhatWasNeverFinished() throws IOException {
+  void aSnapshotOverwritesAnUnfinishedFile() throws IOException {
     Files.write(
         directory.resolve("snapshot-0000000000000001-0000000000000002.mapdb.tmp"),
         new byte[3 << 20]);
@@ -326,7 +326,7 @@ class SnapshotStoreTest {
 
   @ParameterizedTest
   @EnumSource(Damage.class)
-  void aDamagedOneAloneIsRefusedByName(Damage damage) throws IOException {
+  void theOnlySnapshotIsRejectedByNameIfDamaged(Damage damage) throws IOException {
     SnapshotFile only = store.write(1, 1, state(500));
     damage.to(only.path());
     assertThatThrownBy(() -> store.loadNewest())
@@ -337,7 +337,7 @@ class SnapshotStoreTest {
 
   /// What the table's writer might do wrong, the seal over its file cannot tell.
   @Test
-  void rowsThatDifferFromThoseWrittenAreFoundBehindTheSeal() throws IOException {
+  void changedRowsAreDetectedDespiteAValidFooter() throws IOException {
     SnapshotFile file = store.write(1, 1, state(3));
     byte[] bytes = Files.readAllBytes(file.path());
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
@@ -363,7 +363,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void aSnapshotUnderAnothersNameIsRefused() throws IOException {
+  void aSnapshotUnderAnothersNameIsRejected() throws IOException {
     SnapshotFile file = store.write(1, 1, state(1));
     Files.move(file.path(), SnapshotFile.in(directory, 1, 2).path());
     assertThatThrownBy(() -> store.loadNewest()).isInstanceOf(DamagedSnapshotException.class);
@@ -426,7 +426,7 @@ class SnapshotStoreTest {
 
   /// A member that catches up need not hold both states in full.
   @Test
-  void whatAnOlderStateHasIsNotKeptTwice() throws IOException {
+  void entriesOfAnOlderStateAreReused() throws IOException {
     StoreState older = state(2);
     store.write(1, 3, state(3));
     StoreState loaded =

@@ -83,7 +83,7 @@ class StoredFormatTest {
   }
 
   @Test
-  void aLaterFormatIsRefused() {
+  void aLaterFormatIsRejected() {
     assertThatThrownBy(() -> StateCodec.decodeState(entry(StoreKeys.STATE, "0802", 0)))
         .hasMessage(
             "cannot read /etcd/state: it was written by a newer release; upgrade this server");

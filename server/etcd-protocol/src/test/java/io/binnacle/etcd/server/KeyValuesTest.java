@@ -238,7 +238,7 @@ class KeyValuesTest {
   }
 
   @Test
-  void aMemberThatHasNeverReachedTheOthersAnswersNothingFromItsOldState() throws Exception {
+  void aMemberServesNoStaleStateBeforeItReachesTheOthers() throws Exception {
     AtomicBoolean cutOff = new AtomicBoolean(true);
     StorageBackend member =
         new ForwardingBackend(cluster.store()) {
@@ -287,7 +287,7 @@ class KeyValuesTest {
   }
 
   @Test
-  void clientsWithoutACertificateOfTheAuthorityAreRefused() throws Exception {
+  void clientsWithoutACertificateOfTheCaAreRejected() throws Exception {
     EtcdServer server = cluster.startServer(cluster.store());
     assertThatThrownBy(
             () -> cluster.connect(server, TestCluster.CERTIFICATES.tls("")).put("k", "v"))

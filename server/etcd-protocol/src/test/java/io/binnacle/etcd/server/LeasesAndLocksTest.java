@@ -117,7 +117,7 @@ class LeasesAndLocksTest {
   }
 
   @Test
-  void aLockGoesToThoseWhoStillWaitInTheirOrder() throws Exception {
+  void remainingWaitersGetTheLockInOrder() throws Exception {
     TestClient other = cluster.newMember();
     LockResponse first = lock(client, 4).next();
     var givesUp = lock(other, 3);

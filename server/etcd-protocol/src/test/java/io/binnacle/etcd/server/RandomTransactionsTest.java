@@ -45,7 +45,7 @@ class RandomTransactionsTest {
   }
 
   @Test
-  void responsesAndEventsAreThoseOfOneOrder() throws Exception {
+  void responsesAndEventsMatchOneSerialOrder() throws Exception {
     try (TestCluster cluster = new TestCluster()) {
       List<TestClient> members = List.of(cluster.newMember(), cluster.newMember());
       var _ = members.getFirst().grant(LEASE, 3600);

@@ -57,7 +57,7 @@ class SharedStoreTest {
   }
 
   @Test
-  void theCertificateSaysWhatIsSeenOfObjects() {
+  void theCertificateDeterminesAccessToObjects() {
     assertThat(stranger.list("")).containsExactly("/a=1", "/z=2");
     assertRefused(EtcdError.PERMISSION_DENIED, () -> stranger.list("/registry/"));
     assertRefused(EtcdError.PERMISSION_DENIED, () -> stranger.range(get(SECRET.utf8())));
@@ -119,7 +119,7 @@ class SharedStoreTest {
   }
 
   @Test
-  void onlyThoseTrustedWithObjectsMaintainTheStore() {
+  void maintenanceRequiresAccessToObjects() {
     for (String method :
         List.of("Maintenance/Defragment", "Maintenance/MoveLeader", "Cluster/MemberRemove")) {
       assertRefused(EtcdError.PERMISSION_DENIED, () -> stranger.run(method, Empty.newBuilder()));

@@ -77,7 +77,7 @@ class WatchTest {
   }
 
   @Test
-  void wrongWatchesAreRefusedAndTheStreamGoesOn() throws Exception {
+  void wrongWatchesAreRejectedAndTheStreamContinues() throws Exception {
     WatchCreateRequest.Builder withId = watchPrefix("a").setUnknownFields(Requests.field(7, 5));
     var stream = cluster.newMember().watch(withId);
 
@@ -94,7 +94,7 @@ class WatchTest {
 
   @Test
   @Tag(Tier.FULL)
-  void aClientThatDoesNotReadDelaysNobodyAndMissesNothing() throws Exception {
+  void aStalledClientDelaysNoOtherClientAndMissesNoEvents() throws Exception {
     TestClient client = cluster.newMember();
     var stalled = client.watch(watchPrefix("k"));
     long revision = 0;
@@ -115,7 +115,7 @@ class WatchTest {
   }
 
   @Test
-  void aWatchOfHistoryThatTheStoreHasDroppedIsToldWhereToBegin() throws Exception {
+  void aWatchOfCompactedHistoryGetsTheCompactRevision() throws Exception {
     TestClient writer = cluster.newMember();
     long first = writer.put("k", "1");
     long second = writer.put("k", "2");
@@ -158,7 +158,7 @@ class WatchTest {
   }
 
   @Test
-  void anIdleWatchIsToldTheRevision() throws Exception {
+  void anIdleWatchGetsProgressNotifications() throws Exception {
     cluster.progressInterval = Duration.ofMillis(20);
     TestClient client = cluster.newMember();
     var stream = client.watch(watchPrefix("k").setProgressNotify(true));

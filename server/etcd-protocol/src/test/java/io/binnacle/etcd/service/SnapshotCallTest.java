@@ -89,14 +89,14 @@ class SnapshotCallTest {
   }
 
   @Test
-  void nobodyGetsASnapshotThatLacksTheObjects() {
+  void noClientGetsASnapshotWithoutTheObjects() {
     assertThatThrownBy(
             () -> call.run(new ClientIdentity("root", ObjectAccess.NONE, "", 0), responses::add))
         .hasMessage(EtcdError.PERMISSION_DENIED.text());
   }
 
   @Test
-  void aThirdDownloadAtATimeIsRefused() {
+  void aThirdDownloadAtATimeIsRejected() {
     assertThatThrownBy(() -> call.run(ROOT, _ -> download(_ -> download(responses::add))))
         .hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
     assertThat(responses).isEmpty();

@@ -43,7 +43,7 @@ class DamagedSnapshotTest {
   /// Nothing tells a changed value from the right one, or a part of a tree from the whole. Other
   /// lost pages are noticed.
   @Test
-  void withoutItDamageIsRefusedOrChangesFewKeys() throws Exception {
+  void withoutAChecksumDamageIsRejectedOrChangesFewKeys() throws Exception {
     byte[] whole = withoutChecksum(state);
     int root = new String(whole, StandardCharsets.ISO_8859_1).lastIndexOf("key") + "key".length();
     int refused = 0;
@@ -67,7 +67,7 @@ class DamagedSnapshotTest {
   }
 
   @Test
-  void aLeafThatHasLostItsCountIsRefused() throws Exception {
+  void aLeafThatHasLostItsCountIsRejected() throws Exception {
     ByteBuffer file = ByteBuffer.wrap(withoutChecksum(state)).order(ByteOrder.LITTLE_ENDIAN);
     file.putShort(firstPage(file, BoltFormat.LEAF_PAGE) * PAGE + 10, (short) 0);
 
@@ -75,7 +75,7 @@ class DamagedSnapshotTest {
   }
 
   @Test
-  void aBranchThatLeadsToItselfIsRefused() throws Exception {
+  void aBranchThatLeadsToItselfIsRejected() throws Exception {
     ByteBuffer file = ByteBuffer.wrap(withoutChecksum(state)).order(ByteOrder.LITTLE_ENDIAN);
     int page = firstPage(file, BoltFormat.BRANCH_PAGE);
     file.putLong(page * PAGE + BoltFormat.PAGE_HEADER_BYTES + 8, page);

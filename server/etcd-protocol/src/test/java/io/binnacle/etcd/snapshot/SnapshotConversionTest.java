@@ -85,7 +85,7 @@ class SnapshotConversionTest {
   }
 
   @Test
-  void aKeyThatNoStoreHoldsIsNamed() {
+  void aKeyThatNoStoreHoldsIsReported() {
     EtcdSnapshot etcd = state(Map.of(), entry("/long/" + "x".repeat(5000), 0));
 
     assertThatThrownBy(

@@ -26,7 +26,7 @@ class SnapshotFileTest {
 
   @ParameterizedTest
   @CsvSource({"0, 4096", "1, 4096", "3000, 512", "3000, 4096", "300, 65536"})
-  void whatIsWrittenIsRead(int keys, int pageSize) throws Exception {
+  void writtenDataIsReadBack(int keys, int pageSize) throws Exception {
     EtcdSnapshot state = Snapshots.state(keys);
     Path file = Files.write(folder.resolve("snapshot"), Snapshots.file(state, pageSize));
 

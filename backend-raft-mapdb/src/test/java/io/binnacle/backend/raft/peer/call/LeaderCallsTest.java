@@ -62,7 +62,7 @@ class LeaderCallsTest {
   }
 
   @Test
-  void nobodyWaitsForAConnectionToAFrozenLeader() {
+  void callersDoNotWaitForAConnectionToAFrozenLeader() {
     answer.completeExceptionally(new IOException("Read timed out"));
     assertThat(call()).isCompletedExceptionally();
     isConnecting = true;

@@ -77,7 +77,7 @@ class LogRepairTest {
   }
 
   @Test
-  void whatIsWholeIsLeftAlone() throws Exception {
+  void intactFilesAreNotChanged() throws Exception {
     harm(sound);
     mend();
     assertThat(open).hasBinaryContent(padded(sound));
@@ -118,7 +118,7 @@ class LogRepairTest {
   }
 
   @Test
-  void aFlippedBitIsRefusedWhereverItIs() throws Exception {
+  void aFlippedBitIsRejectedWhereverItIs() throws Exception {
     Random random = new Random(2);
     List<Integer> places = new ArrayList<>(frames);
     places.removeLast();
@@ -135,7 +135,7 @@ class LogRepairTest {
   }
 
   @Test
-  void aSectorOfZerosBeforeAnEntryIsRefused() throws Exception {
+  void aSectorOfZerosBeforeAnEntryIsRejected() throws Exception {
     for (int from = 0; from < frames.get(frames.size() - 2) - SECTOR; from += SECTOR) {
       byte[] bytes = sound.clone();
       Arrays.fill(bytes, from, from + SECTOR, (byte) 0);
@@ -144,7 +144,7 @@ class LogRepairTest {
   }
 
   @Test
-  void anEntryThatIsThereTwiceIsRefused() throws Exception {
+  void anEntryThatIsThereTwiceIsRejected() throws Exception {
     byte[] bytes = Arrays.copyOf(sound, sound.length + sound.length - lastFrame());
     System.arraycopy(sound, lastFrame(), bytes, sound.length, sound.length - lastFrame());
     refused(bytes, "twice");
@@ -152,7 +152,7 @@ class LogRepairTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 600})
-  void aClosedFileThatIsShortIsRefused(int missing) throws Exception {
+  void aClosedFileThatIsShortIsRejected(int missing) throws Exception {
     write(SMALL, new Random(3), 2 * WRITES);
     Path closed = only("log_0-");
     byte[] before = Files.readAllBytes(closed);
@@ -231,7 +231,7 @@ class LogRepairTest {
   }
 
   @Test
-  void aLogThatEndsBeforeWhereItOnceReachedIsRefused() throws Exception {
+  void aLogThatEndsBeforeWhereItOnceReachedIsRejected() throws Exception {
     write(LogLimits.DEFAULT, new Random(2), WRITES);
     // As releases up to 0.4.0 write it.
     Path note = open.resolve("../../reached").normalize();

@@ -15,12 +15,12 @@ class MemberListCodecTest {
           new Member("b", "10.0.0.2:2380", Member.Role.FOLLOWER, 0, 12, false));
 
   @Test
-  void whatIsEncodedIsDecoded() throws Exception {
+  void encodingRoundTrips() throws Exception {
     assertThat(MemberListCodec.decode(MemberListCodec.encode(MEMBERS))).isEqualTo(MEMBERS);
   }
 
   @Test
-  void membersOfTheFirstReleaseSayNothingOfReachability() throws Exception {
+  void membersOfTheFirstReleaseDoNotReportReachability() throws Exception {
     byte[] bytes = MemberListCodec.encode(MEMBERS);
     byte[] earlier = Arrays.copyOf(bytes, bytes.length - MEMBERS.size());
     assertThat(MemberListCodec.decode(earlier))

@@ -23,7 +23,7 @@ class ReadIndexRoundsTest {
           });
 
   @Test
-  void whoComesWhileARoundRunsSharesTheNext() {
+  void requestsDuringARoundShareTheNextOne() {
     CompletableFuture<Long> first = rounds.nextRound();
     CompletableFuture<Long> second = rounds.nextRound();
     CompletableFuture<Long> third = rounds.nextRound();

@@ -43,7 +43,7 @@ class CommitIndexNotifierTest {
   }
 
   @Test
-  void theFirstCommitIsToldAtOnceAndTheLastOfThoseThatFollowAfterTheInterval() {
+  void theFirstCommitIsSentAtOnceAndTheLatestAfterTheInterval() {
     commit(1);
     commit(2);
     commit(3);
@@ -96,7 +96,7 @@ class CommitIndexNotifierTest {
   }
 
   @Test
-  void aFollowerWithASlowDiskIsToldAsSoonAsItHasWhatItWaitsFor() {
+  void aSlowFollowerIsNotifiedOnceItHasTheAwaitedEntries() {
     commit(1);
     follower.onDisk = 1;
     notifier.beginCall();

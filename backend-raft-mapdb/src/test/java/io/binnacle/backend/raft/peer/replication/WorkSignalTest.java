@@ -19,7 +19,7 @@ class WorkSignalTest {
   }
 
   @Test
-  void whereThereIsNothingToDoNobodyWakes() throws InterruptedException {
+  void noThreadWakesWithoutWork() throws InterruptedException {
     work.set(false);
     signal.signal();
     assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isFalse();

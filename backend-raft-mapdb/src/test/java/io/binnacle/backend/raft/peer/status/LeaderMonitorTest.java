@@ -48,7 +48,7 @@ class LeaderMonitorTest {
   }
 
   @Test
-  void requestsAreRefusedAtOnceWhenNoElectionCanBeUnderWay() throws Exception {
+  void requestsAreRejectedAtOnceWhenNoElectionCanBeUnderWay() throws Exception {
     for (int half = 1; half < 10; half++) {
       monitor.poll();
       assertFails(false);

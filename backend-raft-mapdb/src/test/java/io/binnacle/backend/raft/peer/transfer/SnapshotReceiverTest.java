@@ -65,7 +65,7 @@ class SnapshotReceiverTest {
   }
 
   @Test
-  void aLeaderThatWasDeposedGoesOnWhenItIsElectedAgain() {
+  void aLeaderThatWasDeposedContinuesWhenItIsElectedAgain() {
     open();
     send("first", 0);
     deposed = true;
@@ -76,7 +76,7 @@ class SnapshotReceiverTest {
   }
 
   @Test
-  void aPieceOfAnUnknownTransferIsRefused() {
+  void aPieceOfAnUnknownTransferIsRejected() {
     open();
     assertThat(send("first", 1)).contains("does not have the previous chunks");
     assertThat(taken).isEmpty();
@@ -95,7 +95,7 @@ class SnapshotReceiverTest {
   }
 
   @Test
-  void theNextTransferRemovesWhatTheOneBeforeLeft() {
+  void aTransferRemovesTheFilesOfThePreviousOne() {
     open();
     send("first", 0);
     send("second", 0);
