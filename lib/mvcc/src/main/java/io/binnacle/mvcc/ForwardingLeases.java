@@ -1,12 +1,12 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.spi.storage.Lease;
-/// The leases that a store hands out whether or not it is open. Thread-safe.
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
 
+/// The leases that a store hands out whether or not it is open. Thread-safe.
 public record ForwardingLeases(Source source) implements Leases {
   /// Returns the leases of the open store, and fails if it is not open.
   @FunctionalInterface

@@ -2,9 +2,9 @@ package io.binnacle.mvcc;
 
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
-/// Failures that the stores report in the same way.
 import io.binnacle.spi.storage.StorageException.Code;
 
+/// Failures that the stores report in the same way.
 public final class StoreErrors {
   private StoreErrors() {}
 

@@ -158,7 +158,6 @@ final class ChangesTable {
   /// @return the last of the revisions
   static long deleteReplaced(Connection connection, long after, long upTo, long maxBytes)
       throws SQLException {
-
     long bytes = 0;
     long current = after;
     long last = upTo;

@@ -7,7 +7,6 @@ import com.google.protobuf.UnknownFieldSet;
 import io.binnacle.spi.value.Bytes;
 
 /// Builds a protobuf message, or the part of one, that has no generated class.
-
 public final class MessageBuilder {
   private final UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
 

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 
 /// The kinds of calls between members. The codes must never change, since members of different
 /// versions call each other.
-
 public enum CallKind {
   /// Ratis asks for a vote.
   VOTE(1),

@@ -2,13 +2,13 @@ package io.binnacle.backend.raft.peer.membership;
 
 import io.binnacle.apimachinery.thread.Uninterruptibly;
 import io.binnacle.backend.raft.channel.Refusal;
-/// A file whose presence keeps a directory from being used again, after the cluster has rejected
-/// its server.
 import io.binnacle.files.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+/// A file whose presence keeps a directory from being used again, after the cluster has rejected
+/// its server.
 public enum RejectionMarker {
   /// The member was removed.
   REMOVED("removed", "to reuse this server, empty the data directory and join again"),
