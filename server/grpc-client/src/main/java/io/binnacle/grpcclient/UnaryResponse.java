@@ -1,6 +1,5 @@
 package io.binnacle.grpcclient;
 
-import com.google.common.base.CaseFormat;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -12,6 +11,26 @@ import java.util.concurrent.CountDownLatch;
 /// Collects the response to one call. gRPC calls the listener methods one at a time, and the latch
 /// publishes their results to the caller of [#await].
 final class UnaryResponse extends ClientCall.Listener<byte[]> {
+  /// Go's names of the status codes, by number. They appear in messages and metric labels.
+  private static final List<String> STATUS_NAMES =
+      List.of(
+          "OK",
+          "Canceled",
+          "Unknown",
+          "InvalidArgument",
+          "DeadlineExceeded",
+          "NotFound",
+          "AlreadyExists",
+          "PermissionDenied",
+          "ResourceExhausted",
+          "FailedPrecondition",
+          "Aborted",
+          "OutOfRange",
+          "Unimplemented",
+          "Internal",
+          "Unavailable",
+          "DataLoss",
+          "Unauthenticated");
 
   private final String service;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -61,7 +80,7 @@ final class UnaryResponse extends ClientCall.Listener<byte[]> {
   }
 
   private GrpcException failure() {
-    String name = goName(status.getCode());
+    String name = STATUS_NAMES.get(status.getCode().value());
     if (hasResponded) {
       return new GrpcException(name, Objects.requireNonNullElse(status.getDescription(), ""));
     }
@@ -69,12 +88,5 @@ final class UnaryResponse extends ClientCall.Listener<byte[]> {
     return status.getCode() == Status.Code.DEADLINE_EXCEEDED
         ? new GrpcException(name, "context deadline exceeded", cause)
         : GrpcException.unreachable(service, cause);
-  }
-
-  /// Returns Go's name of a failure's code, which appears in messages and metric labels.
-  private static String goName(Status.Code code) {
-    return code == Status.Code.CANCELLED
-        ? "Canceled"
-        : CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, code.name());
   }
 }
