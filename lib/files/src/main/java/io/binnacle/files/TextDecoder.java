@@ -1,9 +1,7 @@
 package io.binnacle.files;
 
-import io.binnacle.spi.value.Bytes;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 
 /// Decodes the content of text files. They may begin with a byte-order mark, which tells the
 /// encoding; many Windows programs write one.
@@ -14,20 +12,27 @@ public final class TextDecoder {
   ///
   /// @param defaultEncoding the encoding of files without a byte-order mark
   public static String decode(byte[] content, Charset defaultEncoding) {
-    if (startsWith(content, "efbbbf")) {
+    if (startsWith(content, 0xEF, 0xBB, 0xBF)) {
       return new String(content, 3, content.length - 3, StandardCharsets.UTF_8);
     }
-    return new String(content, encoding(content, defaultEncoding));
+    if (startsWith(content, 0xFF, 0xFE)) {
+      return new String(content, 2, content.length - 2, StandardCharsets.UTF_16LE);
+    }
+    if (startsWith(content, 0xFE, 0xFF)) {
+      return new String(content, 2, content.length - 2, StandardCharsets.UTF_16BE);
+    }
+    return new String(content, defaultEncoding);
   }
 
-  /// Returns UTF-16, which reads the byte order from the mark, if the content has such a mark.
-  static Charset encoding(byte[] content, Charset otherwise) {
-    return startsWith(content, "fffe") || startsWith(content, "feff")
-        ? StandardCharsets.UTF_16
-        : otherwise;
-  }
-
-  private static boolean startsWith(byte[] content, String hex) {
-    return Bytes.wrap(content).startsWith(Bytes.wrap(HexFormat.of().parseHex(hex)));
+  private static boolean startsWith(byte[] content, int... mark) {
+    if (content.length < mark.length) {
+      return false;
+    }
+    for (int i = 0; i < mark.length; i++) {
+      if ((content[i] & 0xFF) != mark[i]) {
+        return false;
+      }
+    }
+    return true;
   }
 }

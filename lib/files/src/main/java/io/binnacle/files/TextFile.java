@@ -29,7 +29,7 @@ public final class TextFile {
   ///
   /// @param file the name for messages
   public static String decode(String file, byte[] content) throws SpiException {
-    Charset encoding = TextDecoder.encoding(content, StandardCharsets.UTF_8);
+    Charset encoding = hasUtf16Mark(content) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     CharBuffer decoded = CharBuffer.allocate(content.length + 1);
     CoderResult result = encoding.newDecoder().decode(ByteBuffer.wrap(content), decoded, true);
     String text = decoded.flip().toString();
@@ -42,5 +42,13 @@ public final class TextFile {
       throw SpiException.misconfigured(file + ": is not text; save the file as UTF-8");
     }
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  private static boolean hasUtf16Mark(byte[] content) {
+    if (content.length < 2) {
+      return false;
+    }
+    int mark = (content[0] & 0xff) << 8 | (content[1] & 0xff);
+    return mark == 0xfeff || mark == 0xfffe;
   }
 }
