@@ -29,7 +29,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.lite.ProtoLiteUtils;
 
 /// A method of etcd's API. jetcd's stubs are not in the jar, because they need Vert.x.
-public record Rpc<Q, R>(MethodDescriptor<Q, R> method) {
+public final class Rpc<Q, R> {
   public static final Rpc<RangeRequest, RangeResponse> RANGE =
       unary("KV/Range", RangeRequest.getDefaultInstance(), RangeResponse.getDefaultInstance());
   public static final Rpc<TxnRequest, TxnResponse> TXN =
@@ -88,6 +88,12 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method) {
           WatchRequest.getDefaultInstance(),
           WatchResponse.getDefaultInstance());
 
+  private final MethodDescriptor<Q, R> method;
+
+  private Rpc(MethodDescriptor<Q, R> method) {
+    this.method = method;
+  }
+
   private static <Q extends MessageLite, R extends MessageLite> Rpc<Q, R> unary(
       String name, Q request, R response) {
     return of(MethodDescriptor.MethodType.UNARY, name, request, response);
@@ -101,6 +107,10 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method) {
             .setType(type)
             .setFullMethodName("etcdserverpb." + name)
             .build());
+  }
+
+  MethodDescriptor<Q, R> method() {
+    return method;
   }
 
   /// Returns headers with which a member that has no leader rejects a call before it proposes
