@@ -7,7 +7,6 @@ import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,25 +20,17 @@ public final class AdmissionErrors {
 
   /// Returns a 403 that names the object by its name, or by its `generateName` if it has no name
   /// yet.
-  public static Status forbidden(AdmissionRequest request, String reason) {
-    GroupVersionResource resource = request.resource();
-    String name = name(request);
-    return new Status(
-        403,
-        "Forbidden",
-        resource.qualifiedResource() + " \"" + name + "\" is forbidden: " + reason,
-        Optional.of(Status.Details.of(name, resource.group(), resource.resource())));
+  public static Status forbidden(AdmissionRequest request, String reason, Status.Cause... causes) {
+    return forbidden(request.resource(), name(request), reason, causes);
   }
 
-  /// Returns a 403 with all distinct reasons; empty if there are no reasons. Several reasons are
-  /// listed in brackets, as Go's `Aggregate` does.
-  public static Optional<Status> forbidden(AdmissionRequest request, List<String> reasons) {
-    List<String> distinct = List.copyOf(new LinkedHashSet<>(reasons));
-    return switch (distinct.size()) {
-      case 0 -> Optional.empty();
-      case 1 -> Optional.of(forbidden(request, distinct.getFirst()));
-      default -> Optional.of(forbidden(request, distinct.toString()));
-    };
+  /// Returns a 403 that names only the resource if `name` is empty.
+  public static Status forbidden(
+      GroupVersionResource resource, String name, String reason, Status.Cause... causes) {
+    String object = resource.qualifiedResource() + (name.isEmpty() ? "" : " \"" + name + "\"");
+    Status.Details details =
+        new Status.Details(name, resource.group(), resource.resource(), "", List.of(causes), 0);
+    return new Status(403, "Forbidden", object + " is forbidden: " + reason, Optional.of(details));
   }
 
   public static Verdict deny(AdmissionRequest request, String reason) {
@@ -50,13 +41,13 @@ public final class AdmissionErrors {
     return new Mutation.Denied(forbidden(request, reason));
   }
 
-  /// Returns the 404 for a request in a namespace that does not exist.
-  public static Status namespaceNotFound(String namespace) {
+  /// Returns the 404 for an object of the core group that a request refers to.
+  public static Status notFound(String resource, String name) {
     return new Status(
         404,
         "NotFound",
-        "namespaces \"" + namespace + "\" not found",
-        Optional.of(Status.Details.of(namespace, "", "namespaces")));
+        resource + " \"" + name + "\" not found",
+        Optional.of(Status.Details.of(name, "", resource)));
   }
 
   private static String name(AdmissionRequest request) {

@@ -89,7 +89,7 @@ public final class BuiltInAdmissionPlugin implements Plugin {
         of("always-pull-images", 550, _ -> new AlwaysPullImages()),
         new Factory<>(
             "image-policy-webhook", 600, ImagePolicySettings.class, ImagePolicyWebhook::of),
-        new Factory<>("pod-security", 700, PodSecuritySettings.class, PodSecurityAdmission::of),
+        new Factory<>("pod-security", 700, PodSecuritySettings.class, PodSecurityAdmission::new),
         new Factory<>(
             "pod-node-selector",
             750,
@@ -110,7 +110,7 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             "pod-toleration-restriction",
             950,
             PodTolerationRestrictionSettings.class,
-            PodTolerationRestriction::of),
+            PodTolerationRestriction::new),
         new Factory<>(
             "event-rate-limit",
             1_000,
@@ -157,12 +157,12 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             "mutating-admission-webhook",
             6_200,
             WebhookSettings.class,
-            MutatingAdmissionWebhook::of),
+            MutatingAdmissionWebhook::new),
         new Factory<>(
             "validating-admission-webhook",
             6_400,
             WebhookSettings.class,
-            ValidatingAdmissionWebhook::of),
+            ValidatingAdmissionWebhook::new),
         // So late that no usage is added for a request that another plugin denies.
         new Factory<>(
             "resource-quota", 9_000, ResourceQuotaSettings.class, ResourceQuotaAdmission::of),

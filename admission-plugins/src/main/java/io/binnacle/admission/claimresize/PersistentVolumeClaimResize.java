@@ -1,10 +1,10 @@
 package io.binnacle.admission.claimresize;
 
-import io.binnacle.kinds.volume.VolumeFields;
 import static io.binnacle.admission.AdmissionRequests.object;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -17,13 +17,7 @@ import io.binnacle.views.storage.v1.StorageClass;
 
 /// The admission plugin PersistentVolumeClaimResize: a claim may only grow when it is bound and its
 /// storage class allows expansion. Thread-safe.
-public final class PersistentVolumeClaimResize implements ValidatingAdmission {
-
-  private final TypedReader objects;
-
-  public PersistentVolumeClaimResize(TypedReader objects) {
-    this.objects = objects;
-  }
+public record PersistentVolumeClaimResize(TypedReader objects) implements ValidatingAdmission {
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {

@@ -18,16 +18,7 @@ import java.util.stream.Stream;
 
 /// Checks requests and limits against one item of a LimitRange. The messages are upstream's, which
 /// have two spaces before "No request" and "No limit".
-final class LimitRangeCheck {
-  private final String type;
-  private final LimitRangeItem item;
-  private final List<String> errors;
-
-  private LimitRangeCheck(LimitRangeItem item, List<String> errors) {
-    this.type = item.type();
-    this.item = item;
-    this.errors = errors;
-  }
+record LimitRangeCheck(LimitRangeItem item, List<String> errors) {
 
   /// Returns the pod's violations of a LimitRange's items of type Container and Pod.
   static List<String> podErrors(LimitRange range, Pod pod) {
@@ -72,7 +63,7 @@ final class LimitRangeCheck {
     new TreeMap<>(item.min())
         .forEach(
             (name, min) -> {
-              String error = "minimum " + name + " usage per " + type + " is " + min;
+              String error = "minimum " + name + " usage per " + item.type() + " is " + min;
               if (!requests.has(name)) {
                 errors.add(error + ".  No request is specified");
               } else if (requests.quantity(name).compareTo(min) < 0) {
@@ -87,7 +78,7 @@ final class LimitRangeCheck {
     new TreeMap<>(item.max())
         .forEach(
             (name, max) -> {
-              String error = "maximum " + name + " usage per " + type + " is " + max;
+              String error = "maximum " + name + " usage per " + item.type() + " is " + max;
               if (!limits.has(name)) {
                 errors.add(error + ".  No limit is specified");
               } else if (limits.quantity(name).compareTo(max) > 0) {
@@ -102,7 +93,7 @@ final class LimitRangeCheck {
     new TreeMap<>(item.max())
         .forEach(
             (name, max) -> {
-              String error = "maximum " + name + " usage per " + type + " is " + max;
+              String error = "maximum " + name + " usage per " + item.type() + " is " + max;
               if (!requests.has(name)) {
                 errors.add(error + ".  No request is specified");
               } else if (requests.quantity(name).compareTo(max) > 0) {
@@ -115,7 +106,7 @@ final class LimitRangeCheck {
     new TreeMap<>(item.maxLimitRequestRatio())
         .forEach(
             (name, max) -> {
-              String error = name + " max limit to request ratio per " + type + " is " + max;
+              String error = name + " max limit to request ratio per " + item.type() + " is " + max;
               Quantity request = requests.quantity(name);
               Quantity limit = limits.quantity(name);
               if (request.isZero()) {

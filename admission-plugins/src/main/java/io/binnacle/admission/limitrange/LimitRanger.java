@@ -6,6 +6,7 @@ import static io.binnacle.admission.AdmissionRequests.object;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -14,24 +15,17 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.Status;
 import io.binnacle.views.client.TypedReader;
 import io.binnacle.views.core.v1.LimitRange;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 
 /// The admission plugin LimitRanger: sets default requests and limits of containers, and denies
 /// containers, pods and claims outside the bounds of the namespace's LimitRanges. It handles new
 /// and resized pods, and new and changed claims. Thread-safe.
-public final class LimitRanger implements MutatingAdmission, ValidatingAdmission {
-
-  private final TypedReader objects;
-
-  public LimitRanger(TypedReader objects) {
-    this.objects = objects;
-  }
+public record LimitRanger(TypedReader objects) implements MutatingAdmission, ValidatingAdmission {
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
@@ -43,11 +37,6 @@ public final class LimitRanger implements MutatingAdmission, ValidatingAdmission
     return resource.equals(PersistentVolumeClaim.TYPE.resource())
         && subresource.isEmpty()
         && isCreateOrUpdate(operation);
-  }
-
-  @Override
-  public boolean sideEffects() {
-    return false;
   }
 
   @Override
@@ -73,9 +62,8 @@ public final class LimitRanger implements MutatingAdmission, ValidatingAdmission
           request.resource().equals(Pod.TYPE.resource())
               ? LimitRangeCheck.podErrors(range, object(request, Pod.TYPE))
               : LimitRangeCheck.claimErrors(range, object(request, PersistentVolumeClaim.TYPE));
-      Optional<Status> refusal = AdmissionErrors.forbidden(request, errors);
-      if (refusal.isPresent()) {
-        return new Verdict.Denied(refusal.get());
+      if (!errors.isEmpty()) {
+        return AdmissionErrors.deny(request, AggregateError.message(new LinkedHashSet<>(errors)));
       }
     }
     return Verdict.allowed();

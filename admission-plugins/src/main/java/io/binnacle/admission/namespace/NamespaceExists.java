@@ -26,6 +26,6 @@ public record NamespaceExists(TypedReader objects) implements ValidatingAdmissio
     String namespace = request.key().namespace();
     return namespace.isEmpty() || objects.get(Namespace.TYPE, "", namespace).isPresent()
         ? Verdict.allowed()
-        : new Verdict.Denied(AdmissionErrors.namespaceNotFound(namespace));
+        : new Verdict.Denied(AdmissionErrors.notFound("namespaces", namespace));
   }
 }

@@ -12,24 +12,18 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.views.client.TypedReader;
 import io.binnacle.views.core.v1.Namespace;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// The admission plugin NamespaceLifecycle: denies the creation of objects in a missing or
 /// terminating namespace, and the deletion of system namespaces. It checks creations as a mutating
 /// plugin, before other plugins see the object.
-public final class NamespaceLifecycle implements MutatingAdmission, ValidatingAdmission {
+public record NamespaceLifecycle(TypedReader objects)
+    implements MutatingAdmission, ValidatingAdmission {
   private static final Set<String> PROTECTED_NAMESPACES =
       Set.of("default", "kube-system", "kube-public");
   private static final Set<String> REVIEW_GROUPS =
       Set.of("authentication.k8s.io", "authorization.k8s.io");
-
-  private final TypedReader objects;
-
-  public NamespaceLifecycle(TypedReader objects) {
-    this.objects = objects;
-  }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
@@ -42,22 +36,12 @@ public final class NamespaceLifecycle implements MutatingAdmission, ValidatingAd
   }
 
   @Override
-  public boolean sideEffects() {
-    return false;
-  }
-
-  @Override
   public Verdict validate(AdmissionRequest request) {
     String name = request.key().name();
     if (request.operation() != Operation.DELETE || !PROTECTED_NAMESPACES.contains(name)) {
       return Verdict.allowed();
     }
-    return new Verdict.Denied(
-        new Status(
-            403,
-            "Forbidden",
-            "namespaces \"" + name + "\" is forbidden: this namespace may not be deleted",
-            Optional.of(Status.Details.of(name, "", "namespaces"))));
+    return AdmissionErrors.deny(request, "this namespace may not be deleted");
   }
 
   @Override
@@ -68,7 +52,7 @@ public final class NamespaceLifecycle implements MutatingAdmission, ValidatingAd
     }
     Optional<Namespace> found = objects.get(Namespace.TYPE, "", namespace);
     if (found.isEmpty()) {
-      return new Mutation.Denied(AdmissionErrors.namespaceNotFound(namespace));
+      return new Mutation.Denied(AdmissionErrors.notFound("namespaces", namespace));
     }
     boolean terminating =
         found.get().status().phase().equals("Terminating") || found.get().isBeingDeleted();
@@ -78,32 +62,15 @@ public final class NamespaceLifecycle implements MutatingAdmission, ValidatingAd
   }
 
   private static Status terminatingError(AdmissionRequest request, String namespace) {
-    GroupVersionResource resource = request.resource();
-    String name = request.key().name();
-    String object =
-        name.isEmpty()
-            ? resource.qualifiedResource()
-            : resource.qualifiedResource() + " \"" + name + "\"";
-    String uid = "";
-    int retryAfterSeconds = 0;
-    return new Status(
-        403,
-        "Forbidden",
-        object
-            + " is forbidden: unable to create new content in namespace "
+    return AdmissionErrors.forbidden(
+        request.resource(),
+        request.key().name(),
+        "unable to create new content in namespace "
             + namespace
             + " because it is being terminated",
-        Optional.of(
-            new Status.Details(
-                name,
-                resource.group(),
-                resource.resource(),
-                uid,
-                List.of(
-                    new Status.Cause(
-                        "NamespaceTerminating",
-                        "namespace " + namespace + " is being terminated",
-                        "metadata.namespace")),
-                retryAfterSeconds)));
+        new Status.Cause(
+            "NamespaceTerminating",
+            "namespace " + namespace + " is being terminated",
+            "metadata.namespace"));
   }
 }

@@ -18,21 +18,19 @@ final class ClaimStatusRestriction {
 
   static void check(String node, AdmissionRequest request) throws Refusal {
     if (!request.subresource().equals("status")) {
-      throw Refusal.of(request, "may only update PVC status");
+      throw Refusal.of("may only update PVC status");
     }
     if (request.operation() != Operation.UPDATE) {
-      throw Refusal.of(request, "unexpected operation \"" + request.operation() + "\"");
+      throw Refusal.of("unexpected operation \"" + request.operation() + "\"");
     }
     List<String> changed =
         changedFields(
             withoutChangeableFields(request.oldObject().orElse(ObjectValue.empty())),
             withoutChangeableFields(request.object().orElse(ObjectValue.empty())));
     if (!changed.isEmpty()) {
-      throw Refusal.of(
-          request,
-          "node \""
-              + node
-              + "\" is not allowed to update fields other than status.quantity and"
+      throw Refusal.ofNode(
+          node,
+          "is not allowed to update fields other than status.quantity and"
               + " status.conditions: "
               + String.join(", ", changed));
     }

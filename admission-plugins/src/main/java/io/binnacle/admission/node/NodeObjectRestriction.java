@@ -43,56 +43,42 @@ final class NodeObjectRestriction {
   static void check(String node, AdmissionRequest request) throws Refusal {
     String name = AdmissionRequests.name(request);
     if (!name.equals(node)) {
-      throw Refusal.of(
-          request, "node \"" + node + "\" is not allowed to modify node \"" + name + "\"");
+      throw Refusal.ofNode(node, "is not allowed to modify node \"" + name + "\"");
     }
     Node object = object(request, Node.TYPE);
     if (request.operation() == Operation.CREATE) {
-      checkCreation(node, request, object);
+      checkCreation(node, object);
     } else if (request.operation() == Operation.UPDATE) {
-      checkUpdate(node, request, object);
+      checkUpdate(node, oldObject(request, Node.TYPE), object);
     }
   }
 
-  private static void checkCreation(String node, AdmissionRequest request, Node object)
-      throws Refusal {
+  private static void checkCreation(String node, Node object) throws Refusal {
     if (object.spec().configSource().isPresent()) {
-      throw Refusal.of(
-          request,
-          "node \"" + node + "\" is not allowed to create pods with a non-nil configSource");
+      throw Refusal.ofNode(node, "is not allowed to create pods with a non-nil configSource");
     }
     Set<String> forbidden = forbiddenLabels(object.labels(), Map.of());
     if (!forbidden.isEmpty()) {
-      throw Refusal.of(
-          request,
-          "node \""
-              + node
-              + "\" is not allowed to set the following labels: "
-              + String.join(", ", forbidden));
+      throw Refusal.ofNode(
+          node, "is not allowed to set the following labels: " + String.join(", ", forbidden));
     }
   }
 
-  private static void checkUpdate(String node, AdmissionRequest request, Node object)
-      throws Refusal {
-    Node old = oldObject(request, Node.TYPE);
+  private static void checkUpdate(String node, Node old, Node object) throws Refusal {
     NodeConfigSource source = object.spec().configSource();
     if (source.isPresent() && !source.equals(old.spec().configSource())) {
-      throw Refusal.of(
-          request,
-          "node \""
-              + node
-              + "\" is not allowed to update configSource to a new non-nil"
-              + " configSource");
+      throw Refusal.ofNode(
+          node, "is not allowed to update configSource to a new non-nil configSource");
     }
     if (!object.spec().taints().equals(old.spec().taints())) {
-      throw Refusal.of(request, "node \"" + node + "\" is not allowed to modify taints");
+      throw Refusal.ofNode(node, "is not allowed to modify taints");
     }
     if (!object.metadata().ownerReferences().equals(old.metadata().ownerReferences())) {
-      throw Refusal.of(request, "node \"" + node + "\" is not allowed to modify ownerReferences");
+      throw Refusal.ofNode(node, "is not allowed to modify ownerReferences");
     }
     Set<String> forbidden = forbiddenLabels(object.labels(), old.labels());
     if (!forbidden.isEmpty()) {
-      throw Refusal.of(request, "is not allowed to modify labels: " + String.join(", ", forbidden));
+      throw Refusal.of("is not allowed to modify labels: " + String.join(", ", forbidden));
     }
   }
 

@@ -89,12 +89,12 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
     try {
       String node = user.name().substring(USER_PREFIX.length());
       if (node.isEmpty()) {
-        throw Refusal.of(request, "could not determine node from user \"" + user.name() + "\"");
+        throw Refusal.of("could not determine node from user \"" + user.name() + "\"");
       }
       check(node, request);
       return Verdict.allowed();
     } catch (Refusal refusal) {
-      return new Verdict.Denied(refusal.status());
+      return new Verdict.Denied(refusal.status(request));
     }
   }
 
@@ -115,7 +115,7 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
   private static void checkLease(String node, AdmissionRequest request) throws Refusal {
     if (!request.key().namespace().equals(LEASES_NAMESPACE)) {
       throw Refusal.of(
-          request, "can only access leases in the \"" + LEASES_NAMESPACE + "\" system namespace");
+          "can only access leases in the \"" + LEASES_NAMESPACE + "\" system namespace");
     }
     checkName(node, request, "node lease");
   }
@@ -124,7 +124,7 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
     checkName(node, request, "CSINode");
     if (request.subresource().equals("status")) {
       // Binnacle cannot enable the gate CSIVolumeHealth.
-      throw Refusal.of(request, "CSIVolumeHealth feature gate is disabled");
+      throw Refusal.of("CSIVolumeHealth feature gate is disabled");
     }
   }
 
@@ -134,7 +134,7 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
         request.operation() == Operation.CREATE ? object(request).name() : request.key().name();
     if (!name.equals(node)) {
       throw Refusal.of(
-          request, "can only access " + description + " with the same name as the requesting node");
+          "can only access " + description + " with the same name as the requesting node");
     }
   }
 
@@ -149,7 +149,6 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
         isCreation ? object(request, ResourceSlice.TYPE) : oldObject(request, ResourceSlice.TYPE);
     if (!slice.spec().nodeName().equals(Optional.of(node))) {
       throw Refusal.of(
-          request,
           "can only "
               + (isCreation ? "create" : "delete")
               + " ResourceSlice with the same NodeName as the requesting node");
@@ -166,11 +165,11 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
     try {
       commonName = Csr.of(csr.json()).subject().commonName();
     } catch (CertificateParsingException e) {
-      throw Refusal.of(request, "unable to parse csr: " + e.getMessage());
+      throw Refusal.of("unable to parse csr: " + e.getMessage());
     }
     String expected = USER_PREFIX + node;
     if (!commonName.equals(expected)) {
-      throw Refusal.of(request, "can only create a node CSR with CN=" + expected);
+      throw Refusal.of("can only create a node CSR with CN=" + expected);
     }
   }
 }

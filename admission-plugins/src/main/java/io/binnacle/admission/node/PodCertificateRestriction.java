@@ -30,13 +30,13 @@ record PodCertificateRestriction(
 
   void check(String node, AdmissionRequest request) throws Refusal, SpiException {
     if (!FeatureGate.POD_CERTIFICATE_REQUEST.isEnabledIn(features)) {
-      throw Refusal.of(request, "PodCertificateRequest feature gate is disabled");
+      throw Refusal.of("PodCertificateRequest feature gate is disabled");
     }
     if (request.operation() != Operation.CREATE) {
-      throw Refusal.of(request, "unexpected operation " + request.operation());
+      throw Refusal.of("unexpected operation " + request.operation());
     }
     if (!request.subresource().isEmpty()) {
-      throw Refusal.of(request, "unexpected subresource " + request.subresource());
+      throw Refusal.of("unexpected subresource " + request.subresource());
     }
     PodCertificateRequestSpec spec = object(request, PodCertificateRequest.TYPE).spec();
     checkNode(node, request, spec);
@@ -49,7 +49,6 @@ record PodCertificateRestriction(
       throws Refusal, SpiException {
     if (!spec.nodeName().equals(node)) {
       throw Refusal.of(
-          request,
           "PodCertificateRequest.Spec.NodeName=%s, which is not the requesting node %s"
               .formatted(quote(spec.nodeName()), quote(node)));
     }
@@ -72,13 +71,12 @@ record PodCertificateRestriction(
     }
     if (!pod.spec().nodeName().equals(spec.nodeName())) {
       throw Refusal.of(
-          request,
           "pod %s is not running on node %s named in the PodCertificateRequest"
               .formatted(name, quote(spec.nodeName())));
     }
     // A kubelet creates its mirror pods itself.
     if (pod.annotation(PodRestriction.MIRROR).isPresent()) {
-      throw Refusal.of(request, "pod " + name + " is a mirror pod");
+      throw Refusal.of("pod " + name + " is a mirror pod");
     }
     return pod;
   }
@@ -90,7 +88,6 @@ record PodCertificateRestriction(
     String subject = "PodCertificateRequest for pod " + podName(request, spec);
     if (!name.equals(spec.serviceAccountName())) {
       throw Refusal.of(
-          request,
           "%s contains serviceAccountName (%s) that differs from running pod (%s)"
               .formatted(subject, quote(spec.serviceAccountName()), quote(name)));
     }
@@ -127,7 +124,6 @@ record PodCertificateRestriction(
                 spec.serviceAccountName()));
     if (!(decision instanceof Decision.Allow)) {
       throw Refusal.of(
-          request,
           "pod %s does not mount a podCertificate projected volume for signer %s"
               .formatted(podName(request, spec), quote(spec.signerName())));
     }

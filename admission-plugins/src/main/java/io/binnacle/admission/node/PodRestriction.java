@@ -29,7 +29,6 @@ record PodRestriction(TypedReader objects, KubernetesFeatures features) {
       case "eviction" -> checkEviction(node, request);
       default ->
           throw Refusal.of(
-              request,
               "unexpected pod subresource \""
                   + request.subresource()
                   + "\", only 'status' and 'eviction' are allowed");
@@ -40,15 +39,12 @@ record PodRestriction(TypedReader objects, KubernetesFeatures features) {
     switch (request.operation()) {
       case CREATE -> checkCreation(node, request);
       case DELETE -> {
-        if (!pod(request.key()).spec().nodeName().equals(node)) {
-          throw Refusal.of(
-              request,
-              "node \"" + node + "\" can only delete pods with spec.nodeName set to itself");
+        if (!pod(objects, request.key()).spec().nodeName().equals(node)) {
+          throw Refusal.ofNode(node, "can only delete pods with spec.nodeName set to itself");
         }
       }
       default ->
           throw Refusal.of(
-              request,
               "unexpected operation \""
                   + request.operation()
                   + "\", node \""
@@ -57,7 +53,7 @@ record PodRestriction(TypedReader objects, KubernetesFeatures features) {
     }
   }
 
-  Pod pod(ObjectKey key) throws Refusal, SpiException {
+  static Pod pod(TypedReader objects, ObjectKey key) throws Refusal, SpiException {
     return objects.get(Pod.TYPE, key).orElseThrow(() -> Refusal.notFound("pod", key.name()));
   }
 
@@ -65,7 +61,6 @@ record PodRestriction(TypedReader objects, KubernetesFeatures features) {
     Pod pod = object(request, Pod.TYPE);
     if (pod.annotation(MIRROR).isEmpty()) {
       throw Refusal.of(
-          request,
           "pod does not have \""
               + MIRROR
               + "\" annotation, node \""
@@ -73,92 +68,81 @@ record PodRestriction(TypedReader objects, KubernetesFeatures features) {
               + "\" can only create mirror pods");
     }
     if (!pod.spec().nodeName().equals(node)) {
-      throw Refusal.of(
-          request, "node \"" + node + "\" can only create pods with spec.nodeName set to itself");
+      throw Refusal.ofNode(node, "can only create pods with spec.nodeName set to itself");
     }
-    checkOwner(node, request, pod.metadata().ownerReferences());
+    checkOwner(node, pod.metadata().ownerReferences());
     Optional<String> reference = MirrorPodReferences.first(pod.spec());
     if (reference.isPresent()) {
-      throw Refusal.of(
-          request, "node \"" + node + "\" can not create pods that reference " + reference.get());
+      throw Refusal.ofNode(node, "can not create pods that reference " + reference.get());
     }
   }
 
-  private void checkOwner(String node, AdmissionRequest request, List<OwnerReference> owners)
-      throws Refusal, SpiException {
+  private void checkOwner(String node, List<OwnerReference> owners) throws Refusal, SpiException {
     String messagePrefix = "node \"" + node + "\" can only create pods with ";
     if (owners.size() > 1) {
-      throw Refusal.of(request, messagePrefix + "a single owner reference set to itself");
+      throw Refusal.of(messagePrefix + "a single owner reference set to itself");
     }
     OwnerReference owner = owners.isEmpty() ? new OwnerReference() : owners.getFirst();
     if (!owner.apiVersion().equals("v1")
         || !owner.kind().equals("Node")
         || !owner.name().equals(node)) {
-      throw Refusal.of(request, messagePrefix + "an owner reference set to itself");
+      throw Refusal.of(messagePrefix + "an owner reference set to itself");
     }
     if (!owner.controller().orElse(false)) {
-      throw Refusal.of(request, messagePrefix + "a controller owner reference set to itself");
+      throw Refusal.of(messagePrefix + "a controller owner reference set to itself");
     }
     if (owner.blockOwnerDeletion().orElse(false)) {
-      throw Refusal.of(
-          request, "node \"" + node + "\" must not set blockOwnerDeletion on an owner reference");
+      throw Refusal.ofNode(node, "must not set blockOwnerDeletion on an owner reference");
     }
     String expected =
         objects.get(Node.TYPE, "", node).orElseThrow(() -> Refusal.notFound("node", node)).uid();
     String uid = owner.uid();
     if (!uid.equals(expected)) {
-      throw Refusal.of(
-          request, "node " + node + " UID mismatch: expected " + uid + " got " + expected);
+      throw Refusal.of("node " + node + " UID mismatch: expected " + uid + " got " + expected);
     }
   }
 
   private void checkStatus(String node, AdmissionRequest request) throws Refusal {
     if (request.operation() != Operation.UPDATE) {
-      throw Refusal.of(request, "unexpected operation \"" + request.operation() + "\"");
+      throw Refusal.of("unexpected operation \"" + request.operation() + "\"");
     }
     Pod old = oldObject(request, Pod.TYPE);
     Pod pod = object(request, Pod.TYPE);
     if (!old.spec().nodeName().equals(node)) {
-      throw Refusal.of(
-          request,
-          "node \""
-              + node
-              + "\" can only update pod status for pods with spec.nodeName set to"
-              + " itself");
+      throw Refusal.ofNode(
+          node, "can only update pod status for pods with spec.nodeName set to itself");
     }
     if (!old.labels().equals(pod.labels())) {
-      throw Refusal.of(request, "node \"" + node + "\" cannot update labels through pod status");
+      throw Refusal.ofNode(node, "cannot update labels through pod status");
     }
     // Upstream's message has this typing error.
     if (!old.status().resourceClaimStatuses().equals(pod.status().resourceClaimStatuses())) {
-      throw Refusal.of(request, "node \"" + node + "\" cannot update resource claim statues");
+      throw Refusal.ofNode(node, "cannot update resource claim statues");
     }
     if (!old.status()
         .extendedResourceClaimStatus()
         .equals(pod.status().extendedResourceClaimStatus())) {
-      throw Refusal.of(
-          request, "node \"" + node + "\" cannot update extended resource claim status");
+      throw Refusal.ofNode(node, "cannot update extended resource claim status");
     }
     if (VersionChange.NODE_ALLOCATABLE_CLAIMS_RESTRICTED.isIn(features)
         && !old.status()
             .nodeAllocatableResourceClaimStatuses()
             .equals(pod.status().nodeAllocatableResourceClaimStatuses())) {
-      throw Refusal.of(
-          request, "node \"" + node + "\" cannot update node allocatable resource claim statuses");
+      throw Refusal.ofNode(node, "cannot update node allocatable resource claim statuses");
     }
   }
 
   private void checkEviction(String node, AdmissionRequest request) throws Refusal, SpiException {
     if (request.operation() != Operation.CREATE) {
-      throw Refusal.of(request, "unexpected operation " + request.operation());
+      throw Refusal.of("unexpected operation " + request.operation());
     }
     String name = AdmissionRequests.name(request);
     if (name.isEmpty()) {
-      throw Refusal.of(request, "could not determine pod from request data");
+      throw Refusal.of("could not determine pod from request data");
     }
-    if (!pod(new ObjectKey(request.key().namespace(), name)).spec().nodeName().equals(node)) {
-      throw Refusal.of(
-          request, "node " + node + " can only evict pods with spec.nodeName set to itself");
+    Pod pod = pod(objects, new ObjectKey(request.key().namespace(), name));
+    if (!pod.spec().nodeName().equals(node)) {
+      throw Refusal.of("node " + node + " can only evict pods with spec.nodeName set to itself");
     }
   }
 }

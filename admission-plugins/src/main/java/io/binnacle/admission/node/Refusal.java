@@ -3,44 +3,43 @@ package io.binnacle.admission.node;
 import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.model.Status;
-import java.util.Optional;
+import java.util.function.Function;
 
 /// Ends the check of a node's request with the status to respond with. Caught by [NodeRestriction].
 final class Refusal extends Exception {
   private static final long serialVersionUID = 1;
 
-  private final transient Status status;
+  private final transient Function<AdmissionRequest, Status> status;
 
-  private Refusal(Status status) {
-    super(status.message());
+  private Refusal(Function<AdmissionRequest, Status> status) {
     this.status = status;
   }
 
   /// A 403.
   ///
   /// @param reason kube-apiserver's words
-  static Refusal of(AdmissionRequest request, String reason) {
-    return new Refusal(AdmissionErrors.forbidden(request, reason));
+  static Refusal of(String reason) {
+    return new Refusal(request -> AdmissionErrors.forbidden(request, reason));
+  }
+
+  /// A 403 whose reason is a sentence about the node.
+  static Refusal ofNode(String node, String predicate) {
+    return of("node \"" + node + "\" " + predicate);
   }
 
   /// The 404 for an object that the request refers to.
   ///
   /// @param resource `pod` or `node`, as kube-apiserver calls them here
   static Refusal notFound(String resource, String name) {
-    return new Refusal(
-        new Status(
-            404,
-            "NotFound",
-            resource + " \"" + name + "\" not found",
-            Optional.of(Status.Details.of(name, "", resource))));
+    return new Refusal(_ -> AdmissionErrors.notFound(resource, name));
   }
 
   /// The 500 for a request that disagrees with the server's cache, which may only be behind.
   static Refusal forNow(String message) {
-    return new Refusal(new Status(500, "", message, Optional.empty()));
+    return new Refusal(_ -> Status.failure(500, "", message));
   }
 
-  Status status() {
-    return status;
+  Status status(AdmissionRequest request) {
+    return status.apply(request);
   }
 }

@@ -21,20 +21,8 @@ import java.util.List;
 
 /// Lets a kubelet request tokens only for pods on its node, and for the audiences that these pods
 /// use.
-final class TokenRestriction {
+record TokenRestriction(TypedReader objects, Authorizer authorizer, KubernetesFeatures features) {
   private static final String AUDIENCE_VERB = "request-serviceaccounts-token-audience";
-
-  private final PodRestriction pods;
-  private final PodAudiences audiences;
-  private final Authorizer authorizer;
-  private final KubernetesFeatures features;
-
-  TokenRestriction(TypedReader objects, Authorizer authorizer, KubernetesFeatures features) {
-    this.features = features;
-    this.pods = new PodRestriction(objects, features);
-    this.audiences = new PodAudiences(objects);
-    this.authorizer = authorizer;
-  }
 
   void check(String node, AdmissionRequest request) throws Refusal, SpiException {
     if (request.operation() != Operation.CREATE || !request.subresource().equals("token")) {
@@ -44,24 +32,22 @@ final class TokenRestriction {
     BoundObjectReference reference = token.boundObjectRef();
     String name = reference.name();
     if (!reference.apiVersion().equals("v1") || !reference.kind().equals("Pod") || name.isEmpty()) {
-      throw Refusal.of(request, "node requested token not bound to a pod");
+      throw Refusal.of("node requested token not bound to a pod");
     }
     String uid = reference.uid();
     if (uid.isEmpty()) {
-      throw Refusal.of(request, "node requested token with a pod binding without a uid");
+      throw Refusal.of("node requested token with a pod binding without a uid");
     }
-    Pod pod = pods.pod(new ObjectKey(request.key().namespace(), name));
+    Pod pod = PodRestriction.pod(objects, new ObjectKey(request.key().namespace(), name));
     if (!uid.equals(pod.uid())) {
       throw Refusal.of(
-          request,
           "the UID in the bound object reference ("
               + uid
               + ") does not match the UID in record. The object might have been deleted and then"
               + " recreated");
     }
     if (!pod.spec().nodeName().equals(node)) {
-      throw Refusal.of(
-          request, "node requested token bound to a pod scheduled on a different node");
+      throw Refusal.of("node requested token bound to a pod scheduled on a different node");
     }
     checkAudience(request, pod, token.audiences());
   }
@@ -69,16 +55,15 @@ final class TokenRestriction {
   private void checkAudience(AdmissionRequest request, Pod pod, List<String> requested)
       throws Refusal, SpiException {
     if (requested.size() > 1) {
-      throw Refusal.of(request, "node may only request 0 or 1 audiences");
+      throw Refusal.of("node may only request 0 or 1 audiences");
     }
     String audience = requested.isEmpty() ? "" : requested.getFirst();
-    PodAudiences.Result result = audiences.check(pod, audience);
+    PodAudiences.Result result = new PodAudiences(objects).check(pod, audience);
     if (result.isUsed()) {
       return;
     }
     if (!result.error().isEmpty()) {
-      throw Refusal.of(
-          request, "error validating audience \"" + audience + "\": " + result.error());
+      throw Refusal.of("error validating audience \"" + audience + "\": " + result.error());
     }
     Decision decision =
         authorizer.authorize(
@@ -94,7 +79,6 @@ final class TokenRestriction {
     if (!(decision instanceof Decision.Allow)) {
       String denial = request.user().name() + " is not authorized to request tokens for ";
       throw Refusal.of(
-          request,
           VersionChange.AUDIENCE_DENIAL_MESSAGE.isIn(features)
               ? denial + "audience " + FieldError.quote(audience)
               : "audience \""

@@ -3,6 +3,7 @@ package io.binnacle.admission.nodeselector;
 import static io.binnacle.admission.AdmissionRequests.changed;
 import static io.binnacle.admission.AdmissionRequests.object;
 
+import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.admission.nodeselector.NodeLabels.InvalidSelectorException;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.SpiException;
@@ -103,13 +104,7 @@ public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmis
 
   /// Returns a 403 that, as upstream's, has no name for a pod whose name is generated later.
   private static Status forbidden(AdmissionRequest request, String reason) {
-    String name = object(request).name();
-    String pod = name.isEmpty() ? "pods" : "pods \"" + name + "\"";
-    return new Status(
-        403,
-        "Forbidden",
-        pod + " is forbidden: " + reason,
-        Optional.of(Status.Details.of(name, "", "pods")));
+    return AdmissionErrors.forbidden(request.resource(), object(request).name(), reason);
   }
 
   private static Status failure(InvalidSelectorException cause) {

@@ -98,20 +98,7 @@ public record PodResizeValidator(TypedReader objects) implements ValidatingAdmis
   }
 
   private static Verdict denied(AdmissionRequest request, String reason, String cause) {
-    Status status = AdmissionErrors.forbidden(request, reason);
-    Status.Details details = status.details().orElseThrow();
     return new Verdict.Denied(
-        new Status(
-            status.code(),
-            status.reason(),
-            status.message(),
-            Optional.of(
-                new Status.Details(
-                    details.name(),
-                    details.group(),
-                    details.kind(),
-                    details.uid(),
-                    List.of(new Status.Cause(cause, "", "")),
-                    details.retryAfterSeconds()))));
+        AdmissionErrors.forbidden(request, reason, new Status.Cause(cause, "", "")));
   }
 }

@@ -53,15 +53,9 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
   private final PodEvaluation evaluation;
   private final NamespaceLabelCheck namespaces;
 
-  public static PodSecurityAdmission of(PodSecuritySettings settings, PluginContext context) {
-    return new PodSecurityAdmission(
-        settings.defaultPolicy(), settings.exemptions().orElse(Exemptions.NONE), context);
-  }
-
-  PodSecurityAdmission(
-      NamespacePolicy defaultPolicy, Exemptions exemptions, PluginContext context) {
-    this.defaultPolicy = defaultPolicy;
-    this.exemptions = exemptions;
+  public PodSecurityAdmission(PodSecuritySettings settings, PluginContext context) {
+    this.defaultPolicy = settings.defaultPolicy();
+    this.exemptions = settings.exemptions().orElse(Exemptions.NONE);
     KubernetesVersion served = context.kubernetesFeatures().version();
     PodSecurityStandards standards = new PodSecurityStandards(served);
     this.metrics = new PodSecurityMetrics(served, context.kubernetesMeters());

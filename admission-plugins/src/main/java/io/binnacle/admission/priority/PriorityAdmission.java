@@ -52,11 +52,6 @@ public final class PriorityAdmission implements MutatingAdmission, ValidatingAdm
   }
 
   @Override
-  public boolean sideEffects() {
-    return false;
-  }
-
-  @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
     if (request.resource().equals(PodGroup.TYPE.resource())) {
       return withPriority(request, object(request, PodGroup.TYPE));

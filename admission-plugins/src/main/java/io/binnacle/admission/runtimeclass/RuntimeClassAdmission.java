@@ -27,26 +27,16 @@ import java.util.Optional;
 
 /// The admission plugin RuntimeClass: sets overhead, node selector and tolerations of new pods from
 /// their runtime class, and denies pods that conflict with it. Thread-safe.
-public final class RuntimeClassAdmission implements MutatingAdmission, ValidatingAdmission {
+public record RuntimeClassAdmission(TypedReader objects)
+    implements MutatingAdmission, ValidatingAdmission {
   private static final String MISMATCH =
       "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
-
-  private final TypedReader objects;
-
-  public RuntimeClassAdmission(TypedReader objects) {
-    this.objects = objects;
-  }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
     return operation == Operation.CREATE
         && subresource.isEmpty()
         && resource.equals(Pod.TYPE.resource());
-  }
-
-  @Override
-  public boolean sideEffects() {
-    return false;
   }
 
   @Override

@@ -60,11 +60,6 @@ public final class ServiceAccountAdmission implements MutatingAdmission, Validat
   }
 
   @Override
-  public boolean sideEffects() {
-    return false;
-  }
-
-  @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
     Pod pod = object(request, Pod.TYPE);
     if (request.operation() != Operation.CREATE || isMirrorPod(pod)) {

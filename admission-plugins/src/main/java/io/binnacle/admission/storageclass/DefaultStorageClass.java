@@ -1,10 +1,10 @@
 package io.binnacle.admission.storageclass;
 
-import io.binnacle.kinds.volume.VolumeFields;
 import static io.binnacle.admission.AdmissionRequests.changed;
 import static io.binnacle.admission.AdmissionRequests.object;
 
 import io.binnacle.admission.DefaultClass;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -17,13 +17,7 @@ import io.binnacle.views.storage.v1.StorageClass;
 
 /// The admission plugin DefaultStorageClass: sets the storage class of new claims without one to
 /// the default class. Thread-safe.
-public final class DefaultStorageClass implements MutatingAdmission {
-
-  private final TypedReader objects;
-
-  public DefaultStorageClass(TypedReader objects) {
-    this.objects = objects;
-  }
+public record DefaultStorageClass(TypedReader objects) implements MutatingAdmission {
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {

@@ -37,18 +37,9 @@ public final class PodTolerationRestriction implements MutatingAdmission, Valida
   private final List<Toleration> clusterAllowed;
   private final PluginContext server;
 
-  public static PodTolerationRestriction of(
-      PodTolerationRestrictionSettings settings, PluginContext context) {
-    return new PodTolerationRestriction(
-        settings.defaultTolerations(), settings.whitelist(), context);
-  }
-
-  PodTolerationRestriction(
-      List<ConfiguredToleration> clusterDefaults,
-      List<ConfiguredToleration> clusterAllowed,
-      PluginContext server) {
-    this.clusterDefaults = tolerations(clusterDefaults);
-    this.clusterAllowed = tolerations(clusterAllowed);
+  public PodTolerationRestriction(PodTolerationRestrictionSettings settings, PluginContext server) {
+    this.clusterDefaults = tolerations(settings.defaultTolerations());
+    this.clusterAllowed = tolerations(settings.whitelist());
     this.server = server;
   }
 

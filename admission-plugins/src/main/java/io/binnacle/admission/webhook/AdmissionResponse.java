@@ -1,6 +1,5 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.admission.webhook.TypedFields.WrongTypeException;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.Bytes;
@@ -41,32 +40,21 @@ record AdmissionResponse(
   /// @throws CallFailure when the response is invalid
   static AdmissionResponse of(ObjectValue received, AdmissionReview sent, boolean mutating)
       throws CallFailure {
-    Optional<TypedFields> response;
-    AdmissionResponse decoded;
-    String uid;
-    Optional<String> patchType;
-    try {
-      response =
-          new TypedFields(received, "AdmissionReview", "")
-              .object("response", sent.version() + ".AdmissionResponse");
-      TypedFields fields =
-          response.orElseGet(() -> new TypedFields(ObjectValue.empty(), "AdmissionResponse", ""));
-      uid = fields.text("uid", "types.UID").orElse("");
-      patchType = fields.text("patchType", sent.version() + ".PatchType");
-      decoded =
-          new AdmissionResponse(
-              fields.flag("allowed"),
-              status(fields),
-              decodeBase64(fields.text("patch", "[]uint8").orElse("")),
-              patchType.orElse(""),
-              fields.texts("warnings"),
-              fields.textsByName("auditAnnotations"));
-    } catch (WrongTypeException e) {
-      throw WebhookErrors.unusable("failed to call webhook: " + e.getMessage());
-    }
-    if (response.isEmpty()) {
-      throw invalid("webhook response was absent");
-    }
+    TypedFields fields =
+        new TypedFields(received, "AdmissionReview", "")
+            .object("response", sent.version() + ".AdmissionResponse")
+            .orElseThrow(() -> invalid("webhook response was absent"));
+    String uid = fields.text("uid", "types.UID").orElse("");
+    Optional<String> patchType = fields.text("patchType", sent.version() + ".PatchType");
+    AdmissionResponse decoded =
+        new AdmissionResponse(
+            fields.flag("allowed"),
+            status(fields),
+            decodeBase64(fields.text("patch", "[]uint8").orElse("")),
+            patchType.orElse(""),
+            fields.texts("warnings"),
+            fields.textsByName("auditAnnotations"));
+
     if (sent.version().equals("v1beta1")) {
       return mutating ? decoded.withPatchType(JSON_PATCH) : decoded;
     }
@@ -137,7 +125,7 @@ record AdmissionResponse(
     return Bytes.wrap(Base64.getDecoder().decode(text));
   }
 
-  private static Optional<Status> status(TypedFields response) throws WrongTypeException {
+  private static Optional<Status> status(TypedFields response) throws CallFailure {
     Optional<TypedFields> status = response.object("status", "v1.Status");
     if (status.isEmpty()) {
       return Optional.empty();
@@ -153,7 +141,7 @@ record AdmissionResponse(
             details.isPresent() ? Optional.of(details(details.get())) : Optional.empty()));
   }
 
-  private static Status.Details details(TypedFields fields) throws WrongTypeException {
+  private static Status.Details details(TypedFields fields) throws CallFailure {
     List<Status.Cause> causes = new ArrayList<>();
     for (TypedFields cause : fields.objects("causes", "v1.StatusCause")) {
       causes.add(

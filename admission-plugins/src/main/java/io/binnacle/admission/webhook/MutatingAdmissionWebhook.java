@@ -1,10 +1,7 @@
 package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.webhook.WebhookIndex.Match;
-import io.binnacle.spi.Checkable;
-import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -22,10 +19,9 @@ import java.util.function.BiPredicate;
 /// The admission plugin MutatingAdmissionWebhook: calls the webhooks of
 /// MutatingWebhookConfigurations one after the other. Each receives the object with the changes of
 /// those before it.
-public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecycle, Checkable {
+public final class MutatingAdmissionWebhook extends WebhookAdmission implements MutatingAdmission {
   private static final String AUDIT_KEY_PREFIX = "mutation.webhook.admission.k8s.io/";
 
-  private final ConfiguredWebhooks webhooks;
   private final FailurePolicy failurePolicy = new FailurePolicy();
 
   /// The result of a round of calls. Each change of the object gives it the next version number, so
@@ -38,39 +34,19 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
     static final Round NONE = new Round(Optional.empty(), 0, Map.of());
   }
 
-  public static MutatingAdmissionWebhook of(WebhookSettings settings, PluginContext context) {
-    return new MutatingAdmissionWebhook(
-        new ConfiguredWebhooks(/* mutating= */ true, settings, context));
-  }
-
-  MutatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
-    this.webhooks = webhooks;
-  }
-
-  @Override
-  public void check() throws SpiException {
-    webhooks.check();
-  }
-
-  @Override
-  public void start() throws SpiException {
-    webhooks.start();
-  }
-
-  @Override
-  public void close() {
-    webhooks.close();
+  public MutatingAdmissionWebhook(WebhookSettings settings, PluginContext context) {
+    super(/* mutating= */ true, settings, context);
   }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return webhooks.mayIntercept(resource);
+    return mayIntercept(resource);
   }
 
   @Override
   public Mutation mutate(AdmissionRequest request, AdmissionContext context) {
     try {
-      List<Match> matches = webhooks.find(request, context);
+      List<Match> matches = find(request, context);
       if (matches.isEmpty()) {
         return new Mutation.Unchanged();
       }
@@ -114,7 +90,7 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
     for (Match match : matches) {
       Optional<WebhookInvocation> invocation = WebhookSelection.select(match, current, context);
       if (invocation.isPresent() && isWanted.test(match.webhook(), version)) {
-        Optional<AdmissionRequest> changed = call(invocation.get(), context);
+        Optional<AdmissionRequest> changed = mutateWith(invocation.get(), context);
         if (changed.isPresent()) {
           current = current.withObjectOf(changed.get());
           version++;
@@ -131,15 +107,14 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
   /// Calls one webhook.
   ///
   /// @return the request as the webhook changed it; empty if it changed nothing
-  private Optional<AdmissionRequest> call(WebhookInvocation invocation, AdmissionContext context)
-      throws RequestRefused {
+  private Optional<AdmissionRequest> mutateWith(
+      WebhookInvocation invocation, AdmissionContext context) throws RequestRefused {
     Webhook webhook = invocation.webhook();
-    Outcome outcome = webhooks.call(invocation, context);
+    Outcome outcome = call(invocation, context);
     Optional<AdmissionRequest> changed =
         outcome instanceof Outcome.Allowed allowed ? allowed.changed() : Optional.empty();
-    int round = context.isReinvocation() ? 1 : 0;
-    String key = AUDIT_KEY_PREFIX + "round_" + round + "_index_" + invocation.position();
-    context.annotateAudit(key, auditAnnotation(webhook, changed.isPresent()));
+    String key = AUDIT_KEY_PREFIX + invocation.auditKey(context);
+    context.annotateAudit(key, invocation.auditValue("\"mutated\":" + changed.isPresent()));
     Optional<Status> refusal = failurePolicy.refusal(webhook, outcome, context);
     if (refusal.isPresent()) {
       throw new RequestRefused(refusal.get());
@@ -148,17 +123,5 @@ public final class MutatingAdmissionWebhook implements MutatingAdmission, Lifecy
       context.annotateAudit("failed-open." + key, webhook.name());
     }
     return changed;
-  }
-
-  /// Returns the JSON of the audit annotation. The names need no escaping, since they are DNS
-  /// names.
-  private static String auditAnnotation(Webhook webhook, boolean mutated) {
-    return "{\"configuration\":\""
-        + webhook.configuration()
-        + "\",\"webhook\":\""
-        + webhook.name()
-        + "\",\"mutated\":"
-        + mutated
-        + "}";
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.spi.ErrorKind;
-import io.binnacle.spi.SpiException;
+import io.binnacle.apimachinery.schema.JsonTypeName;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -9,6 +8,7 @@ import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.spi.webhook.WebhookClient.CallFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,27 +22,18 @@ import java.util.Optional;
 /// @param path the path of the object with a dot at the end
 record TypedFields(ObjectValue object, String struct, String path) {
 
-  /// A field has a wrong type.
-  static final class WrongTypeException extends SpiException {
-    private static final long serialVersionUID = 1;
-
-    private WrongTypeException(String message) {
-      super(ErrorKind.CALLER, "ILL_TYPED", message);
-    }
-  }
-
   /// Returns the text of a field; empty if it is absent or null.
   ///
   /// @param type the field's type in Go
-  Optional<String> text(String name, String type) throws WrongTypeException {
+  Optional<String> text(String name, String type) throws CallFailure {
     return field(TextValue.class, name, type).map(TextValue::text);
   }
 
-  boolean flag(String name) throws WrongTypeException {
+  boolean flag(String name) throws CallFailure {
     return field(BoolValue.class, name, "bool").filter(BoolValue::flag).isPresent();
   }
 
-  int integer(String name) throws WrongTypeException {
+  int integer(String name) throws CallFailure {
     Optional<NumberValue.IntegerNumber> integer =
         field(NumberValue.IntegerNumber.class, name, "int32");
     long number = integer.map(NumberValue.IntegerNumber::number).orElse(0L);
@@ -55,13 +46,13 @@ record TypedFields(ObjectValue object, String struct, String path) {
   /// Returns the fields of a nested object; empty if it is absent or null.
   ///
   /// @param type the field's type in Go
-  Optional<TypedFields> object(String name, String type) throws WrongTypeException {
+  Optional<TypedFields> object(String name, String type) throws CallFailure {
     String structName = type.substring(type.indexOf('.') + 1);
     return field(ObjectValue.class, name, type)
         .map(value -> new TypedFields(value, structName, path + name + "."));
   }
 
-  List<String> texts(String name) throws WrongTypeException {
+  List<String> texts(String name) throws CallFailure {
     List<String> texts = new ArrayList<>();
     Optional<ListValue> list = field(ListValue.class, name, "[]string");
     for (Value item : list.orElse(ListValue.empty())) {
@@ -70,7 +61,7 @@ record TypedFields(ObjectValue object, String struct, String path) {
     return texts;
   }
 
-  Map<String, String> textsByName(String name) throws WrongTypeException {
+  Map<String, String> textsByName(String name) throws CallFailure {
     Map<String, String> texts = new LinkedHashMap<>();
     ObjectValue members =
         field(ObjectValue.class, name, "map[string]string").orElse(ObjectValue.empty());
@@ -83,7 +74,7 @@ record TypedFields(ObjectValue object, String struct, String path) {
   /// Returns the objects in a list.
   ///
   /// @param type the type of the items in Go
-  List<TypedFields> objects(String name, String type) throws WrongTypeException {
+  List<TypedFields> objects(String name, String type) throws CallFailure {
     List<TypedFields> objects = new ArrayList<>();
     Optional<ListValue> list = field(ListValue.class, name, "[]" + type);
     for (Value item : list.orElse(ListValue.empty())) {
@@ -96,7 +87,7 @@ record TypedFields(ObjectValue object, String struct, String path) {
     return objects;
   }
 
-  private String text(String name, Value value) throws WrongTypeException {
+  private String text(String name, Value value) throws CallFailure {
     return switch (value) {
       case TextValue text -> text.text();
       case NullValue _ -> "";
@@ -105,7 +96,7 @@ record TypedFields(ObjectValue object, String struct, String path) {
   }
 
   private <T extends Value> Optional<T> field(Class<T> wanted, String name, String type)
-      throws WrongTypeException {
+      throws CallFailure {
     Optional<Value> value = object.get(name).filter(present -> present != NullValue.NULL);
     if (value.isPresent() && !wanted.isInstance(value.get())) {
       throw wrongType(value.get(), name, type);
@@ -113,24 +104,17 @@ record TypedFields(ObjectValue object, String struct, String path) {
     return value.map(wanted::cast);
   }
 
-  private WrongTypeException wrongType(Value value, String name, String type) {
-    return wrongType(
-        switch (value) {
-          case ObjectValue _ -> "object";
-          case ListValue _ -> "array";
-          case TextValue _ -> "string";
-          case NumberValue.FloatNumber number -> "number " + number.text();
-          case NumberValue _ -> "number";
-          case BoolValue _ -> "bool";
-          case NullValue _ -> "null";
-        },
-        name,
-        type);
+  private CallFailure wrongType(Value value, String name, String type) {
+    String found =
+        value instanceof NumberValue.FloatNumber number
+            ? "number " + number.text()
+            : JsonTypeName.of(value);
+    return wrongType(found, name, type);
   }
 
-  private WrongTypeException wrongType(String found, String name, String type) {
-    return new WrongTypeException(
-        "json: cannot unmarshal "
+  private CallFailure wrongType(String found, String name, String type) {
+    return WebhookErrors.unusable(
+        "failed to call webhook: json: cannot unmarshal "
             + found
             + " into Go struct field "
             + struct

@@ -2,10 +2,7 @@ package io.binnacle.admission.webhook;
 
 import io.binnacle.admission.webhook.WebhookIndex.Match;
 import io.binnacle.apimachinery.thread.ParallelLoop;
-import io.binnacle.spi.Checkable;
-import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -22,39 +19,19 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /// The admission plugin ValidatingAdmissionWebhook: calls the webhooks of
 /// ValidatingWebhookConfigurations concurrently. If several deny the request, the client gets the
 /// error of the first in their order.
-public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Lifecycle, Checkable {
+public final class ValidatingAdmissionWebhook extends WebhookAdmission
+    implements ValidatingAdmission {
   private static final String FAILED_OPEN = "failed-open.validating.webhook.admission.k8s.io/";
 
-  private final ConfiguredWebhooks webhooks;
   private final FailurePolicy failurePolicy = new FailurePolicy();
 
-  public static ValidatingAdmissionWebhook of(WebhookSettings settings, PluginContext context) {
-    return new ValidatingAdmissionWebhook(
-        new ConfiguredWebhooks(/* mutating= */ false, settings, context));
-  }
-
-  ValidatingAdmissionWebhook(ConfiguredWebhooks webhooks) {
-    this.webhooks = webhooks;
-  }
-
-  @Override
-  public void check() throws SpiException {
-    webhooks.check();
-  }
-
-  @Override
-  public void start() throws SpiException {
-    webhooks.start();
-  }
-
-  @Override
-  public void close() {
-    webhooks.close();
+  public ValidatingAdmissionWebhook(WebhookSettings settings, PluginContext context) {
+    super(/* mutating= */ false, settings, context);
   }
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    return webhooks.mayIntercept(resource);
+    return mayIntercept(resource);
   }
 
   @Override
@@ -71,7 +48,7 @@ public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Li
 
   private List<WebhookInvocation> invocations(AdmissionRequest request, AdmissionContext context)
       throws RequestRefused {
-    List<Match> matches = webhooks.find(request, context);
+    List<Match> matches = find(request, context);
     if (matches.isEmpty()) {
       return List.of();
     }
@@ -110,10 +87,7 @@ public final class ValidatingAdmissionWebhook implements ValidatingAdmission, Li
     int count = invocations.size();
     try {
       ParallelLoop.run(
-          "webhook-call",
-          count,
-          count,
-          i -> outcomes.put(i, webhooks.call(invocations.get(i), context)));
+          "webhook-call", count, count, i -> outcomes.put(i, call(invocations.get(i), context)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

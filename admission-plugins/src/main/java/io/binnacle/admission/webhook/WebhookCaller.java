@@ -16,7 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /// Calls webhooks: sends an AdmissionReview, checks the response, and applies the patch in it.
 /// Thread-safe.
-final class WebhookCaller {
+///
+/// @param mutating whether the webhooks may change the object
+record WebhookCaller(WebhookClient client, boolean mutating) {
   private static final String PATCH_KEY_PREFIX = "patch.webhook.admission.k8s.io/";
   private static final Logger LOG = LoggerFactory.getLogger(WebhookCaller.class);
   private static final int BAD_REQUEST = 400;
@@ -28,15 +30,6 @@ final class WebhookCaller {
   /// The valid keys of audit annotations, without the webhook's name that precedes each.
   private static final Pattern AUDIT_KEY =
       Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
-
-  private final WebhookClient client;
-  private final boolean mutating;
-
-  /// @param mutating whether the webhooks may change the object
-  WebhookCaller(WebhookClient client, boolean mutating) {
-    this.client = client;
-    this.mutating = mutating;
-  }
 
   /// Calls a webhook and records the call in the metrics.
   Outcome call(WebhookInvocation invocation, AdmissionContext context) {
@@ -146,25 +139,16 @@ final class WebhookCaller {
         patched.object().equals(request.object()) ? Optional.empty() : Optional.of(patched));
   }
 
-  /// Annotates the audit event with the patch, unless it has no operations. The names need no
-  /// escaping, since they are DNS names.
+  /// Annotates the audit event with the patch, unless it has no operations.
   private static void annotatePatch(
       WebhookInvocation invocation, AdmissionResponse response, AdmissionContext context) {
     String patch = response.patch().utf8();
     if (EMPTY_PATCH.matcher(patch).matches()) {
       return;
     }
-    Webhook webhook = invocation.webhook();
-    int round = context.isReinvocation() ? 1 : 0;
     context.annotateAudit(
-        PATCH_KEY_PREFIX + "round_" + round + "_index_" + invocation.position(),
-        "{\"configuration\":\""
-            + webhook.configuration()
-            + "\",\"webhook\":\""
-            + webhook.name()
-            + "\",\"patch\":"
-            + patch
-            + ",\"patchType\":\"JSONPatch\"}");
+        PATCH_KEY_PREFIX + invocation.auditKey(context),
+        invocation.auditValue("\"patch\":" + patch + ",\"patchType\":\"JSONPatch\""));
   }
 
   private static Outcome patchFailure(

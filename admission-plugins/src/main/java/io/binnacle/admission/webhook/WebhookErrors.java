@@ -1,10 +1,8 @@
 package io.binnacle.admission.webhook;
 
-import io.binnacle.spi.admission.AdmissionRequest;
-import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.webhook.WebhookClient.CallFailure;
-import java.util.List;
 import java.util.Optional;
 
 /// Creates the errors of webhook calls, in kube-apiserver's words.
@@ -53,37 +51,12 @@ final class WebhookErrors {
   }
 
   static Status internal(String message) {
-    return new Status(
-        INTERNAL_ERROR,
-        "InternalError",
-        "Internal error occurred: " + message,
-        Optional.of(
-            new Status.Details("", "", "", "", List.of(new Status.Cause("", message, "")), 0)));
+    return ApiErrors.internal(message).status();
   }
 
   /// Returns the error for a request whose timeout has passed.
   static Status timeout() {
-    return new Status(
-        504,
-        "Timeout",
-        "Timeout: request did not complete within the allotted timeout",
-        Optional.of(new Status.Details("", "", "", "", List.of(), 0)));
-  }
-
-  /// Returns the error for `matchConditions` that cannot be evaluated. Unlike
-  /// [io.binnacle.admission.AdmissionErrors#forbidden], it does not name a new object by its
-  /// `generateName`.
-  static Status forbidden(AdmissionRequest request, String reason) {
-    GroupVersionResource resource = request.resource();
-    String name = request.key().name();
-    String object =
-        name.isEmpty()
-            ? resource.qualifiedResource()
-            : resource.qualifiedResource() + " \"" + name + "\"";
-    return new Status(
-        403,
-        "Forbidden",
-        object + " is forbidden: " + reason,
-        Optional.of(Status.Details.of(name, resource.group(), resource.resource())));
+    String message = "request did not complete within the allotted timeout";
+    return ApiErrors.timeout(message, ApiErrors.NO_RETRY_AFTER).status();
   }
 }

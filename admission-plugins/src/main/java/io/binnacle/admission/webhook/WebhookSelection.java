@@ -74,7 +74,7 @@ final class WebhookSelection {
     } catch (SpiException e) {
       throw new RequestRefused(
           e.kind() == ErrorKind.CALLER
-              ? AdmissionErrors.namespaceNotFound(request.key().namespace())
+              ? AdmissionErrors.notFound("namespaces", request.key().namespace())
               : WebhookErrors.internal(String.valueOf(e.getMessage())));
     }
   }
@@ -92,7 +92,10 @@ final class WebhookSelection {
       if (webhook.failsOpen()) {
         return false;
       }
-      throw new RequestRefused(WebhookErrors.forbidden(original, String.valueOf(e.getMessage())));
+      // As in kube-apiserver, the error does not name a new object by its `generateName`.
+      throw new RequestRefused(
+          AdmissionErrors.forbidden(
+              original.resource(), original.key().name(), String.valueOf(e.getMessage())));
     }
   }
 }

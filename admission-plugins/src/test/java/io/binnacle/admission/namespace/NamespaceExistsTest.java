@@ -29,6 +29,6 @@ class NamespaceExistsTest {
     assertThat(plugin.validate(in("{namespace: a}"))).isEqualTo(Verdict.allowed());
     assertThat(plugin.validate(in("{name: a}"))).isEqualTo(Verdict.allowed());
     assertThat(plugin.validate(in("{namespace: b}")))
-        .isEqualTo(new Verdict.Denied(AdmissionErrors.namespaceNotFound("b")));
+        .isEqualTo(new Verdict.Denied(AdmissionErrors.notFound("namespaces", "b")));
   }
 }

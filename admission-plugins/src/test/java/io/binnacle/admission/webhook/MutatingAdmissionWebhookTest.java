@@ -39,8 +39,7 @@ class MutatingAdmissionWebhookTest {
   private final FakeAdmission admission = new FakeAdmission();
   private final MutatingAdmissionWebhook plugin =
       new MutatingAdmissionWebhook(
-          new ConfiguredWebhooks(
-              true, new WebhookSettings(Optional.empty(), Optional.empty()), webhooks));
+          new WebhookSettings(Optional.empty(), Optional.empty()), webhooks);
 
   @BeforeEach
   void start() throws Exception {
@@ -453,10 +452,7 @@ class MutatingAdmissionWebhookTest {
   void aKubeconfigThatCannotBeUsedIsFoundBeforeTheStart() {
     MutatingAdmissionWebhook misconfigured =
         new MutatingAdmissionWebhook(
-            new ConfiguredWebhooks(
-                true,
-                new WebhookSettings(Optional.of(Path.of("none")), Optional.empty()),
-                webhooks));
+            new WebhookSettings(Optional.of(Path.of("none")), Optional.empty()), webhooks);
     assertThatThrownBy(misconfigured::check).hasMessage("none: cannot be read");
   }
 }

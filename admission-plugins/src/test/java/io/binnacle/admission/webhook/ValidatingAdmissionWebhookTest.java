@@ -32,8 +32,7 @@ class ValidatingAdmissionWebhookTest {
   private final FakeAdmission admission = new FakeAdmission();
   private final ValidatingAdmissionWebhook plugin =
       new ValidatingAdmissionWebhook(
-          new ConfiguredWebhooks(
-              false, new WebhookSettings(Optional.empty(), Optional.empty()), webhooks));
+          new WebhookSettings(Optional.empty(), Optional.empty()), webhooks);
 
   @BeforeEach
   void start() throws Exception {
@@ -155,7 +154,7 @@ class ValidatingAdmissionWebhookTest {
 
   private ValidatingAdmissionWebhook startWithManifests() throws Exception {
     var started =
-        ValidatingAdmissionWebhook.of(
+        new ValidatingAdmissionWebhook(
             new WebhookSettings(Optional.empty(), Optional.of(Path.of("manifests"))), webhooks);
     started.start();
     webhooks.observer().synced();

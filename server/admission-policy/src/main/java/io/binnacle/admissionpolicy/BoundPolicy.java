@@ -24,14 +24,17 @@ record BoundPolicy<E>(
     return new BoundPolicy<>(
         policy.text("metadata", "name").orElse(""),
         MatchCriteria.of(policy.object("spec", "matchConstraints").orElse(ObjectValue.empty())),
-        policy
-            .object("spec", "paramKind")
-            .map(
-                kind ->
-                    GroupVersionKind.of(
-                        kind.text("apiVersion").orElse(""), kind.text("kind").orElse(""))),
+        policy.object("spec").flatMap(BoundPolicy::parameterKindOf),
         policy.text("spec", "failurePolicy").filter("Ignore"::equals).isPresent(),
         expressions,
         bindings);
+  }
+
+  static Optional<GroupVersionKind> parameterKindOf(ObjectValue spec) {
+    return spec.object("paramKind")
+        .map(
+            kind ->
+                GroupVersionKind.of(
+                    kind.text("apiVersion").orElse(""), kind.text("kind").orElse("")));
   }
 }

@@ -24,9 +24,7 @@ public final class CompiledMatchConditions implements MatchConditions {
   public CompiledMatchConditions(
       KubernetesVersion version, ObjectValue webhook, Authorizer authorizer) {
     this.webhook = webhook.text("name").orElse("");
-    this.conditions =
-        MatchConditionList.of(
-            webhook.items("matchConditions"), AdmissionVariables.ofWebhook(version));
+    this.conditions = MatchConditionList.of(webhook, AdmissionVariables.ofWebhook(version));
     this.authorizer = authorizer;
   }
 

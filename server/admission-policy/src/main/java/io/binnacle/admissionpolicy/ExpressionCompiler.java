@@ -4,7 +4,6 @@ import io.binnacle.cel.AdmissionVariables;
 import io.binnacle.cel.PolicyVariableTypes;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +19,12 @@ final class ExpressionCompiler {
   /// @param spec the `spec` of the policy, whose variables and match conditions are compiled first
   ExpressionCompiler(KubernetesVersion version, ObjectValue spec) {
     variables = AdmissionVariables.ofPolicy(version, spec.has("paramKind"));
-    conditions = MatchConditionList.of(spec.items("matchConditions"), variables);
-    for (Value item : spec.items("variables")) {
-      if (item instanceof ObjectValue variable) {
-        String name = variable.text("name").orElse("");
-        CompiledExpression definition = compile(variable, "expression", variables);
-        definitions.put(name, definition);
-        variableTypes.add(name, definition.declaredType());
-      }
+    conditions = MatchConditionList.of(spec, variables);
+    for (ObjectValue variable : spec.objects("variables")) {
+      String name = variable.text("name").orElse("");
+      CompiledExpression definition = compile(variable, "expression", variables);
+      definitions.put(name, definition);
+      variableTypes.add(name, definition.declaredType());
     }
   }
 

@@ -7,12 +7,10 @@ import io.binnacle.cel.value.CelError;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.kernel.metrics.MatchConditionMeter;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /// The compiled `matchConditions` of a policy or a webhook. Immutable and thread-safe.
 record MatchConditionList(List<CompiledExpression> conditions) {
@@ -21,11 +19,11 @@ record MatchConditionList(List<CompiledExpression> conditions) {
 
   private static final List<String> BOOLEAN = List.of("bool");
 
-  static MatchConditionList of(List<Value> conditions, AdmissionVariables variables) {
+  /// @param owner a webhook, or the `spec` of a policy
+  static MatchConditionList of(ObjectValue owner, AdmissionVariables variables) {
     return new MatchConditionList(
-        conditions.stream()
-            .filter(ObjectValue.class::isInstance)
-            .map(condition -> ((ObjectValue) condition).text("expression").orElse(""))
+        owner.objects("matchConditions").stream()
+            .map(condition -> condition.text("expression").orElse(""))
             .map(expression -> CompiledExpression.of(expression, variables, BOOLEAN))
             .toList());
   }
@@ -41,12 +39,10 @@ record MatchConditionList(List<CompiledExpression> conditions) {
   boolean match(ExpressionEvaluator evaluator, MatchConditionMeter meter) throws PolicyFailure {
     long start = System.nanoTime();
     List<String> errors = new ArrayList<>();
-    boolean isExcluded = false;
     try {
       for (CelValue result : evaluator.evaluateAll(conditions)) {
         if (result == CelBool.FALSE) {
-          isExcluded = true;
-          break;
+          return false;
         }
         if (result instanceof CelError(String error)) {
           errors.add(error);
@@ -55,16 +51,9 @@ record MatchConditionList(List<CompiledExpression> conditions) {
     } finally {
       meter.observe(Duration.ofNanos(System.nanoTime() - start), errors.size());
     }
-    if (isExcluded) {
-      return false;
-    }
-    throwIfAny(new LinkedHashSet<>(errors));
-    return true;
-  }
-
-  private static void throwIfAny(Set<String> errors) throws PolicyFailure {
     if (!errors.isEmpty()) {
-      throw new PolicyFailure(AggregateError.message(errors));
+      throw new PolicyFailure(AggregateError.message(new LinkedHashSet<>(errors)));
     }
+    return true;
   }
 }

@@ -103,8 +103,8 @@ record MatchCriteria(
     }
     // The options of a connection cannot have labels, so that no selector selects them.
     return request.operation() != Operation.CONNECT
-        && (request.object().filter(object -> objects.matches(labels(object))).isPresent()
-            || request.oldObject().filter(object -> objects.matches(labels(object))).isPresent());
+        && (request.object().filter(objects::selects).isPresent()
+            || request.oldObject().filter(objects::selects).isPresent());
   }
 
   /// Returns whether the Namespace of the object has the labels; true for cluster-scoped objects
@@ -114,10 +114,6 @@ record MatchCriteria(
         policyRequest.isForNamespace()
             ? policyRequest.requestedNamespace()
             : policyRequest.namespace();
-    return namespace.isEmpty() || namespaces.matches(labels(namespace.get()));
-  }
-
-  private static ObjectValue labels(ObjectValue object) {
-    return object.object("metadata", "labels").orElse(ObjectValue.empty());
+    return namespace.isEmpty() || namespaces.selects(namespace.get());
   }
 }

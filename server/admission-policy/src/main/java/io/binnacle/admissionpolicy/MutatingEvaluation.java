@@ -233,15 +233,8 @@ final class MutatingEvaluation {
   /// Returns the status for the refusals. As in kube-apiserver, it is that of a forbidden request,
   /// with the message and the reason of the first refusal.
   private Status status() {
-    Status forbidden = request.forbidden("");
-    Status.Details details = forbidden.details().orElseThrow();
-    for (Refusal refusal : refusals) {
-      details = PolicyAdmission.withCause(details, refusal.message());
-    }
-    return new Status(
-        forbidden.code(),
-        refusals.getFirst().reason(),
-        refusals.getFirst().message(),
-        Optional.of(details));
+    Refusal first = refusals.getFirst();
+    Status.Details details = request.details(refusals.stream().map(Refusal::message).toList());
+    return new Status(403, first.reason(), first.message(), Optional.of(details));
   }
 }

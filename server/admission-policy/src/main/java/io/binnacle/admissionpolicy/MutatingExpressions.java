@@ -3,7 +3,6 @@ package io.binnacle.admissionpolicy;
 import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,17 +35,15 @@ record MutatingExpressions(
   private static MutatingExpressions compile(KubernetesVersion version, ObjectValue spec) {
     ExpressionCompiler compiler = new ExpressionCompiler(version, spec);
     List<PolicyMutation> mutations = new ArrayList<>();
-    for (Value item : spec.items("mutations")) {
-      if (item instanceof ObjectValue mutation) {
-        mutation
-            .object("jsonPatch")
-            .map(patch -> compiler.compilePatch(patch, "list(JSONPatch)"))
-            .ifPresent(expression -> mutations.add(new JsonPatchMutation(expression)));
-        mutation
-            .object("applyConfiguration")
-            .map(configuration -> compiler.compilePatch(configuration, "Object"))
-            .ifPresent(expression -> mutations.add(new ApplyMutation(expression)));
-      }
+    for (ObjectValue mutation : spec.objects("mutations")) {
+      mutation
+          .object("jsonPatch")
+          .map(patch -> compiler.compilePatch(patch, "list(JSONPatch)"))
+          .ifPresent(expression -> mutations.add(new JsonPatchMutation(expression)));
+      mutation
+          .object("applyConfiguration")
+          .map(configuration -> compiler.compilePatch(configuration, "Object"))
+          .ifPresent(expression -> mutations.add(new ApplyMutation(expression)));
     }
     return new MutatingExpressions(
         compiler.shared(),

@@ -7,7 +7,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
-import java.util.Optional;
 
 /// The `paramRef` of a binding: names or selects the objects that are parameters of its policy.
 /// Immutable and thread-safe.
@@ -56,17 +55,12 @@ record ParameterReference(
     }
     List<ObjectValue> found =
         name.isEmpty()
-            ? objects.list(resource.address(), from).stream().filter(this::selects).toList()
+            ? objects.list(resource.address(), from).stream().filter(selector::selects).toList()
             : objects.get(resource.address(), new ObjectKey(from, name)).stream().toList();
     if (found.isEmpty() && mustExist) {
       throw new PolicyFailure(
           "no params found for policy binding with `Deny` parameterNotFoundAction");
     }
     return found;
-  }
-
-  private boolean selects(ObjectValue parameter) {
-    Optional<ObjectValue> labels = parameter.object("metadata", "labels");
-    return selector.matches(labels.orElse(ObjectValue.empty()));
   }
 }

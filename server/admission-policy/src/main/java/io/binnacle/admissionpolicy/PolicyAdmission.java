@@ -14,7 +14,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -108,17 +107,5 @@ abstract sealed class PolicyAdmission<E> implements Lifecycle, Checkable
 
   Authorizer cachingAuthorizer() {
     return new CachingAuthorizer(context.authorizer());
-  }
-
-  static Status.Details withCause(Status.Details details, String message) {
-    List<Status.Cause> causes = new ArrayList<>(details.causes());
-    causes.add(new Status.Cause("", message, ""));
-    return new Status.Details(
-        details.name(),
-        details.group(),
-        details.kind(),
-        details.uid(),
-        causes,
-        details.retryAfterSeconds());
   }
 }

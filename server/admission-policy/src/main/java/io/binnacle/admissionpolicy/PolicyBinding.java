@@ -1,8 +1,6 @@
 package io.binnacle.admissionpolicy;
 
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,10 +22,6 @@ record PolicyBinding(
         binding.text("spec", "policyName").orElse(""),
         binding.object("spec", "matchResources").map(MatchCriteria::of),
         binding.object("spec", "paramRef").map(ParameterReference::of),
-        binding.items("spec", "validationActions").stream().map(PolicyBinding::text).toList());
-  }
-
-  private static String text(Value value) {
-    return value instanceof TextValue(String text) ? text : "";
+        binding.texts("spec", "validationActions"));
   }
 }

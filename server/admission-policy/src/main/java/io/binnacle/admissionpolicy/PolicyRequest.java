@@ -41,12 +41,10 @@ final class PolicyRequest {
 
   /// Returns the other versions and groups in which the resource is served.
   List<EquivalentResource> equivalents() {
-    List<EquivalentResource> cached = equivalents;
-    if (cached == null) {
-      cached = context.equivalentResources();
-      equivalents = cached;
+    if (equivalents == null) {
+      equivalents = context.equivalentResources();
     }
-    return cached;
+    return equivalents;
   }
 
   /// Returns the request as if it had been made to an equivalent resource.
@@ -97,11 +95,14 @@ final class PolicyRequest {
 
   /// Returns a 403 with kube-apiserver's message.
   Status forbidden(String why) {
+    return ApiErrors.forbidden(request.resource(), name(), why).status();
+  }
+
+  private String name() {
     String name = request.key().name();
-    if (name.isEmpty()) {
-      name = request.object().flatMap(PolicyRequest::futureName).orElse("Unknown");
-    }
-    return ApiErrors.forbidden(request.resource(), name, why).status();
+    return name.isEmpty()
+        ? request.object().flatMap(PolicyRequest::futureName).orElse("Unknown")
+        : name;
   }
 
   private static Optional<String> futureName(ObjectValue object) {
@@ -109,5 +110,13 @@ final class PolicyRequest {
         .text("metadata", "name")
         .filter(name -> !name.isEmpty())
         .or(() -> object.text("metadata", "generateName").filter(prefix -> !prefix.isEmpty()));
+  }
+
+  /// Returns the details of [#forbidden] with a cause for each message.
+  Status.Details details(List<String> messages) {
+    GroupVersionResource resource = request.resource();
+    List<Status.Cause> causes =
+        messages.stream().map(message -> new Status.Cause("", message, "")).toList();
+    return new Status.Details(name(), resource.group(), resource.resource(), "", causes, 0);
   }
 }

@@ -8,10 +8,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -117,9 +115,6 @@ final class PolicySource<E> implements AutoCloseable {
     private final Function<ObjectValue, T> reader;
     private final Map<String, T> objects = new TreeMap<>();
 
-    /// The objects that have not been reported again since the last restart.
-    private final Set<String> unreported = new HashSet<>();
-
     /// Whether all objects have been reported.
     private boolean complete;
 
@@ -130,7 +125,6 @@ final class PolicySource<E> implements AutoCloseable {
     @Override
     public void changed(ObjectKey key, ObjectValue object) {
       synchronized (PolicySource.this) {
-        unreported.remove(key.name());
         objects.put(key.name(), reader.apply(object));
         refresh();
       }
@@ -147,7 +141,7 @@ final class PolicySource<E> implements AutoCloseable {
     @Override
     public void restarted() {
       synchronized (PolicySource.this) {
-        unreported.addAll(objects.keySet());
+        objects.clear();
         complete = false;
       }
     }
@@ -155,8 +149,6 @@ final class PolicySource<E> implements AutoCloseable {
     @Override
     public void synced() {
       synchronized (PolicySource.this) {
-        objects.keySet().removeAll(unreported);
-        unreported.clear();
         complete = true;
         refresh();
       }

@@ -14,7 +14,6 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,12 +76,7 @@ record PolicyTypeChecker(ResourceCatalog resources) {
 
   /// Returns the environments for the kinds that the policy matches.
   private Map<GroupVersionKind, Environment> environments(ObjectValue spec) {
-    Optional<GroupVersionKind> parameters =
-        spec.object("paramKind")
-            .map(
-                kind ->
-                    GroupVersionKind.of(
-                        kind.text("apiVersion").orElse(""), kind.text("kind").orElse("")));
+    Optional<GroupVersionKind> parameters = BoundPolicy.parameterKindOf(spec);
     DeclaredType parameterType = parameters.flatMap(this::type).orElse(ScalarTypes.DYN);
     Map<GroupVersionKind, Environment> environments = new LinkedHashMap<>();
     for (GroupVersionKind kind : matchedKinds(spec)) {
@@ -102,20 +96,18 @@ record PolicyTypeChecker(ResourceCatalog resources) {
     AdmissionVariables variables =
         AdmissionVariables.ofPolicy(resources.features().version(), hasParameters);
     PolicyVariableTypes defined = new PolicyVariableTypes();
-    for (Value item : spec.items("variables")) {
-      if (item instanceof ObjectValue variable) {
-        String expression = variable.text("expression").orElse("");
-        Compilation compilation =
-            variables
-                .with(defined.in(expression))
-                .typedEnvironment(object, parameters)
-                .compile(expression);
-        defined.add(
-            variable.text("name").orElse(""),
-            compilation instanceof Compilation.Compiled(var program)
-                ? program.declaredResultType()
-                : ScalarTypes.DYN);
-      }
+    for (ObjectValue variable : spec.objects("variables")) {
+      String expression = variable.text("expression").orElse("");
+      Compilation compilation =
+          variables
+              .with(defined.in(expression))
+              .typedEnvironment(object, parameters)
+              .compile(expression);
+      defined.add(
+          variable.text("name").orElse(""),
+          compilation instanceof Compilation.Compiled(var program)
+              ? program.declaredResultType()
+              : ScalarTypes.DYN);
     }
     return variables.with(defined.all()).typedEnvironment(object, parameters);
   }
@@ -124,8 +116,8 @@ record PolicyTypeChecker(ResourceCatalog resources) {
   /// follows the tenth kind of a rule.
   private TreeSet<GroupVersionKind> matchedKinds(ObjectValue spec) {
     TreeSet<GroupVersionKind> kinds = new TreeSet<>(ORDER);
-    for (Value rule : spec.items("matchConstraints", "resourceRules")) {
-      if (rule instanceof ObjectValue object && addKinds(object, kinds)) {
+    for (ObjectValue rule : spec.objects("matchConstraints", "resourceRules")) {
+      if (addKinds(rule, kinds)) {
         return kinds;
       }
     }
@@ -163,10 +155,7 @@ record PolicyTypeChecker(ResourceCatalog resources) {
   }
 
   private static List<String> texts(ObjectValue rule, String member) {
-    return rule.items(member).stream()
-        .map(item -> item instanceof TextValue(String text) ? text : "")
-        .sorted()
-        .toList();
+    return rule.texts(member).stream().sorted().toList();
   }
 
   private Optional<DeclaredType> type(GroupVersionKind kind) {
@@ -192,9 +181,7 @@ record PolicyTypeChecker(ResourceCatalog resources) {
   }
 
   private static Optional<ObjectValue> schema(ObjectValue definition, String version) {
-    return definition.items("spec", "versions").stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast)
+    return definition.objects("spec", "versions").stream()
         .filter(item -> item.text("name").filter(version::equals).isPresent())
         .findFirst()
         .flatMap(item -> item.object("schema", "openAPIV3Schema"));

@@ -1,20 +1,15 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cel.library.AuthorizationLibrary;
 import io.binnacle.cel.value.CelNull;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.JsonValues;
+import io.binnacle.kinds.admission.ReviewRequest;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
-import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -79,70 +74,12 @@ final class RequestValues {
   CelValue request() {
     CelValue cached = request;
     if (cached == null) {
-      cached = JsonValues.of(toAdmissionRequest());
+      ReviewRequest review =
+          new ReviewRequest(
+              /* uid= */ "", original, matched.kind(), resource, namespaceOf(original));
+      cached = JsonValues.of(review.toValue(Optional.empty(), Optional.empty()));
       request = cached;
     }
     return cached;
-  }
-
-  /// Returns the request as an `admission.k8s.io/v1 AdmissionRequest`.
-  private ObjectValue toAdmissionRequest() {
-    ObjectValue.Builder value =
-        ObjectValue.builder(16)
-            .append("uid", new TextValue(""))
-            .append("kind", kind(matched.kind()))
-            .append("resource", resource(resource));
-    appendUnlessEmpty(value, "subResource", original.subresource());
-    value
-        .append("requestKind", kind(original.kind()))
-        .append("requestResource", resource(original.resource()));
-    appendUnlessEmpty(value, "requestSubResource", original.subresource());
-    appendUnlessEmpty(value, "name", original.key().name());
-    appendUnlessEmpty(value, "namespace", namespaceOf(original));
-    return value
-        .append("operation", new TextValue(original.operation().name()))
-        .append("userInfo", user(original.user()))
-        .append("object", NullValue.NULL)
-        .append("oldObject", NullValue.NULL)
-        .append("dryRun", Value.of(original.dryRun()))
-        .append("options", original.options().isEmpty() ? NullValue.NULL : original.options())
-        .build();
-  }
-
-  private static void appendUnlessEmpty(ObjectValue.Builder value, String name, String text) {
-    if (!text.isEmpty()) {
-      value.append(name, new TextValue(text));
-    }
-  }
-
-  private static ObjectValue kind(GroupVersionKind kind) {
-    return ObjectValue.builder(3)
-        .append("group", new TextValue(kind.group()))
-        .append("version", new TextValue(kind.version()))
-        .append("kind", new TextValue(kind.kind()))
-        .build();
-  }
-
-  private static ObjectValue resource(GroupVersionResource resource) {
-    return ObjectValue.builder(3)
-        .append("group", new TextValue(resource.group()))
-        .append("version", new TextValue(resource.version()))
-        .append("resource", new TextValue(resource.resource()))
-        .build();
-  }
-
-  private static ObjectValue user(UserInfo user) {
-    ObjectValue.Builder value = ObjectValue.builder(4);
-    appendUnlessEmpty(value, "username", user.name());
-    appendUnlessEmpty(value, "uid", user.uid());
-    if (!user.groups().isEmpty()) {
-      value.append("groups", TextLists.of(user.groups()));
-    }
-    if (!user.extra().isEmpty()) {
-      ObjectValue.Builder extra = ObjectValue.builder(user.extra().size());
-      user.extra().forEach((name, values) -> extra.append(name, TextLists.of(values)));
-      value.append("extra", extra.build());
-    }
-    return value.build();
   }
 }

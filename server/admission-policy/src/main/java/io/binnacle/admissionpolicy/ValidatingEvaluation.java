@@ -84,10 +84,8 @@ record ValidatingEvaluation(
   /// @param permissions the authorizer behind the variable `authorizer`; empty if the variable has
   ///   no value
   private ExpressionEvaluator evaluator(
-      SharedExpressions shared,
-      Optional<ObjectValue> parameter,
-      Optional<Authorizer> permissions,
-      long budget) {
+      Optional<ObjectValue> parameter, Optional<Authorizer> permissions, long budget) {
+    SharedExpressions shared = selected.policy().expressions().shared();
     RequestValues values =
         new RequestValues(request.request(), matched, selected.resource().resource());
     return shared.evaluator(
@@ -101,15 +99,14 @@ record ValidatingEvaluation(
       throws PolicyFailure {
     List<Validation> validations = expressions.validations();
     ExpressionEvaluator conditions =
-        evaluator(
-            expressions.shared(), parameter, Optional.of(authorizer), SharedExpressions.BUDGET);
+        evaluator(parameter, Optional.of(authorizer), SharedExpressions.BUDGET);
     List<TimedResult> results = new ArrayList<>(validations.size());
     for (Validation validation : validations) {
       results.add(TimedResult.evaluate(conditions, validation.condition()));
     }
     // Like upstream, evaluates the messages of all validations, since their cost counts.
     ExpressionEvaluator messages =
-        evaluator(expressions.shared(), parameter, Optional.empty(), conditions.remainingBudget());
+        evaluator(parameter, Optional.empty(), conditions.remainingBudget());
     List<Optional<CelValue>> texts = new ArrayList<>(validations.size());
     String outOfBudget = "";
     try {
@@ -159,7 +156,7 @@ record ValidatingEvaluation(
       throws PolicyFailure {
     // Like upstream, `authorizer` has no value here, although expressions may name it.
     ExpressionEvaluator evaluator =
-        evaluator(expressions.shared(), parameter, Optional.empty(), SharedExpressions.BUDGET);
+        evaluator(parameter, Optional.empty(), SharedExpressions.BUDGET);
     List<AuditAnnotation> annotations = new ArrayList<>();
     List<Denial> failures = new ArrayList<>();
     for (Annotation annotation : expressions.annotations()) {

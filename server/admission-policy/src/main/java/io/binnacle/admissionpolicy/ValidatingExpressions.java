@@ -3,7 +3,6 @@ package io.binnacle.admissionpolicy;
 import io.binnacle.apimachinery.cache.WeakValueCache;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,26 +36,22 @@ record ValidatingExpressions(
   private static ValidatingExpressions compile(KubernetesVersion version, ObjectValue spec) {
     ExpressionCompiler compiler = new ExpressionCompiler(version, spec);
     List<Validation> validations = new ArrayList<>();
-    for (Value item : spec.items("validations")) {
-      if (item instanceof ObjectValue validation) {
-        boolean hasMessageExpression = !validation.text("messageExpression").orElse("").isEmpty();
-        validations.add(
-            new Validation(
-                compiler.compileValidation(validation),
-                validation.text("message").orElse(""),
-                hasMessageExpression
-                    ? Optional.of(compiler.compileMessage(validation))
-                    : Optional.empty(),
-                validation.text("reason").orElse("Invalid")));
-      }
+    for (ObjectValue validation : spec.objects("validations")) {
+      boolean hasMessageExpression = !validation.text("messageExpression").orElse("").isEmpty();
+      validations.add(
+          new Validation(
+              compiler.compileValidation(validation),
+              validation.text("message").orElse(""),
+              hasMessageExpression
+                  ? Optional.of(compiler.compileMessage(validation))
+                  : Optional.empty(),
+              validation.text("reason").orElse("Invalid")));
     }
     List<Annotation> annotations = new ArrayList<>();
-    for (Value item : spec.items("auditAnnotations")) {
-      if (item instanceof ObjectValue annotation) {
-        annotations.add(
-            new Annotation(
-                annotation.text("key").orElse(""), compiler.compileAnnotation(annotation)));
-      }
+    for (ObjectValue annotation : spec.objects("auditAnnotations")) {
+      annotations.add(
+          new Annotation(
+              annotation.text("key").orElse(""), compiler.compileAnnotation(annotation)));
     }
     return new ValidatingExpressions(
         compiler.shared(), List.copyOf(validations), List.copyOf(annotations));

@@ -5,6 +5,7 @@ import io.binnacle.admissionpolicy.SelectedPolicy.Misconfigured;
 import io.binnacle.admissionpolicy.ValidatingResult.AuditAnnotation;
 import io.binnacle.admissionpolicy.ValidatingResult.Denial;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.spi.PluginContext;
@@ -19,7 +20,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -210,7 +210,7 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
           code,
           refusal.reason(),
           forbidden.message(),
-          forbidden.details().map(details -> withCause(details, refusal.message())));
+          Optional.of(request.details(List.of(refusal.message()))));
     }
   }
 
@@ -220,9 +220,7 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
         .put("policy", binding.policy())
         .put("binding", binding.name())
         .put("expressionIndex", denial.index())
-        .put(
-            "validationActions",
-            new ListValue(binding.actions().stream().<Value>map(TextValue::new).toList()))
+        .put("validationActions", TextLists.of(binding.actions()))
         .build();
   }
 }

@@ -1,4 +1,4 @@
-/// The rules that select requests for admission webhooks and admission policies.
+/// What admission webhooks and admission policies share: their rules and their view of a request.
 @NullMarked
 package io.binnacle.kinds.admission;
 

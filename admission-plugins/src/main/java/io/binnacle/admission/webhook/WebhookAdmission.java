@@ -18,9 +18,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Finds and calls the webhooks of all MutatingWebhookConfigurations or of all
-/// ValidatingWebhookConfigurations, from files and from the API. Thread-safe after [#start].
-final class ConfiguredWebhooks implements Lifecycle, Checkable {
+/// The common part of the two admission plugins that call webhooks: finds and calls those of all
+/// configurations of one kind, from files and from the API. Thread-safe after [#start].
+abstract sealed class WebhookAdmission implements Lifecycle, Checkable
+    permits MutatingAdmissionWebhook, ValidatingAdmissionWebhook {
   private final GroupVersionResource resource;
   private final boolean mutating;
   private final String kind;
@@ -32,7 +33,7 @@ final class ConfiguredWebhooks implements Lifecycle, Checkable {
   private @Nullable Following following;
 
   /// @param mutating whether the webhooks may change objects
-  ConfiguredWebhooks(boolean mutating, WebhookSettings settings, PluginContext context) {
+  WebhookAdmission(boolean mutating, WebhookSettings settings, PluginContext context) {
     this.kind = mutating ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
     this.resource =
         new GroupVersionResource(
