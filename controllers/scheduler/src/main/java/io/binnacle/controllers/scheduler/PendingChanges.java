@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,12 +11,13 @@ final class PendingChanges {
   /// The number of changes that may wait until the next pod is scheduled.
   private static final int MAX_WAITING = 1000;
 
-  private final ConcurrentLinkedQueue<ObjectChange> waiting = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<ClusterChange.OfObject> waiting =
+      new ConcurrentLinkedQueue<>();
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicLong dependencyChanges = new AtomicLong();
 
   /// @return false if there are so many that they should be applied soon
-  boolean add(ObjectChange change) {
+  boolean add(ClusterChange.OfObject change) {
     waiting.add(change);
     if (!ClusterUpdates.isPodOrNode(change)) {
       dependencyChanges.incrementAndGet();
@@ -24,9 +26,9 @@ final class PendingChanges {
   }
 
   /// Removes all changes in their order.
-  void drainTo(Consumer<ObjectChange> consumer) {
+  void drainTo(Consumer<ClusterChange.OfObject> consumer) {
     count.set(0);
-    ObjectChange change = waiting.poll();
+    ClusterChange.OfObject change = waiting.poll();
     while (change != null) {
       consumer.accept(change);
       change = waiting.poll();

@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
+import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.PodBackoff;
@@ -61,7 +62,9 @@ final class SchedulerController implements TypedController, Lifecycle {
   private final KubernetesFeatures features;
   private final Clock clock;
   private final RandomGenerator random;
-  private final StepExecution execution;
+  private final PodStatusWriter statuses;
+  private final PodGroupStatusWriter groupStatuses;
+  private final boolean announcesNode;
   private final Optional<PodGroupStatusReconciler> scheduledGroups;
   private final Deque<Lifecycle> started = new ArrayDeque<>();
   private Optional<Scheduler> scheduler = Optional.empty();
@@ -75,12 +78,9 @@ final class SchedulerController implements TypedController, Lifecycle {
     this.features = context.kubernetesFeatures();
     this.clock = context.clock();
     this.random = context.random();
-    PodGroupStatusWriter groupStatuses = new PodGroupStatusWriter(clock);
-    this.execution =
-        new StepExecution(
-            new PodStatusWriter(clock),
-            groupStatuses,
-            FeatureGate.NOMINATED_NODE_NAME_FOR_EXPECTATION.isEnabledIn(features));
+    this.statuses = new PodStatusWriter(clock);
+    this.groupStatuses = new PodGroupStatusWriter(clock);
+    this.announcesNode = FeatureGate.NOMINATED_NODE_NAME_FOR_EXPECTATION.isEnabledIn(features);
     this.scheduledGroups =
         features.serves(PodGroup.TYPE.resource())
             ? Optional.of(new PodGroupStatusReconciler(context, profiles.keySet(), groupStatuses))
@@ -137,7 +137,8 @@ final class SchedulerController implements TypedController, Lifecycle {
           new ChangeTrigger(
               resource,
               (before, after) ->
-                  changed(new ObjectChange(resource, before, after), /* isLarge= */ false)));
+                  changed(
+                      new ClusterChange.OfObject(resource, before, after), /* isLarge= */ false)));
     }
     return triggers;
   }
@@ -150,16 +151,21 @@ final class SchedulerController implements TypedController, Lifecycle {
     Optional<Pod> shown = after.filter(_ -> large.isEmpty() || !largePods.isDeferred(key));
     boolean isLarge = after.isPresent() ? large.isPresent() : PodInfo.isLarge(before.orElseThrow());
     List<ObjectKey> keys = new ArrayList<>(resumed);
-    List<ObjectKey> wakeUps = changed(ObjectChange.ofPod(before, shown), isLarge);
+    List<ObjectKey> wakeUps = changed(changeOfPod(before, shown), isLarge);
     keys.addAll(
         after.filter(pod -> pod.spec().nodeName().isEmpty()).isPresent() ? List.of(key) : wakeUps);
     for (ObjectKey other : resumed) {
-      var _ = changed(ObjectChange.ofPod(Optional.empty(), pods.get(other)), /* isLarge= */ true);
+      var _ = changed(changeOfPod(Optional.empty(), pods.get(other)), /* isLarge= */ true);
     }
     return keys;
   }
 
-  private List<ObjectKey> changed(ObjectChange change, boolean isLarge) {
+  private static ClusterChange.OfObject changeOfPod(Optional<Pod> before, Optional<Pod> after) {
+    return new ClusterChange.OfObject(
+        Pod.TYPE.resource(), before.map(Pod::json), after.map(Pod::json));
+  }
+
+  private List<ObjectKey> changed(ClusterChange.OfObject change, boolean isLarge) {
     return scheduler().addChange(change, isLarge) ? List.of(CHANGES) : List.of();
   }
 
@@ -179,7 +185,8 @@ final class SchedulerController implements TypedController, Lifecycle {
     // One worker at a time chooses a node, and its key says nothing about the pod that it gets.
     Optional<Step> step = RequestMemory.UNLIMITED.during(scheduler()::next);
     if (step.isPresent()) {
-      execution.run(step.get(), scheduler(), client);
+      new StepExecution(scheduler(), client, statuses, groupStatuses, announcesNode)
+          .run(step.get());
     }
     if (scheduledGroups.isPresent()) {
       scheduledGroups.get().reconcile(key, client);

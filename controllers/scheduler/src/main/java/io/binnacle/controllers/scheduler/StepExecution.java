@@ -21,39 +21,40 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param announcesNode whether `nominatedNodeName` shows the node while `PreBind` plugins work
 record StepExecution(
-    PodStatusWriter statuses, PodGroupStatusWriter groupStatuses, boolean announcesNode) {
+    Scheduler scheduler,
+    TypedClient client,
+    PodStatusWriter statuses,
+    PodGroupStatusWriter groupStatuses,
+    boolean announcesNode) {
   private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
-  void run(Step step, Scheduler scheduler, TypedClient client)
-      throws SpiException, InterruptedException {
+  void run(Step step) throws SpiException, InterruptedException {
     switch (step) {
-      case Step.Bind bind -> bind(bind, scheduler, client);
-      case Step.ReportUnschedulable report -> reportUnschedulable(report, scheduler, client);
+      case Step.Bind bind -> bind(bind);
+      case Step.ReportUnschedulable report -> reportUnschedulable(report);
       case Step.ReportError(QueuedPod queued, String message) ->
-          reportFailure(queued, "SchedulerError", message, "", scheduler, client);
-      case Step.Preempt preempt -> preempt(preempt, scheduler, client);
+          reportFailure(queued, "SchedulerError", message, "");
+      case Step.Preempt preempt -> preempt(preempt);
       case Step.EndNomination(QueuedPod queued) -> statuses.nominate(queued.pod(), "", client);
-      case Step.ReportGroup report -> reportGroup(report, scheduler, client);
+      case Step.ReportGroup report -> reportGroup(report);
       case Step.ReportGroupError(PodGroup group, String message) ->
           groupStatuses.markUnscheduled(group, "SchedulerError", message, client);
     }
   }
 
-  private void reportUnschedulable(
-      Step.ReportUnschedulable step, Scheduler scheduler, TypedClient client) throws SpiException {
-    reportFailure(
-        step.queued(), "Unschedulable", step.message(), step.nominatedNode(), scheduler, client);
+  private void reportUnschedulable(Step.ReportUnschedulable step) throws SpiException {
+    reportFailure(step.queued(), "Unschedulable", step.message(), step.nominatedNode());
     for (ApiWrite write : step.writes()) {
       write.run(client);
     }
   }
 
-  private void bind(Step.Bind step, Scheduler scheduler, TypedClient client) throws SpiException {
+  private void bind(Step.Bind step) throws SpiException {
     PodInfo pod = step.queued().pod();
     long seenChanges = scheduler.dependencyChanges();
     Progress progress = new Progress.Failed("the scheduler failed");
     try {
-      progress = runPreBind(step, client);
+      progress = runPreBind(step);
       if (progress instanceof Progress.Waiting) {
         if (scheduler.suspendUnlessTimedOut(step, seenChanges)) {
           return;
@@ -61,7 +62,7 @@ record StepExecution(
         progress = new Progress.Failed("binding volumes: context deadline exceeded");
       }
       if (progress instanceof Progress.Done) {
-        progress = assign(pod, step.node(), scheduler.profileOf(step.queued()).extenders(), client);
+        progress = assign(pod, step.node(), scheduler.profileOf(step.queued()).extenders());
       }
       if (progress instanceof Progress.Failed) {
         for (PreBind work : step.work()) {
@@ -76,16 +77,15 @@ record StepExecution(
           && scheduler.requeueAfterFailedBinding(step)) {
         // Before the work of PreBind plugins, the node was written to `nominatedNodeName`.
         PodInfo nominated = isAnnounced(step) ? pod.withNominatedNode(step.node()) : pod;
-        reportFailure(
-            step.queued().with(nominated), "SchedulerError", message, "", scheduler, client);
+        reportFailure(step.queued().with(nominated), "SchedulerError", message, "");
       }
     }
   }
 
   /// Does the work of `PreBind` plugins.
-  private Progress runPreBind(Step.Bind step, TypedClient client) throws SpiException {
+  private Progress runPreBind(Step.Bind step) throws SpiException {
     if (isAnnounced(step) && !step.isResumed()) {
-      announceNode(step, client);
+      announceNode(step);
     }
     for (PreBind work : step.work()) {
       String prefix = "running PreBind plugin \"" + work.plugin() + "\": ";
@@ -109,7 +109,7 @@ record StepExecution(
   }
 
   /// Writes `nominatedNodeName`. It only informs other components, so binding continues without it.
-  private void announceNode(Step.Bind step, TypedClient client) {
+  private void announceNode(Step.Bind step) {
     try {
       statuses.nominate(step.queued().pod(), step.node(), client);
     } catch (ApiFailure e) {
@@ -120,8 +120,7 @@ record StepExecution(
     }
   }
 
-  private static Progress assign(
-      PodInfo pod, String node, Extenders extenders, TypedClient client) {
+  private Progress assign(PodInfo pod, String node, Extenders extenders) {
     try {
       if (!extenders.bind(pod, node)) {
         client.create(pod.object(), "binding", binding(pod, node));
@@ -143,24 +142,17 @@ record StepExecution(
   }
 
   /// Records why a pod has no node, as an Event and in its status.
-  private void reportFailure(
-      QueuedPod attempt,
-      String reason,
-      String message,
-      String nominatedNode,
-      Scheduler scheduler,
-      TypedClient client)
+  private void reportFailure(QueuedPod attempt, String reason, String message, String nominatedNode)
       throws SpiException {
     client.untyped().recordEvent(SchedulerEvents.failedScheduling(attempt.pod(), message));
     statuses.markUnscheduled(
         attempt.pod(), reason, message, nominatedNode, () -> scheduler.isRetried(attempt), client);
   }
 
-  private void preempt(Step.Preempt step, Scheduler scheduler, TypedClient client)
-      throws SpiException, InterruptedException {
+  private void preempt(Step.Preempt step) throws SpiException, InterruptedException {
     boolean isComplete = false;
     try {
-      reportFailure(step.queued(), "Unschedulable", step.message(), step.node(), scheduler, client);
+      reportFailure(step.queued(), "Unschedulable", step.message(), step.node());
       new Evictions(statuses, client).run(step);
       isComplete = true;
     } finally {
@@ -168,12 +160,10 @@ record StepExecution(
     }
   }
 
-  private void reportGroup(Step.ReportGroup step, Scheduler scheduler, TypedClient client)
-      throws SpiException, InterruptedException {
+  private void reportGroup(Step.ReportGroup step) throws SpiException, InterruptedException {
     boolean isComplete = false;
     try {
-      ConcurrentCalls.forEach(step.pods(), pod -> reportUnschedulable(pod, scheduler, client))
-          .check();
+      ConcurrentCalls.forEach(step.pods(), this::reportUnschedulable).check();
       new Evictions(statuses, client).run(step);
       if (step.message().isPresent()) {
         groupStatuses.markUnscheduled(step.group(), "Unschedulable", step.message().get(), client);

@@ -23,9 +23,6 @@ class ReportOrderTest {
   private final Clock clock = Clock.systemUTC();
   private final Scheduler scheduler =
       newScheduler("manual", KubernetesRelease.DEFAULT.defaults(), clock, new NodeUnschedulable());
-  private final StepExecution execution =
-      new StepExecution(
-          new PodStatusWriter(clock), new PodGroupStatusWriter(clock), /* announcesNode= */ true);
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -41,8 +38,15 @@ class ReportOrderTest {
               attemptAfterAdding(Pod.TYPE, scheduling.pod("web")),
               attemptAfterAdding(Node.TYPE, cordoned));
 
+      StepExecution execution =
+          new StepExecution(
+              scheduler,
+              new TypedClient(cluster.client()),
+              new PodStatusWriter(clock),
+              new PodGroupStatusWriter(clock),
+              /* announcesNode= */ true);
       for (Step report : isReversed ? reports.reversed() : reports) {
-        execution.run(report, scheduler, new TypedClient(cluster.client()));
+        execution.run(report);
       }
 
       scheduling.awaitMessage("web", "0/1 nodes are available: 1 node(s) were unschedulable.");

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Creates the profiles that a `KubeSchedulerConfiguration` describes.
 public final class Profiles {
@@ -86,19 +85,22 @@ public final class Profiles {
         PluginSet.of(plugins, "multiPoint").appliedTo(PluginCatalog.defaults());
     Map<String, Integer> filters = PluginSet.of(plugins, "filter").combinedWith(multiPoint);
     Map<String, Integer> scores = PluginSet.of(plugins, "score").combinedWith(multiPoint);
-    Map<String, SchedulingPlugin> created = new HashMap<>();
-    for (Map<String, Integer> names : List.of(filters, scores)) {
-      for (String name : names.keySet()) {
-        if (!created.containsKey(name)) {
-          plugin(name, arguments.getOrDefault(name, ObjectValue.empty()))
-              .ifPresent(plugin -> created.put(name, plugin));
-        }
-      }
+    Map<String, SchedulingPlugin> filtering = new LinkedHashMap<>();
+    for (String name : filters.keySet()) {
+      plugin(name, arguments).ifPresent(plugin -> filtering.put(name, plugin));
+    }
+    List<WeightedPlugin> scoring = new ArrayList<>();
+    for (Map.Entry<String, Integer> score : scores.entrySet()) {
+      SchedulingPlugin existing = filtering.get(score.getKey());
+      Optional<SchedulingPlugin> plugin =
+          existing == null ? plugin(score.getKey(), arguments) : Optional.of(existing);
+      int weight = Math.max(1, score.getValue());
+      plugin.ifPresent(found -> scoring.add(new WeightedPlugin(found, weight)));
     }
     return new Profile(
         nameOf(profile),
-        filters.keySet().stream().flatMap(name -> stream(created, name)).toList(),
-        weighted(scores, created),
+        List.copyOf(filtering.values()),
+        scoring,
         postFilters(PluginSet.of(plugins, "postFilter").combinedWith(multiPoint)),
         extenders,
         profile
@@ -107,7 +109,9 @@ public final class Profiles {
             .orElse(percentageOfNodesToScore));
   }
 
-  private Optional<SchedulingPlugin> plugin(String name, ObjectValue args) throws SpiException {
+  private Optional<SchedulingPlugin> plugin(String name, Map<String, ObjectValue> arguments)
+      throws SpiException {
+    ObjectValue args = arguments.getOrDefault(name, ObjectValue.empty());
     if (name.equals("NodeResourcesFit") && !ignoredResources.isEmpty()) {
       // As in kube-scheduler, the extenders' resources replace those of the profile.
       return catalog.plugin(name, args.with("ignoredResources", new ListValue(ignoredResources)));
@@ -119,21 +123,6 @@ public final class Profiles {
     return upstream.exists(name)
         ? Optional.empty()
         : Optional.of(OutOfTreePlugin.create(installed, name, args));
-  }
-
-  private static Stream<SchedulingPlugin> stream(
-      Map<String, SchedulingPlugin> created, String name) {
-    return Optional.ofNullable(created.get(name)).stream();
-  }
-
-  private static List<WeightedPlugin> weighted(
-      Map<String, Integer> weights, Map<String, SchedulingPlugin> created) {
-    List<WeightedPlugin> weighted = new ArrayList<>();
-    weights.forEach(
-        (name, weight) ->
-            stream(created, name)
-                .forEach(plugin -> weighted.add(new WeightedPlugin(plugin, Math.max(1, weight)))));
-    return weighted;
   }
 
   private List<PostFilter> postFilters(Map<String, Integer> names) {

@@ -1,13 +1,13 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.expression.DeviceSelector;
 import io.binnacle.spi.model.KubernetesVersion;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Map;
 
 /// Evaluates the CEL selectors of DeviceClasses and ResourceClaims. Not thread-safe.
 final class DeviceSelectorEvaluator {
@@ -19,8 +19,8 @@ final class DeviceSelectorEvaluator {
   private final Compiler compiler;
   private final KubernetesVersion version;
 
-  /// By their expressions; the one that was used longest ago comes first.
-  private final SequencedMap<String, DeviceSelector> compiled = new LinkedHashMap<>();
+  /// By their expressions.
+  private final Map<String, DeviceSelector> compiled = new LruMap<>(MAX_COMPILED);
 
   /// Compiles CEL expressions.
   @FunctionalInterface
@@ -71,11 +71,10 @@ final class DeviceSelectorEvaluator {
   }
 
   private DeviceSelector compile(String expression) throws SpiException {
-    DeviceSelector known = compiled.get(expression);
-    DeviceSelector selector = known == null ? compiler.compile(expression) : known;
-    compiled.putLast(expression, selector);
-    if (compiled.size() > MAX_COMPILED) {
-      compiled.pollFirstEntry();
+    DeviceSelector selector = compiled.get(expression);
+    if (selector == null) {
+      selector = compiler.compile(expression);
+      compiled.put(expression, selector);
     }
     return selector;
   }

@@ -19,7 +19,6 @@ import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
-import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.spi.PluginContext;
@@ -112,11 +111,6 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return arguments.text(name).flatMap(GoDuration::parseNonNegative);
   }
 
-  @Override
-  public String name() {
-    return "DynamicResources";
-  }
-
   /// Whether a DeviceClass provides an extended resource.
   public boolean hasDeviceClass(String resource) {
     return shared.objects().classOf(resource).isPresent();
@@ -140,7 +134,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Optional<PodDevices> needs = needs(pod, cluster);
     if (needs.isEmpty()) {
-      return rejected("pod \"" + pod.key() + "\": ResourceClaim not created yet");
+      return PreFilterResult.rejected("pod \"" + pod.key() + "\": ResourceClaim not created yet");
     }
     if (needs.get().isEmpty()) {
       return PreFilterResult.skip();
@@ -148,7 +142,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return needs.get().claims().stream()
         .flatMap(claim -> obstacle(claim, pod).stream())
         .findFirst()
-        .map(DynamicResources::rejected)
+        .map(PreFilterResult::rejected)
         .orElseGet(() -> PreFilterResult.filter(filter(needs.get())));
   }
 
@@ -171,10 +165,6 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     }
     return new PodDevices(
         needs.pod(), List.copyOf(claims), needs.extendedResources(), needs.leftover());
-  }
-
-  private static PreFilterResult rejected(String reason) {
-    return new PreFilterResult.Rejected(Rejection.unresolvable(reason));
   }
 
   /// Returns why a pod can use a claim on no node.
@@ -320,11 +310,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return switch (change) {
       case ClusterChange.OfNode changed ->
           changed.after().isPresent()
-              && (changed.changesLabels()
-                  || !changed
-                      .before()
-                      .map(ParsedNode::allocatable)
-                      .equals(changed.after().map(ParsedNode::allocatable)));
+              && (changed.changesLabels() || changed.changes(ParsedNode::allocatable));
       case ClusterChange.OfPod changed -> changed.isOf(pod);
       case ClusterChange.OfObject(var resource, var before, var after) ->
           resource.equals(ResourceClaim.TYPE.resource())

@@ -7,6 +7,8 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Node;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// A change of an object that may make a waiting pod schedulable.
@@ -14,8 +16,7 @@ public sealed interface ClusterChange {
 
   /// Whether this is a change of a node in nothing that kube-scheduler reacts to.
   default boolean isHeartbeat() {
-    return this instanceof OfNode(var before, var after)
-        && before.map(ClusterChange::properties).equals(after.map(ClusterChange::properties));
+    return this instanceof OfNode node && !node.changes(ClusterChange::properties);
   }
 
   private static List<Object> properties(ParsedNode node) {
@@ -36,9 +37,17 @@ public sealed interface ClusterChange {
   record OfNode(Optional<ParsedNode> before, Optional<ParsedNode> after) implements ClusterChange {
     /// Whether the node was added or removed, or has other labels now.
     public boolean changesLabels() {
-      return !before
-          .map(node -> node.labels().json())
-          .equals(after.map(node -> node.labels().json()));
+      return changes(node -> node.labels().json());
+    }
+
+    /// Whether the node was added or removed, or a property has another value now.
+    public boolean changes(Function<ParsedNode, ?> property) {
+      return !before.map(property).equals(after.map(property));
+    }
+
+    /// Whether the node meets a condition now, and did not before.
+    public boolean becomes(Predicate<ParsedNode> condition) {
+      return after.filter(condition).isPresent() && before.filter(condition).isEmpty();
     }
   }
 
@@ -56,7 +65,8 @@ public sealed interface ClusterChange {
     }
   }
 
-  /// Another object changed, for example a PersistentVolumeClaim.
+  /// A change as an informer reports it. Plugins get it for objects other than pods and nodes, for
+  /// example a PersistentVolumeClaim.
   record OfObject(
       GroupVersionResource resource, Optional<ObjectValue> before, Optional<ObjectValue> after)
       implements ClusterChange {}

@@ -9,7 +9,7 @@ public sealed interface PreFilterResult {
   /// The plugin rejects no node.
   record Skip() implements PreFilterResult {}
 
-  /// The pod fits on no node.
+  /// The pod fits on no node, even if other pods are evicted.
   record Rejected(Rejection rejection) implements PreFilterResult {}
 
   /// The plugin checks each node.
@@ -23,5 +23,9 @@ public sealed interface PreFilterResult {
 
   static PreFilterResult filter(NodeFilter filter) {
     return new Filter(filter, Optional.empty());
+  }
+
+  static PreFilterResult rejected(String reason) {
+    return new Rejected(Rejection.unresolvable(reason));
   }
 }

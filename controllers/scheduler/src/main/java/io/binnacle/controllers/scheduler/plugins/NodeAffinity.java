@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.controllers.common.node.NodeMatcher;
-import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /// Keeps pods on the nodes that their `nodeSelector` and node affinity select.
 ///
@@ -31,7 +29,6 @@ public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedul
       Optional.of(Rejection.unresolvable("node(s) didn't match scheduler-enforced node affinity"));
   private static final Optional<Rejection> MISMATCH =
       Optional.of(Rejection.unresolvable("node(s) didn't match Pod's node affinity/selector"));
-  private static final Rejection CONFLICT = Rejection.unresolvable("pod affinity terms conflict");
 
   /// @param addedAffinity a `v1.NodeAffinity` that all pods have in addition
   public static NodeAffinity of(ObjectValue addedAffinity) {
@@ -42,11 +39,6 @@ public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedul
   }
 
   @Override
-  public String name() {
-    return "NodeAffinity";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     RequiredNodes required = RequiredNodes.of(pod.object().spec());
     if (required.isUnrestricted() && enforced.isEmpty()) {
@@ -54,7 +46,7 @@ public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedul
     }
     Optional<Set<String>> names = required.affinity().flatMap(NodeMatcher::nodeNames);
     return names.filter(Set::isEmpty).isPresent()
-        ? new PreFilterResult.Rejected(CONFLICT)
+        ? PreFilterResult.rejected("pod affinity terms conflict")
         : new PreFilterResult.Filter(new Selected(enforced, required), names);
   }
 
@@ -111,14 +103,13 @@ public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedul
 
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
-    if (!(change instanceof ClusterChange.OfNode(var before, var after))) {
+    if (!(change instanceof ClusterChange.OfNode changed)) {
       return false;
     }
     RequiredNodes required = RequiredNodes.of(pod.object().spec());
-    Predicate<ParsedNode> matches =
+    return changed.becomes(
         node ->
             required.includes(node)
-                && enforced.map(selector -> selector.selects(node)).orElse(true);
-    return after.filter(matches).isPresent() && before.filter(matches).isEmpty();
+                && enforced.map(selector -> selector.selects(node)).orElse(true));
   }
 }

@@ -23,11 +23,6 @@ public final class NodeDeclaredFeatures implements SchedulingPlugin {
       Optional.of(Rejection.unresolvable("node(s) didn't match Pod's required features"));
 
   @Override
-  public String name() {
-    return "NodeDeclaredFeatures";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<String> required = requiredBy(pod.object().spec());
     return required.isEmpty()
@@ -70,10 +65,8 @@ public final class NodeDeclaredFeatures implements SchedulingPlugin {
 
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
-    return change instanceof ClusterChange.OfNode(var before, var after)
-        && after.isPresent()
-        && !before
-            .map(NodeDeclaredFeatures::declaredBy)
-            .equals(after.map(NodeDeclaredFeatures::declaredBy));
+    return change instanceof ClusterChange.OfNode changed
+        && changed.after().isPresent()
+        && changed.changes(NodeDeclaredFeatures::declaredBy);
   }
 }

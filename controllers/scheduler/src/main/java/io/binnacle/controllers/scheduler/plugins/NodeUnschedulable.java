@@ -19,11 +19,6 @@ public final class NodeUnschedulable implements SchedulingPlugin {
       Optional.of(Rejection.unresolvable("node(s) were unschedulable"));
 
   @Override
-  public String name() {
-    return "NodeUnschedulable";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return TaintToleration.isTolerated(pod.tolerations(), CORDONED)
         ? PreFilterResult.skip()
@@ -40,9 +35,7 @@ public final class NodeUnschedulable implements SchedulingPlugin {
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
-      case ClusterChange.OfNode(var before, var after) ->
-          after.filter(node -> !node.isUnschedulable()).isPresent()
-              && before.filter(node -> !node.isUnschedulable()).isEmpty();
+      case ClusterChange.OfNode changed -> changed.becomes(node -> !node.isUnschedulable());
       case ClusterChange.OfPod changed ->
           changed.isOf(pod) && TaintToleration.isTolerated(pod.tolerations(), CORDONED);
       case ClusterChange.OfObject _ -> false;

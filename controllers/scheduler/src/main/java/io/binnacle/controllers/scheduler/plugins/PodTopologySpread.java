@@ -39,11 +39,6 @@ public record PodTopologySpread(
         .withWhenUnsatisfiable(SpreadConstraint.SOFT);
   }
 
-  @Override
-  public String name() {
-    return "PodTopologySpread";
-  }
-
   private static boolean hasConstraints(PodInfo pod) {
     return !pod.object().spec().topologySpreadConstraints().isEmpty();
   }

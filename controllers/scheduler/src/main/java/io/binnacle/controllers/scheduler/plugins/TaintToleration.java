@@ -23,11 +23,6 @@ public final class TaintToleration implements SchedulingPlugin {
       Optional.of(Rejection.unresolvable("node(s) had untolerated taint(s)"));
 
   @Override
-  public String name() {
-    return "TaintToleration";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return PreFilterResult.filter(new HardTaints(pod.tolerations()));
   }
@@ -93,9 +88,7 @@ public final class TaintToleration implements SchedulingPlugin {
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
-      case ClusterChange.OfNode(var before, var after) ->
-          after.filter(node -> isTolerated(pod, node)).isPresent()
-              && before.filter(node -> isTolerated(pod, node)).isEmpty();
+      case ClusterChange.OfNode changed -> changed.becomes(node -> isTolerated(pod, node));
       case ClusterChange.OfPod changed -> changed.isOf(pod);
       case ClusterChange.OfObject _ -> false;
     };

@@ -103,8 +103,7 @@ public final class SchedulingQueue {
       Optional<QueuedPod> overdue =
           oldestUnschedulable().filter(queued -> !periodicRetry(queued).isAfter(now));
       if (overdue.isPresent()) {
-        remove(overdue.get().pod().uid());
-        return Optional.of(overdue.get().tried(now));
+        return take(overdue.get().pod().uid(), now);
       }
     }
     QueuedPod next = active.isEmpty() ? backoff.pollFirst() : active.pollFirst();

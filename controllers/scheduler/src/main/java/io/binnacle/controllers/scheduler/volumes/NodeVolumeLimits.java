@@ -37,11 +37,6 @@ public record NodeVolumeLimits(VolumeObjects objects, boolean requiresDrivers)
   private static final Set<String> UNCOUNTED_SOURCES = Set.of("azureFile", "vsphereVolume");
 
   @Override
-  public String name() {
-    return "NodeVolumeLimits";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<CsiVolume> needed = volumes(pod);
     if (needed.isEmpty()) {

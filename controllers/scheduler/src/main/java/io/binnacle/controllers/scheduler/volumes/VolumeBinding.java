@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.volumes;
 
-import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.NodeSample;
@@ -9,9 +8,9 @@ import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
-import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.framework.UtilizationShape;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ApiObject;
@@ -67,11 +66,6 @@ public final class VolumeBinding implements SchedulingPlugin {
   }
 
   @Override
-  public String name() {
-    return "VolumeBinding";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<PvcReference> references = PvcReference.of(pod);
     if (references.isEmpty()) {
@@ -82,7 +76,7 @@ public final class VolumeBinding implements SchedulingPlugin {
       Optional<PersistentVolumeClaim> claim = claim(reference.key());
       Optional<String> rejectionReason = reference.rejectionReason(claim, pod);
       if (rejectionReason.isPresent()) {
-        return rejected(rejectionReason.get());
+        return PreFilterResult.rejected(rejectionReason.get());
       }
       claims.add(claim.orElseThrow());
     }
@@ -90,11 +84,7 @@ public final class VolumeBinding implements SchedulingPlugin {
         claims.stream().allMatch(claim -> isBound(claim) || waitsForFirstConsumer(claim));
     return isReady
         ? PreFilterResult.filter(filterOf(claims))
-        : rejected("pod has unbound immediate PersistentVolumeClaims");
-  }
-
-  private static PreFilterResult rejected(String reason) {
-    return new PreFilterResult.Rejected(Rejection.unresolvable(reason));
+        : PreFilterResult.rejected("pod has unbound immediate PersistentVolumeClaims");
   }
 
   private Optional<PersistentVolumeClaim> claim(ObjectKey key) {

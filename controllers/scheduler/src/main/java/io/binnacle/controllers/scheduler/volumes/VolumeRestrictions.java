@@ -25,18 +25,12 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
                   + " already in-use by another pod"));
 
   @Override
-  public String name() {
-    return "VolumeRestrictions";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<ObjectKey> exclusive = new HashSet<>();
     for (PvcReference reference : PvcReference.of(pod)) {
       Optional<PersistentVolumeClaim> claim = objects.claims().get(reference.key());
       if (claim.isEmpty() && !reference.isEphemeral()) {
-        return new PreFilterResult.Rejected(
-            Rejection.unresolvable(reference.rejectionReason(claim, pod).orElseThrow()));
+        return PreFilterResult.rejected(reference.rejectionReason(claim, pod).orElseThrow());
       }
       if (claim
           .filter(object -> object.spec().accessModes().contains("ReadWriteOncePod"))
@@ -68,13 +62,8 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
     }
 
     @Override
-    public NodeFilter withPod(PodInfo other, NodeInfo node) {
-      return new Filter(disks, exclusive, users + uses(other, exclusive));
-    }
-
-    @Override
-    public NodeFilter withoutPod(PodInfo other, NodeInfo node) {
-      return new Filter(disks, exclusive, users - uses(other, exclusive));
+    public NodeFilter changed(PodInfo other, NodeInfo node, int change) {
+      return new Filter(disks, exclusive, users + change * uses(other, exclusive));
     }
   }
 

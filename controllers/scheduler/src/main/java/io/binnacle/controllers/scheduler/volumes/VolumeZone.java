@@ -41,11 +41,6 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   }
 
   @Override
-  public String name() {
-    return "VolumeZone";
-  }
-
-  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<Zone> zones = new ArrayList<>();
     for (PvcReference reference : PvcReference.of(pod)) {
@@ -58,8 +53,7 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
       if (volume.isPresent()) {
         addZones(volume.get().labels(), zones);
       } else if (!name.isEmpty()) {
-        return new PreFilterResult.Rejected(
-            Rejection.unresolvable("persistentvolume \"" + name + "\" not found"));
+        return PreFilterResult.rejected("persistentvolume \"" + name + "\" not found");
       }
     }
     return zones.isEmpty()
