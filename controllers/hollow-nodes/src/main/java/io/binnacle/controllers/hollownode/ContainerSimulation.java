@@ -256,13 +256,4 @@ record ContainerSimulation(
             .withMessage("The container could not be located when the pod was terminated");
     return status.withState(new ContainerState().withTerminated(unknown));
   }
-
-  /// Whether the next containers may start: after an init container when it has succeeded, after a
-  /// sidecar when it has started.
-  boolean allowsNextToStart(ContainerStatus status) {
-    ContainerStateTerminated run = status.state().terminated();
-    return role == Role.SIDECAR
-        ? status.started().orElse(false)
-        : run.isPresent() && run.exitCode() == 0;
-  }
 }

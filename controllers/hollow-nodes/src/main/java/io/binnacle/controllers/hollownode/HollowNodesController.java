@@ -4,16 +4,17 @@ import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.ReconcileLimiter;
+import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.node.RealNodes;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
+import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
 import io.binnacle.controllers.hollownode.kubelet.HollowKubelet;
 import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -46,7 +47,7 @@ import java.util.stream.Stream;
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
 /// their pods.
 final class HollowNodesController extends QueueingController
-    implements BootstrapObjects, KubeletHost, Lifecycle {
+    implements RoleOwner, KubeletHost, Lifecycle {
 
   /// The key for finding the nodes that must be created at startup. No node can have this name.
   private static final ObjectKey MISSING_NODES = new ObjectKey("", "(missing nodes)");
@@ -62,7 +63,7 @@ final class HollowNodesController extends QueueingController
   private final TypedInformer<Node> nodes;
   private final RealNodes realNodes;
   private final ExportedNodes exportedNodes;
-  private final InformerCluster cluster;
+  private final HollowCluster cluster;
   private final HollowNode hollowNode;
   private final NodeLeases leases;
   private final HollowPods pods;
@@ -89,7 +90,7 @@ final class HollowNodesController extends QueueingController
             each -> (each.kind() == Reference.Kind.SECRET ? secrets : configMaps).get(each.key()),
             HeapPlan.CONTAINER_INPUTS.bytes());
     Processes processes = new Processes(settings.runCommands(), objects, queue::add);
-    this.cluster = new InformerCluster(nodes, allPods, processes);
+    this.cluster = new HollowCluster(nodes, allPods, processes);
     this.hollowNode =
         new HollowNode(
             settings, context.kubernetesFeatures(), node -> ports.orElseThrow().of(node));
@@ -127,11 +128,6 @@ final class HollowNodesController extends QueueingController
     return Stream.concat(
             HollowNodesRole.objects().stream(), Stream.of(HollowNodesFlowSchema.object()))
         .toList();
-  }
-
-  @Override
-  public ObjectValue reconcile(ObjectValue desired, ObjectValue existing) {
-    return HollowNodesRole.upgrade(desired, existing);
   }
 
   @Override

@@ -45,10 +45,4 @@ final class HollowNodesRole {
         .withResources(List.of(resource))
         .withVerbs(List.of(verbs));
   }
-
-  /// Returns the existing object with the current rules, since a new version of the server may need
-  /// other permissions.
-  static ObjectValue upgrade(ObjectValue desired, ObjectValue existing) {
-    return desired.at("rules").map(rules -> existing.with("rules", rules)).orElse(existing);
-  }
 }

@@ -3,6 +3,7 @@ package io.binnacle.controllers.hollownode;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
@@ -34,7 +35,7 @@ final class HollowPods {
   private final String hostAddress;
   private final boolean requiresReferences;
   private final HollowNode hollowNode;
-  private final InformerCluster cluster;
+  private final HollowCluster cluster;
   private final TypedInformer<Pod> pods;
   private final PodAddresses addresses;
   private final ReferencedObjects objects;
@@ -48,7 +49,7 @@ final class HollowPods {
   HollowPods(
       HollowNodesSettings settings,
       HollowNode hollowNode,
-      InformerCluster cluster,
+      HollowCluster cluster,
       TypedInformer<Pod> pods,
       PodAddresses addresses,
       ReferencedObjects objects,
@@ -113,12 +114,12 @@ final class HollowPods {
     if (node.isEmpty() || (pod.isBeingDeleted() && !turn.tryTake())) {
       return new Result.Done();
     }
-    if (NodeRetirement.isRetired(node.get()) && !Pods.hasEnded(pod) && !pod.isBeingDeleted()) {
+    if (NodeRetirement.isRetired(node.get()) && Pods.isActive(pod)) {
       NodeRetirement.turnAway(pod, client);
       return new Result.Done();
     }
     Instant now = clock.instant();
-    if (PodAdmission.isNew(pod) && !Pods.hasEnded(pod) && !pod.isBeingDeleted()) {
+    if (PodAdmission.isNew(pod) && Pods.isActive(pod)) {
       // A node that has just become hollow has not yet reported what it has.
       Node reported = hollowNode.withResources(node.get());
       Optional<PodAdmission.Rejection> rejection =

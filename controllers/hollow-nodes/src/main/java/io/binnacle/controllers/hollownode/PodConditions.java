@@ -96,9 +96,7 @@ record PodConditions(
     boolean hasStarted =
         main.stream().anyMatch(container -> !container.status().containerID().isEmpty());
     List<SimulatedContainer> incomplete =
-        init.stream()
-            .filter(container -> !container.simulation().allowsNextToStart(container.status()))
-            .toList();
+        init.stream().filter(container -> !container.allowsNextToStart()).toList();
     return hasStarted || incomplete.isEmpty()
         ? condition("Initialized", /* isTrue= */ true, "", "")
         : condition(

@@ -2,6 +2,8 @@ package io.binnacle.controllers.hollownode;
 
 import io.binnacle.views.core.v1.ContainerStateTerminated;
 import io.binnacle.views.core.v1.ContainerStatus;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +45,23 @@ final class PodPhase {
               .isPresent();
     }
 
+    /// Whether the next containers may start: after an init container when it has succeeded, after
+    /// a sidecar when it has started.
+    boolean allowsNextToStart() {
+      ContainerStateTerminated run = status.state().terminated();
+      return simulation.role() == PodRules.Role.SIDECAR
+          ? status.started().orElse(false)
+          : run.isPresent() && run.exitCode() == 0;
+    }
+
+    SimulatedContainer stopped(Duration grace, Instant now) {
+      return new SimulatedContainer(simulation, simulation.stop(status, grace, now));
+    }
+
+    SimulatedContainer removed() {
+      return new SimulatedContainer(simulation, RestartAllContainers.removed(status));
+    }
+
     boolean hasFinallyFailed() {
       return isFinished() && !exitCode().equals(Optional.of(0));
     }
@@ -58,18 +77,10 @@ final class PodPhase {
     if (init.stream().anyMatch(SimulatedContainer::hasFinallyFailed)) {
       return FAILED;
     }
-    boolean hasStarted =
-        main.stream()
-            .anyMatch(container -> container.isRunning() || container.exitCode().isPresent());
-    boolean isInitialized =
-        hasStarted
-            || init.stream()
-                .allMatch(
-                    container -> container.simulation().allowsNextToStart(container.status()));
     boolean allStarted =
         main.stream()
             .allMatch(container -> container.isRunning() || container.exitCode().isPresent());
-    if (!isInitialized || !allStarted) {
+    if (!allStarted) {
       return PENDING;
     }
     return main.stream().allMatch(SimulatedContainer::isFinished) ? ofEnded(main) : RUNNING;

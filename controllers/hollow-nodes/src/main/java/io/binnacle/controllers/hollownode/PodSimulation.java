@@ -93,7 +93,7 @@ record PodSimulation(
     for (SimulatedContainer container : before(Kind.INIT)) {
       SimulatedContainer simulated = simulate(container, mayStart, changes);
       init.add(simulated);
-      mayStart &= container.simulation().allowsNextToStart(simulated.status());
+      mayStart &= simulated.allowsNextToStart();
     }
     mayStart |= hasNetwork && isPastInitialization();
     List<SimulatedContainer> main = new ArrayList<>();
@@ -105,8 +105,8 @@ record PodSimulation(
       ephemeral.add(simulate(container, hasNetwork, changes));
     }
     if (Stream.concat(init.stream(), main.stream()).anyMatch(SimulatedContainer::restartsPod)) {
-      init = removeAll(init);
-      main = removeAll(main);
+      init.replaceAll(SimulatedContainer::removed);
+      main.replaceAll(SimulatedContainer::removed);
       restartEnd =
           Optional.of(now.truncatedTo(ChronoUnit.SECONDS).plus(RestartAllContainers.PAUSE));
     }
@@ -167,15 +167,6 @@ record PodSimulation(
             status -> !status.containerID().isEmpty() && !RestartAllContainers.isAwaitedBy(status));
   }
 
-  private static List<SimulatedContainer> removeAll(List<SimulatedContainer> containers) {
-    return containers.stream()
-        .map(
-            each ->
-                new SimulatedContainer(
-                    each.simulation(), RestartAllContainers.removed(each.status())))
-        .toList();
-  }
-
   private SimulatedContainer simulate(
       SimulatedContainer before, boolean mayStart, List<Instant> changes) {
     ContainerSimulation simulation = before.simulation();
@@ -185,13 +176,7 @@ record PodSimulation(
   }
 
   private List<SimulatedContainer> stopAll(List<SimulatedContainer> containers, Duration grace) {
-    return containers.stream()
-        .map(
-            container ->
-                new SimulatedContainer(
-                    container.simulation(),
-                    container.simulation().stop(container.status(), grace, now)))
-        .toList();
+    return containers.stream().map(container -> container.stopped(grace, now)).toList();
   }
 
   /// Ends the containers of a pod that is being deleted, or has run for too long.
@@ -219,9 +204,7 @@ record PodSimulation(
     }
     boolean isInitialized =
         hasStartedBefore()
-            || before.init().stream()
-                .allMatch(
-                    container -> container.simulation().allowsNextToStart(container.status()));
+            || before.init().stream().allMatch(SimulatedContainer::allowsNextToStart);
     Containers after =
         new Containers(
             stopAll(before.init(), termination.grace()),

@@ -77,6 +77,11 @@ public final class WebSocket implements Session.Listener, AutoCloseable {
     result(sent, idleTimeout);
   }
 
+  /// Sends a message of the protocols `channel.k8s.io`, whose first byte is the channel.
+  public void write(int channel, byte[] content) throws IOException {
+    write(ByteBuffer.allocate(1 + content.length).put((byte) channel).put(content).array());
+  }
+
   /// Closes the connection normally.
   @Override
   public void close() throws IOException {

@@ -4,7 +4,6 @@ import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.WebSocket;
 import io.binnacle.views.core.v1.Pod;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
@@ -71,8 +70,8 @@ record PortForwardRequest(HttpExchange exchange) {
       for (int i = 0; i < ports.size(); i++) {
         int port = Integer.parseInt(ports.get(i));
         byte[] littleEndian = {(byte) port, (byte) (port >> Byte.SIZE)};
-        send(socket, (byte) (2 * i), littleEndian);
-        send(socket, (byte) (2 * i + 1), littleEndian);
+        socket.write(2 * i, littleEndian);
+        socket.write(2 * i + 1, littleEndian);
         unanswered.add((byte) (2 * i));
       }
       while (!unanswered.isEmpty()) {
@@ -81,7 +80,7 @@ record PortForwardRequest(HttpExchange exchange) {
           return;
         }
         if (message.get().length > 1 && unanswered.remove(message.get()[0])) {
-          send(socket, message.get()[0], response);
+          socket.write(message.get()[0], response);
         }
       }
     }
@@ -89,9 +88,5 @@ record PortForwardRequest(HttpExchange exchange) {
 
   private static boolean isPort(String text) {
     return text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= MAX_PORT;
-  }
-
-  private static void send(WebSocket socket, byte channel, byte[] content) throws IOException {
-    socket.write(ByteBuffer.allocate(1 + content.length).put(channel).put(content).array());
   }
 }

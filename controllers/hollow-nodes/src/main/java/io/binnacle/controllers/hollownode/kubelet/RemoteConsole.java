@@ -49,21 +49,14 @@ final class RemoteConsole implements Console {
 
   /// Tells the client that the streams are open.
   void begin() throws IOException {
-    send(hasOutput ? STDOUT : hasErrors ? STDERR : ERROR, new byte[0]);
+    socket.write(hasOutput ? STDOUT : hasErrors ? STDERR : ERROR, new byte[0]);
   }
 
   /// Tells the client how the command has ended.
   void finish(ObjectValue status) throws IOException {
     if (!clientHasLeft) {
-      send(ERROR, JsonWriter.write(status));
+      socket.write(ERROR, JsonWriter.write(status));
     }
-  }
-
-  private void send(int channel, byte[] content) throws IOException {
-    byte[] message = new byte[content.length + 1];
-    message[0] = (byte) channel;
-    System.arraycopy(content, 0, message, 1, content.length);
-    socket.write(message);
   }
 
   @Override
@@ -74,7 +67,7 @@ final class RemoteConsole implements Console {
   @Override
   public void out(byte[] content) throws IOException {
     if (hasOutput && content.length > 0) {
-      send(STDOUT, isTerminal ? withCarriageReturns(content) : content);
+      socket.write(STDOUT, isTerminal ? withCarriageReturns(content) : content);
     }
   }
 
@@ -89,7 +82,7 @@ final class RemoteConsole implements Console {
     if (isTerminal) {
       out(text); // A terminal has one stream.
     } else if (hasErrors) {
-      send(STDERR, text.getBytes(StandardCharsets.UTF_8));
+      socket.write(STDERR, text.getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -125,7 +118,7 @@ final class RemoteConsole implements Console {
         case BACKSPACE, DELETE -> eraseLast(line);
         default -> {
           line.write(next);
-          send(STDOUT, new byte[] {(byte) next});
+          socket.write(STDOUT, new byte[] {(byte) next});
         }
       }
     }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
@@ -8,7 +9,6 @@ import io.binnacle.controllers.hollownode.https.WebSocket;
 import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -123,15 +123,6 @@ record StreamRequest(
 
   private static ObjectValue failure(String cause) {
     String message = "error executing command in container: " + cause;
-    return ObjectValue.builder()
-        .put("metadata", ObjectValue.empty())
-        .put("status", "Failure")
-        .put("message", "Internal error occurred: " + message)
-        .put("reason", "InternalError")
-        .put(
-            "details",
-            ObjectValue.of("causes", ListValue.of(ObjectValue.of("message", Value.of(message)))))
-        .put("code", 500)
-        .build();
+    return ApiErrors.internal(message).toValue().without("kind").without("apiVersion");
   }
 }
