@@ -2,12 +2,6 @@ package io.binnacle.kinds.admission;
 
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.admission.AdmissionRequest;
-/// The `request` of an AdmissionReview, which webhooks receive and CEL expressions read.
-///
-/// @param original the request as the client made it
-/// @param kind the kind to which the objects were converted
-/// @param resource the resource that a rule has matched
-/// @param namespace may be the object's own name if it is a Namespace
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
@@ -16,6 +10,12 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 import java.util.TreeMap;
 
+/// The `request` of an AdmissionReview, which webhooks receive and CEL expressions read.
+///
+/// @param original the request as the client made it
+/// @param kind the kind to which the objects were converted
+/// @param resource the resource that a rule has matched
+/// @param namespace may be the object's own name if it is a Namespace
 public record ReviewRequest(
     String uid,
     AdmissionRequest original,
