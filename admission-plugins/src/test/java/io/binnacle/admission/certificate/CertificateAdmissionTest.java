@@ -116,7 +116,7 @@ class CertificateAdmissionTest {
   }
 
   @Test
-  void rulesThatCannotBeReadAreNoRefusal() {
+  void rulesThatCannotBeReadAreNoRejection() {
     Authorizer unread =
         _ -> {
           throw new SpiException(ErrorKind.UNAVAILABLE, "NOT_READY", "not yet");
@@ -155,7 +155,7 @@ class CertificateAdmissionTest {
     "unit, false",
     "plain, false",
   })
-  void nobodyRequestsAClientCertificateForMasters(String file, boolean refused) throws Exception {
+  void rejectsClientCsrsForMasters(String file, boolean refused) throws Exception {
     ValidatingAdmission plugin = new CertificateSubjectRestriction();
     assertThat(refusal(plugin, Requests.create(REQUESTS, asking(CLIENTS, pem(file)))))
         .isEqualTo(
@@ -169,7 +169,7 @@ class CertificateAdmissionTest {
   }
 
   @Test
-  void whatCannotBeReadIsRefused() throws Exception {
+  void rejectsAnUnparsableCsr() throws Exception {
     ValidatingAdmission plugin = new CertificateSubjectRestriction();
     String masters = pem("masters");
     for (String text :

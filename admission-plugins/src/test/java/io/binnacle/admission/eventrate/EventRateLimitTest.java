@@ -78,7 +78,7 @@ class EventRateLimitTest {
     "Server, 1, 0, 0, burst: must be positive",
     "User, 1, 1, -1, cache-size: must not be negative"
   })
-  void aLimitThatCannotWorkIsRefused(
+  void aLimitThatCannotWorkIsRejected(
       String type, int qps, int burst, int cacheSize, String message) {
     assertThatThrownBy(() -> new Limit(type, qps, burst, cacheSize)).hasMessage(message);
   }

@@ -56,7 +56,8 @@ class ImagePolicyWebhookTest {
 
   @ParameterizedTest
   @CsvSource({"true, 299, 1", "true, 300, 2", "false, 29, 1", "false, 30, 2"})
-  void answersAreCachedForATime(boolean allowed, int seconds, int expectedCalls) throws Exception {
+  void cachesResponsesUntilTheyExpire(boolean allowed, int seconds, int expectedCalls)
+      throws Exception {
     status = ObjectValue.of("allowed", Value.of(allowed));
     ImagePolicyWebhook plugin = started(settings(0, 0, false));
 
@@ -79,7 +80,7 @@ class ImagePolicyWebhookTest {
   }
 
   @Test
-  void withoutAnAnswerTheConfigurationDecides() throws Exception {
+  void defaultAllowDecidesIfTheWebhookFails() throws Exception {
     status = ObjectValue.empty();
     assertThat(allows(started(settings(0, 0, false)), "a")).isFalse();
     assertThat(admission.annotations).isEmpty();
@@ -98,7 +99,7 @@ class ImagePolicyWebhookTest {
   }
 
   @Test
-  void aTimeThatIsTooLongIsRefused() {
+  void aTimeThatIsTooLongIsRejected() {
     assertThatThrownBy(() -> settings(1801, 0, false))
         .hasMessage(
             "allow-ttl: must be from 1 to 1800 seconds, 0 for the default, or -1 to disable");

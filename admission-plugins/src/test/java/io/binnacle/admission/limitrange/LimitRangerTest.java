@@ -47,7 +47,7 @@ class LimitRangerTest {
   }
 
   @Test
-  void containersGetWhatTheyDoNotSay() throws SpiException {
+  void defaultsUnsetContainerResources() throws SpiException {
     range("r", "{type: Container, default: {memory: 1Gi, cpu: '1'}, defaultRequest: {cpu: 100m}}");
     ObjectValue pod =
         object(
@@ -133,7 +133,7 @@ class LimitRangerTest {
   }
 
   @Test
-  void severalErrorsOfOneRangeAreToldTogetherAndEachOnce() throws SpiException {
+  void reportsAllDistinctErrorsOfARange() throws SpiException {
     range("r", "{type: Container, min: {cpu: '1'}, max: {memory: 1Gi}}");
 
     assertThat(error(PODS, "{containers: [{name: a}, {name: b}]}"))
@@ -231,7 +231,7 @@ class LimitRangerTest {
   }
 
   @Test
-  void whatIsBeingDeletedMayBeAnything() throws SpiException {
+  void skipsObjectsThatAreBeingDeleted() throws SpiException {
     range("r", "{type: PersistentVolumeClaim, max: {storage: 1Gi}}");
     ObjectValue claim = object("{resources: {requests: {storage: 2Gi}}}");
     ObjectValue old =

@@ -25,7 +25,7 @@ class NamespaceExistsTest {
   }
 
   @Test
-  void deniesWhatIsInAMissingNamespace() throws Exception {
+  void deniesRequestsInAMissingNamespace() throws Exception {
     assertThat(plugin.validate(in("{namespace: a}"))).isEqualTo(Verdict.allowed());
     assertThat(plugin.validate(in("{name: a}"))).isEqualTo(Verdict.allowed());
     assertThat(plugin.validate(in("{namespace: b}")))

@@ -111,7 +111,7 @@ class NamespaceLifecycleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"going", "leaving"})
-  void nothingIsMadeInANamespaceThatEnds(String namespace) throws Exception {
+  void deniesCreationInATerminatingNamespace(String namespace) throws Exception {
     Status status = denial(create(namespace, "d"));
     assertThat(status.code()).isEqualTo(403);
     assertThat(status.reason()).isEqualTo("Forbidden");
@@ -129,7 +129,7 @@ class NamespaceLifecycleTest {
   }
 
   @Test
-  void aNameYetToBeMadeIsNotTold() throws Exception {
+  void theErrorOmitsANameThatIsNotGeneratedYet() throws Exception {
     assertThat(denial(create("going", "")).message()).startsWith("deployments.apps is forbidden: ");
   }
 
@@ -173,7 +173,7 @@ class NamespaceLifecycleTest {
   }
 
   @Test
-  void whatCannotBeToldFails() {
+  void failsIfTheNamespaceCannotBeRead() {
     NamespaceLifecycle early = new NamespaceLifecycle(new TypedReader(new Namespaces(Map.of())));
     assertThatThrownBy(() -> early.mutate(request(Operation.CREATE, DEPLOYMENTS, "here", "d")))
         .isInstanceOf(SpiException.class)

@@ -40,7 +40,7 @@ class ExistingPodsTest {
   }
 
   @Test
-  void podsWithTheSameViolationsAreToldOfTogether() {
+  void groupsPodsWithTheSameViolations() {
     add("d", "1", "{hostPID: true}");
     add("c", "2", "{hostPID: true}");
     add("b", "3", "{hostNetwork: true, volumes: [{name: v, hostPath: {}}]}");

@@ -102,7 +102,7 @@ class PriorityAdmissionTest {
             + " (PreemptLowerPriority) must not be provided in pod spec; priority admission"
             + " controller computed Never from the given PriorityClass name",
       })
-  void whatContradictsTheClassIsRefused(
+  void rejectsPodsThatContradictTheirClass(
       String name,
       @org.jspecify.annotations.Nullable Long priority,
       @org.jspecify.annotations.Nullable String policy,

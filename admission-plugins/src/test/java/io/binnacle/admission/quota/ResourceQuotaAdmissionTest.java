@@ -180,7 +180,7 @@ class ResourceQuotaAdmissionTest {
         "{pods: '1', secrets: '1', cpu: '1'} | {secrets: '0'} | {containers: [{name: a, resources:"
             + " {requests: {cpu: '1'}}}]} | status unknown for quota: q, resources: cpu,pods",
       })
-  void whatAQuotaDoesNotGrantIsRefused(String hard, String used, String spec, String why)
+  void rejectsUsageAboveTheQuota(String hard, String used, String spec, String why)
       throws SpiException {
     quota("{}", hard, used);
 
@@ -190,7 +190,7 @@ class ResourceQuotaAdmissionTest {
   }
 
   @Test
-  void aQuotaThatNobodyMeasuredYetGrantsEverything() throws SpiException {
+  void aQuotaWithoutAStatusAllowsEverything() throws SpiException {
     client.put(
         QUOTAS, "{metadata: {name: q, namespace: ns}, spec: {hard: {pods: '0'}}, status: {}}");
 
@@ -198,7 +198,7 @@ class ResourceQuotaAdmissionTest {
   }
 
   @Test
-  void whatAPodSaysForItselfStandsForItsContainers() throws SpiException {
+  void podLevelResourcesReplaceThoseOfContainers() throws SpiException {
     quota("{}", "{requests.cpu: '1'}", "{requests.cpu: '0'}");
 
     assertThat(
@@ -243,7 +243,7 @@ class ResourceQuotaAdmissionTest {
         "{scopes: [CrossNamespacePodAffinity]} | {affinity: {podAffinity:"
             + " {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: k}]}}} | false",
       })
-  void aQuotaIsForWhatItsScopesSay(String spec, String pod, boolean charged) throws SpiException {
+  void aQuotaAppliesOnlyToItsScopes(String spec, String pod, boolean charged) throws SpiException {
     quota(spec, "{pods: '1'}", "{pods: '0'}");
 
     assertThat(error(Requests.create(PODS, object("spec: " + pod)))).isEmpty();
@@ -295,7 +295,7 @@ class ResourceQuotaAdmissionTest {
   }
 
   @Test
-  void whatAStatusTellsIsChargedAndNotRefused() throws SpiException {
+  void statusUpdatesAreChargedButNotRejected() throws SpiException {
     quota("{}", "{requests.storage: 10Gi}", "{requests.storage: 10Gi}");
     ObjectValue grown =
         object(
@@ -308,7 +308,7 @@ class ResourceQuotaAdmissionTest {
   }
 
   @Test
-  void aDryRunIsRefusedAndNotCharged() throws SpiException {
+  void aDryRunIsRejectedAndNotCharged() throws SpiException {
     quota("{}", "{pods: '1'}", "{pods: '0'}");
     AdmissionRequest request = Requests.create(PODS, object("spec: {}"));
 

@@ -66,7 +66,7 @@ class RuntimeClassAdmissionTest {
             + " nodeSelector: {zone: a, x: y, disk: fast}, tolerations: [{key: o, operator:"
             + " Exists}, {key: k, operator: Exists}]}",
       })
-  void aPodGetsWhatItsClassSays(String spec, String expected) throws SpiException {
+  void aPodGetsTheSettingsOfItsClass(String spec, String expected) throws SpiException {
     assertThat(admitted(spec)).isEqualTo(Notation.object(expected));
   }
 
@@ -80,7 +80,7 @@ class RuntimeClassAdmissionTest {
         "{runtimeClassName: placed, nodeSelector: {zone: b}} | conflict:"
             + " runtimeClass.scheduling.nodeSelector[zone] = a; pod.spec.nodeSelector[zone] = b",
       })
-  void whatContradictsTheClassIsRefused(String spec, String why) throws SpiException {
+  void rejectsPodsThatContradictTheirClass(String spec, String why) throws SpiException {
     Mutation.Denied denied = (Mutation.Denied) plugin.mutate(pod(spec));
 
     assertThat(denied.status().code()).isEqualTo(403);
@@ -105,7 +105,7 @@ class RuntimeClassAdmissionTest {
   }
 
   @Test
-  void whatTheClassSaysPasses() throws SpiException {
+  void allowsPodsThatMatchTheirClass() throws SpiException {
     ObjectValue spec = admitted("{runtimeClassName: heavy}");
     AdmissionRequest request = pod("{}");
 

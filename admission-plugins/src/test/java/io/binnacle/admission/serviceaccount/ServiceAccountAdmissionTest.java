@@ -122,7 +122,7 @@ class ServiceAccountAdmissionTest {
   }
 
   @Test
-  void askedAgainItAddsNothing() throws SpiException {
+  void reinvocationAddsNothing() throws SpiException {
     AdmissionRequest once = admitted(pod("{containers: [{name: a}]}"));
 
     assertThat(plugin.mutate(once)).isEqualTo(new Mutation.Unchanged());
@@ -149,7 +149,7 @@ class ServiceAccountAdmissionTest {
   }
 
   @Test
-  void anAccountThatIsMissingIsRefused() throws SpiException {
+  void anAccountThatIsMissingIsRejected() throws SpiException {
     Mutation.Denied denied = (Mutation.Denied) plugin.mutate(pod("{serviceAccountName: gone}"));
 
     assertThat(denied.status().code()).isEqualTo(403);
@@ -196,8 +196,7 @@ class ServiceAccountAdmissionTest {
             + " imagePullSecrets[1].name=\"s\" is not allowed because service account bound does"
             + " not reference that imagePullSecret",
       })
-  void secretsThatTheAccountLacksAreRefusedWhereItSaysSo(String spec, String why)
-      throws SpiException {
+  void rejectsUnlistedSecretsIfTheAccountEnforcesThem(String spec, String why) throws SpiException {
     assertThat(refusal(pod(spec))).isEqualTo("pods \"x\" is forbidden: " + why);
   }
 
@@ -240,7 +239,7 @@ class ServiceAccountAdmissionTest {
         "{volumes: [{name: v, projected: {sources: [{serviceAccountToken: {path: t}}]}}]} | a"
             + " mirror pod may not use ServiceAccountToken volume projections",
       })
-  void aMirrorPodMayNotHaveWhatIsTheServers(String spec, String why) throws SpiException {
+  void aMirrorPodMayNotReferenceApiObjects(String spec, String why) throws SpiException {
     assertThat(refusal(mirror(spec))).isEqualTo("pods \"x\" is forbidden: " + why);
   }
 

@@ -22,7 +22,7 @@ class TaintNodesByConditionTest {
   private final TaintNodesByCondition plugin = new TaintNodesByCondition();
 
   @Test
-  void aNewNodeIsTaintedBesideItsOtherTaints() {
+  void aNewNodeIsTaintedAndKeepsItsOtherTaints() {
     Value other = texts("key", "node.kubernetes.io/not-ready", "effect", "NoExecute");
     ObjectValue node = named("n").withAt(list(other), "spec", "taints");
 

@@ -31,7 +31,7 @@ class DefaultTolerationSecondsTest {
     "'',                             '',         ''",
     "'',                             NoExecute,  ''",
   })
-  void addsWhatThePodDoesNotSay(String key, String effect, String added) {
+  void addsMissingTolerations(String key, String effect, String added) {
     ObjectValue said = texts("key", key, "operator", "Exists", "effect", effect);
     ObjectValue pod = named("p").withAt(list(said), "spec", "tolerations");
     List<Value> wanted = new ArrayList<>(List.of(said));

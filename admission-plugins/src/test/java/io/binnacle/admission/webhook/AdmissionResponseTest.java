@@ -34,7 +34,7 @@ class AdmissionResponseTest {
           {response: {uid: u, patchType: JSONPatch}}    | webhook returned response.patchType but not response.patch
           {response: {uid: u, patch: YQ==, patchType: ''}} | webhook returned invalid response.patchType of ""
           """)
-  void invalidResponsesAreRefused(String response, String error) {
+  void invalidResponsesAreRejected(String response, String error) {
     String review = "{" + V1 + response.substring(1);
     assertThatThrownBy(() -> read("v1", review, true))
         .hasMessage("received invalid webhook response: " + error);
@@ -53,7 +53,7 @@ class AdmissionResponseTest {
           {auditAnnotations: {a: 1}} | json: cannot unmarshal number into Go struct field AdmissionResponse.response.auditAnnotations of type string
           {patch: a*b}              | illegal base64 data at input byte 1
           """)
-  void illTypedResponsesAreRefused(String response, String error) {
+  void illTypedResponsesAreRejected(String response, String error) {
     assertThatThrownBy(() -> read("v1", "{" + V1 + "response: " + response + "}", true))
         .hasMessage("failed to call webhook: " + error);
   }

@@ -37,7 +37,7 @@ class LabelSelectorTest {
   }
 
   @Test
-  void anUnknownOperatorIsRefused() {
+  void anUnknownOperatorIsRejected() {
     assertThatThrownBy(
             () ->
                 Webhook.selector(

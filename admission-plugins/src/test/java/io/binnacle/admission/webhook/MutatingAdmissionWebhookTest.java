@@ -113,7 +113,7 @@ class MutatingAdmissionWebhookTest {
   }
 
   @Test
-  void theReviewTellsAllOfTheRequest() {
+  void theReviewContainsTheWholeRequest() {
     webhooks.store("a", "{url: it}");
     webhooks.answer("it", "{allowed: true}");
     AdmissionRequest request =
@@ -191,7 +191,7 @@ class MutatingAdmissionWebhookTest {
   }
 
   @Test
-  void theSecondRoundCallsAllThatAskForItWhenAnotherPluginChangedTheObject() {
+  void reinvokesAllIfNeededWebhooksAfterAnotherPluginsChange() {
     webhooks.store("a", "{url: again, reinvocationPolicy: IfNeeded}", "{url: once}");
     webhooks.answer("again", "{allowed: true}");
     webhooks.answer("once", "{allowed: true}");
@@ -396,7 +396,7 @@ class MutatingAdmissionWebhookTest {
   }
 
   @Test
-  void aDryRunIsRefusedByWebhooksWithSideEffects() {
+  void aDryRunIsRejectedByWebhooksWithSideEffects() {
     webhooks.store("a", "{url: none}", "{url: some, sideEffects: Some}");
     webhooks.answer("none", "{allowed: true}");
     assertThat(denied(plugin.mutate(Requests.dry(creation()), admission)))
@@ -449,7 +449,7 @@ class MutatingAdmissionWebhookTest {
   }
 
   @Test
-  void aKubeconfigThatCannotBeUsedIsFoundBeforeTheStart() {
+  void aKubeconfigThatCannotBeUsedIsFoundBeforeStartup() {
     MutatingAdmissionWebhook misconfigured =
         new MutatingAdmissionWebhook(
             new WebhookSettings(Optional.of(Path.of("none")), Optional.empty()), webhooks);

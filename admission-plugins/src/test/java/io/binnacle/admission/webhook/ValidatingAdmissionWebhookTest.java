@@ -72,7 +72,7 @@ class ValidatingAdmissionWebhookTest {
   }
 
   @Test
-  void webhooksAreCalledAtTheSameTimeAndTheFirstRefusalCounts() {
+  void webhooksAreCalledAtTheSameTimeAndTheFirstRejectionCounts() {
     webhooks.store("a", "{url: one}", "{url: two}");
     webhooks.store("b", "{url: three}");
     CyclicBarrier all = new CyclicBarrier(3);
@@ -89,7 +89,7 @@ class ValidatingAdmissionWebhookTest {
 
   @ParameterizedTest
   @CsvSource({"0, 400", "200, 400", "422, 422", "999, 999", "1000, 500", "99999, 500"})
-  void theStatusOfARefusalIsAnErrorOfHttp(int given, int sent) {
+  void theStatusOfARejectionIsAnErrorOfHttp(int given, int sent) {
     webhooks.store("a", "{url: it}");
     webhooks.answer("it", "{allowed: false, status: {code: " + given + "}}");
     assertThat(denied(validate()).code()).isEqualTo(sent);

@@ -47,7 +47,7 @@ class JavaFinderTest {
   }
 
   @Test
-  void whatSomebodyNamedComesFirst() throws Exception {
+  void prefersTheConfiguredJava() throws Exception {
     java("usr/lib/jvm/java-25", "25");
     Path own = java("own", "26.0.1");
     Path second = java("second", "25.0.1");

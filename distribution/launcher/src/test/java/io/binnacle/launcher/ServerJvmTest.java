@@ -87,7 +87,7 @@ class ServerJvmTest {
   }
 
   @Test
-  void aVariableTurnsItOff() {
+  void aVariableDisablesIt() {
     assertThat(jvm(List.of("-Xmx1g"), Map.of()).mayAddOptions()).isTrue();
     assertThat(jvm(List.of(), Map.of(ServerJvm.FAST_START_VARIABLE, "false")).mayAddOptions())
         .isFalse();
@@ -109,7 +109,7 @@ class ServerJvmTest {
   }
 
   @Test
-  void whatTheUserChoseIsNotChosenAgain() {
+  void keepsTheUsersOptions() {
     assertThat(
             jvm(List.of("-XX:+UseParallelGC"), Map.of())
                 .options(Optional.empty(), HEAP, "--ephemeral"))

@@ -62,7 +62,7 @@ class ImageIT {
   }
 
   @Test
-  void trustsThePublicAuthorities() throws Exception {
+  void trustsThePublicCas() throws Exception {
     Path file = image.root().resolve("usr/lib/binnacle/runtime/lib/security/cacerts");
     assertThat(KeyStore.getInstance(file.toFile(), (char[]) null).size()).isGreaterThan(100);
   }

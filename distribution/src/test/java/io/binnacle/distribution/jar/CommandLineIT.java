@@ -109,7 +109,7 @@ class CommandLineIT {
   }
 
   @Test
-  void whatPrintShowsCheckAccepts() throws Exception {
+  void configCheckAcceptsTheOutputOfConfigPrint() throws Exception {
     Files.writeString(folder.resolve("b.yaml"), JarProcess.run(folder, "config", "print").out());
     ProcessResult ended = JarProcess.run(folder, "config", "check", "--config", "b.yaml");
     assertThat(ended.err()).isEmpty();
@@ -142,7 +142,7 @@ class CommandLineIT {
   }
 
   @Test
-  void pluginsListsWhatIsBuiltInAndActive() throws Exception {
+  void listsBuiltInAndActivePlugins() throws Exception {
     ProcessResult ended = JarProcess.run(folder, "plugins");
     assertThat(ended.status()).isZero();
     assertThat(ended.out())

@@ -130,7 +130,7 @@ class DevModeIT {
   }
 
   @Test
-  void aSecondProcessOnTheSameDirectoryIsRefusedWithThePidOfTheFirst() throws Exception {
+  void aSecondProcessOnTheSameDirectoryIsRejectedWithThePidOfTheFirst() throws Exception {
     try (JarProcess server = JarProcess.ready(folder, "--store", "memory")) {
       ProcessResult second = JarProcess.run(folder, "--data-dir", "data", "--secure-port", "0");
       assertThat(second.errorLine())
@@ -160,7 +160,7 @@ class DevModeIT {
   }
 
   @Test
-  void whatAKilledEphemeralServerLeftIsRemovedByTheNextStart() throws Exception {
+  void startupRemovesTheLeftoversOfAKilledEphemeralServer() throws Exception {
     byte[] ca;
     try (JarProcess server = JarProcess.ready(folder, "--ephemeral")) {
       ca = Files.readAllBytes(folder.resolve("data/pki/ca.crt"));

@@ -150,7 +150,7 @@ class EnvtestCommandIT {
   }
 
   @Test
-  void theCommandGetsItsWordsAndPassesOnItsStatus() throws Exception {
+  void passesOnTheCommandsArgumentsAndExitStatus() throws Exception {
     String file = "@" + Files.writeString(directory.resolve("words"), "expanded");
     String script = "printf '[%s]' \"$@\"; kill -KILL $$";
     Process process =

@@ -417,7 +417,7 @@ class ErrorsIT {
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
-  void everyRefusalIsTheStatusOfKubeApiserver(Arrangement arrangement) throws Exception {
+  void everyRejectionIsTheStatusOfKubeApiserver(Arrangement arrangement) throws Exception {
     try (Served server = start(arrangement);
         HttpClient http = client(server)) {
       String address = server.address();
@@ -447,7 +447,7 @@ class ErrorsIT {
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
-  void whatIsTooOldIsGone(Arrangement arrangement) throws Exception {
+  void anExpiredResourceVersionIsGone(Arrangement arrangement) throws Exception {
     try (Served server = start(arrangement);
         HttpClient http = client(server)) {
       String address = server.address();

@@ -56,7 +56,7 @@ class FullHeapIT {
   /// line, and with a larger one it has all that it acknowledged.
   @ParameterizedTest
   @ValueSource(strings = {"raft-mapdb", "h2"})
-  void aServerWithoutRoomRefusesDataAndOneWithoutAnyEnds(String store) throws Exception {
+  void aServerWithoutRoomRejectsDataAndOneWithoutAnyEnds(String store) throws Exception {
     List<String> acknowledged = new ArrayList<>();
     try (JarProcess server = start(store, "80m");
         AdminClient admin = server.admin()) {

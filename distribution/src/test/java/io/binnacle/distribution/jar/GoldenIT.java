@@ -61,7 +61,7 @@ class GoldenIT {
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb", external = true)
-  void answersAsKubeApiserverDid(Arrangement arrangement) throws Exception {
+  void matchesRecordedKubeApiserverResponses(Arrangement arrangement) throws Exception {
     String version = TestRun.current().kubernetes().orElse(KubernetesRelease.DEFAULT.toString());
     replay(arrangement, version, List.of(GOLDEN, GOLDEN.resolve(version)));
   }
@@ -70,7 +70,7 @@ class GoldenIT {
   /// tier.
   @ParameterizedTest
   @FieldSource("OTHER_RELEASES")
-  void answersAsKubeApiserverOfAnotherVersionDid(KubernetesRelease release) throws Exception {
+  void matchesRecordedResponsesOfOtherVersions(KubernetesRelease release) throws Exception {
     Path differing = GOLDEN.resolve(release.toString());
     boolean isComplete = release == KubernetesRelease.LATEST || TestRun.current().isLong();
 

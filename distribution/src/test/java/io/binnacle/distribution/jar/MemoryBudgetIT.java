@@ -83,7 +83,7 @@ class MemoryBudgetIT {
   }
 
   @Test
-  void eachRequestIsAnsweredOrRejectedAndTheServerGoesOn() throws Exception {
+  void eachRequestIsServedOrRejectedAndTheServerSurvives() throws Exception {
     List<AdminClient> users = new ArrayList<>();
     try (JarProcess server = JarProcess.ready(folder);
         AdminClient admin = server.admin();

@@ -381,7 +381,7 @@ class MovesIT {
   }
 
   @Test
-  void logLevelsChangeWhileANodeRunsForThoseWhoMay() throws Exception {
+  void authorizedUsersChangeLogLevelsAtRuntime() throws Exception {
     Node api = new Node("a").start();
     Node storeOnly = new Node("b").start("--store-only");
     for (Node node : List.of(api, storeOnly)) {

@@ -130,7 +130,7 @@ class OperationsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"h2", "raft-mapdb"})
-  void whatWasAcknowledgedBeforeABackupIsThereAfterARestore(String store) throws Exception {
+  void aRestoreHasAllWritesAcknowledgedBeforeTheBackup(String store) throws Exception {
     byte[] secret = new byte[32];
     new Random(1).nextBytes(secret);
     Files.write(folder.resolve("key"), secret);
@@ -254,7 +254,7 @@ class OperationsIT {
   }
 
   @Test
-  void damageAndAWrongKeyAreToldByName() throws Exception {
+  void errorsIdentifyDamageAndAWrongKey() throws Exception {
     Files.write(folder.resolve("key"), new byte[32]);
     Files.writeString(folder.resolve("other"), "11".repeat(32));
     Files.writeString(folder.resolve("none"), "too short");
@@ -388,7 +388,7 @@ class OperationsIT {
   }
 
   @Test
-  void backupsAreMadeByASchedule() throws Exception {
+  void createsScheduledBackups() throws Exception {
     Path backups = folder.resolve("backups");
     String first;
     try (JarProcess server =

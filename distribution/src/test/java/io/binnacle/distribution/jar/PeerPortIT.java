@@ -147,7 +147,7 @@ class PeerPortIT {
   }
 
   @Test
-  void aForeignCertificateIsRefused() throws Exception {
+  void aForeignCertificateIsRejected() throws Exception {
     Signer other = Signer.of(pki, "ca");
     refused(
         other.client("CN=foreign,O=binnacle:peers", yesterday()),
@@ -161,7 +161,7 @@ class PeerPortIT {
   }
 
   @Test
-  void anExpiredCertificateIsRefused() throws Exception {
+  void anExpiredCertificateIsRejected() throws Exception {
     refused(
         peers().client("CN=late,O=binnacle:peers", Instant.now().minus(Duration.ofDays(2))),
         "CN=late",
@@ -169,7 +169,7 @@ class PeerPortIT {
   }
 
   @Test
-  void aCertificateOfAnotherRoleIsRefused() throws Exception {
+  void aCertificateOfAnotherRoleIsRejected() throws Exception {
     refused(
         peers().client("CN=operator,O=system:masters", yesterday()),
         "CN=operator",
@@ -177,7 +177,7 @@ class PeerPortIT {
   }
 
   @Test
-  void whoShowsNoCertificateIsRefused() throws Exception {
+  void rejectsClientsWithoutACertificate() throws Exception {
     assertRefused(
         Signer.nobody(),
         "rejected a connection on the peer port",
@@ -185,7 +185,7 @@ class PeerPortIT {
   }
 
   @Test
-  void plaintextIsRefused() throws Exception {
+  void plaintextIsRejected() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout((int) TOLD_WITHIN.toMillis());
       socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

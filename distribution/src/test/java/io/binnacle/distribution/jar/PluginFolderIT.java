@@ -87,7 +87,7 @@ class PluginFolderIT {
   }
 
   @Test
-  void aPolicyThatIsDroppedInChangesAndRefusesObjects() throws Exception {
+  void aPolicyThatIsDroppedInChangesAndRejectsObjects() throws Exception {
     drop(requiredLabel);
     configure(
         """
@@ -176,7 +176,7 @@ class PluginFolderIT {
   }
 
   @Test
-  void thePluginFolderBesideTheJarIsUsedUnasked() throws Exception {
+  void usesThePluginFolderNextToTheJarByDefault() throws Exception {
     drop(requiredLabel);
     Path jar = Files.copy(JarServer.jar(), folder.resolve("binnacle.jar"));
     Process listing =
@@ -215,7 +215,7 @@ class PluginFolderIT {
   }
 
   @Test
-  void aBrokenPluginThatTheConfigurationNeedsRefusesTheStart() throws Exception {
+  void aBrokenPluginThatTheConfigurationNeedsPreventsStartup() throws Exception {
     dropBroken("newer.jar", "", main -> main.putValue("Binnacle-Spi", "2.0"));
     configure(
         """

@@ -176,7 +176,7 @@ class PostgresStoreIT {
   }
 
   @Test
-  void aServerWithOtherKeysOrAnotherStoreIsRefused() throws Exception {
+  void aServerWithOtherKeysOrAnotherStoreIsRejected() throws Exception {
     List<String> join = joinFlags(start("a", List.of("--init")));
 
     assertThat(

@@ -86,7 +86,7 @@ class RunScriptIT {
 
   @Test
   @Tag(Tier.FULL)
-  void saysWhatToInstallWhenMavenFindsNoSuitableJdk() throws Exception {
+  void printsWhatToInstallWhenMavenFindsNoSuitableJdk() throws Exception {
     ProcessResult ended =
         shell(UNPACK + "./run", Map.of("MAVEN_OPTS", "-Dtoolchain.jdk.version=[999,)"));
 
@@ -96,7 +96,7 @@ class RunScriptIT {
   }
 
   @Test
-  void saysWhatToInstallWhenThereIsNoJava() throws Exception {
+  void printsWhatToInstallWhenThereIsNoJava() throws Exception {
     ProcessResult ended =
         shell("\"$CHECKOUT/run\"", Map.of("PATH", folder.toString(), "JAVA_HOME", ""));
 

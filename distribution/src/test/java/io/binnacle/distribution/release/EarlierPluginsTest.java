@@ -1,24 +1,24 @@
 package io.binnacle.distribution.release;
 
-import io.binnacle.spi.value.Value;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import com.sun.net.httpserver.HttpServer;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Polling;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plugins that strangers compiled against the SPI of an earlier release: they load, and do what
 /// they are there for.
@@ -31,7 +31,7 @@ class EarlierPluginsTest {
   @TempDir Path folder;
 
   @Test
-  void theStoreStoresAndThePoliciesRefuse() throws Exception {
+  void theStoreStoresAndThePoliciesReject() throws Exception {
     Path configuration = folder.resolve("binnacle.yaml");
     Files.writeString(
         configuration,

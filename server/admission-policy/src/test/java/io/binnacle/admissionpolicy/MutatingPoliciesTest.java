@@ -50,7 +50,7 @@ class MutatingPoliciesTest {
   }
 
   @Test
-  void wrongConfigurationIsToldBeforeMutationsThatFail() throws Exception {
+  void reportsMisconfigurationBeforeFailedMutations() throws Exception {
     put("a", "");
     put("b", "paramKind: {apiVersion: example.com/v1, kind: None}");
     MutatingPolicies plugin = new MutatingPolicies(PolicySettings.NONE, context);

@@ -24,7 +24,7 @@ class PolicyTypeCheckerTest {
   }
 
   @Test
-  void tellsWrongTypesInADeployment() throws Exception {
+  void reportsTypeErrorsInADeployment() throws Exception {
     assertThat(
             warnings(
                 """

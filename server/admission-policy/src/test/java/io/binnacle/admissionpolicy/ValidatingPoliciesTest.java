@@ -151,7 +151,7 @@ class ValidatingPoliciesTest {
   }
 
   @Test
-  void policyThatWasDeletedWhileNobodyWatchedEnds() throws Exception {
+  void dropsAPolicyThatWasDeletedDuringAWatchGap() throws Exception {
     putPolicy("one", "pods", "{expression: \"false\"}");
     putPolicy("two", "pods", "{expression: \"false\"}");
     bind("one");
@@ -232,7 +232,7 @@ class ValidatingPoliciesTest {
   }
 
   @Test
-  void auditEventTellsOfFailedValidations() throws Exception {
+  void auditEventListsFailedValidations() throws Exception {
     putPolicy("one", "pods", "{expression: \"true\"}, {expression: \"false\", message: a <b>}");
     bind("one", "Audit");
     assertThat(refusal()).isEmpty();

@@ -93,7 +93,7 @@ class ChartsIT {
 
   @ParameterizedTest
   @MethodSource("webhooks")
-  void theWebhookOfAChartRefusesObjectsUntilAValueTurnsItOff(Webhook webhook) throws Exception {
+  void theWebhookOfAChartRejectsObjectsUntilAValueDisablesIt(Webhook webhook) throws Exception {
     Application application = application(webhook.application());
     String[] command = webhook.command().split(" ", -1);
     helm("install", application, "--create-namespace");
@@ -104,7 +104,7 @@ class ChartsIT {
   }
 
   @Test
-  void theWebhooksOfAChartRefuseWorkloadsUntilTheyAreDeleted() throws Exception {
+  void theWebhooksOfAChartRejectWorkloadsUntilTheyAreDeleted() throws Exception {
     String[] createDeployment = {"create", "deployment", "web", "--image=nginx"};
     helm("install", application("kueue"), "--create-namespace");
     assertThat(refusalOf(createDeployment))
@@ -119,7 +119,7 @@ class ChartsIT {
   }
 
   @Test
-  void theApiServiceOfAChartKeepsNamespacesUntilAValueTurnsItOff() throws Exception {
+  void theApiServiceOfAChartKeepsNamespacesUntilAValueDisablesIt() throws Exception {
     Application metrics = application("metrics-server");
     helm("install", metrics, "--create-namespace");
     kubectl("create", "namespace", "old");

@@ -68,7 +68,7 @@ class EnvtestComparisonIT {
   @TempDir Path folder;
 
   @Test
-  void whatPassesOnKubeApiserverPassesHere() throws Exception {
+  void testsThatPassOnKubeApiserverPassHere() throws Exception {
     assertThatCode(
             () -> new ServerSocket(METRICS_PORT, 1, InetAddress.getLoopbackAddress()).close())
         .as("the suites need the port %d", METRICS_PORT)

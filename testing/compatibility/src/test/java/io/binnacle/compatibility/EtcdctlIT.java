@@ -42,7 +42,7 @@ class EtcdctlIT {
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
-  void aStoreAloneAnswersAsEtcd(Arrangement arrangement) throws Exception {
+  void aStoreOnlyServerRespondsLikeEtcd(Arrangement arrangement) throws Exception {
     String store = "--store=" + arrangement.store();
     try (EtcdEndpointServer server =
         EtcdEndpointServer.alone(folder, store, "--store-only", "--etcd-quota=100000")) {
@@ -54,7 +54,7 @@ class EtcdctlIT {
 
   @ParameterizedTest
   @Arrangements(usual = "raft-mapdb")
-  void aStoreWithObjectsAnswersAsEtcd(Arrangement arrangement) throws Exception {
+  void aStoreWithObjectsRespondsLikeEtcd(Arrangement arrangement) throws Exception {
     try (EtcdEndpointServer server =
         EtcdEndpointServer.alone(folder, "--store=" + arrangement.store())) {
       expectAsEtcd(server.endpoint());

@@ -55,7 +55,7 @@ class InformerIT {
   @Arrangements(usual = "raft-mapdb", external = true)
   @Tag(Suite.CLIENTS)
   @Tag(Suite.FAULTS)
-  void nothingIsLostOrToldTwice(Arrangement arrangement) throws Exception {
+  void noEventIsLostOrDuplicated(Arrangement arrangement) throws Exception {
     try (FaultTally tally = FaultTally.begin(InformerIT.class)) {
       follow(arrangement, tally);
     }
@@ -67,7 +67,7 @@ class InformerIT {
   void aPlantedBugIsFound() throws Exception {
     PlantedBug.LOST_WATCH_EVENT.assertFoundBy(
         folder,
-        () -> nothingIsLostOrToldTwice(Arrangement.alone("raft-mapdb")),
+        () -> noEventIsLostOrDuplicated(Arrangement.alone("raft-mapdb")),
         "FAIL .*(none between|has seen step|the final list)");
   }
 

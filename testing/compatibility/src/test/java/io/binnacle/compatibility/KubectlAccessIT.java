@@ -36,7 +36,7 @@ class KubectlAccessIT extends KubectlTest {
   }
 
   @Test
-  void nobodyGivesAwayWhatHeDoesNotHold() throws Exception {
+  void usersCannotGrantPermissionsThatTheyLack() throws Exception {
     String gail = granter("gail");
     kubectl.ok("create", "role", "readers", "--verb=get", "--resource=pods", gail);
     assertThat(
@@ -83,7 +83,7 @@ class KubectlAccessIT extends KubectlTest {
   }
 
   @Test
-  void whoMayEscalateReconcilesAnyRole() throws Exception {
+  void escalateAllowsReconcilingAnyRole() throws Exception {
     String rita = granter("rita");
     String role =
         """

@@ -120,7 +120,7 @@ class KubectlAggregatedIT extends KubectlTest {
   }
 
   @Test
-  void thoseWhoMayNotAreRefused() throws Exception {
+  void rejectsUnauthorizedUsers() throws Exception {
     assertThat(kubectl.fails("get", "nodes.metrics.k8s.io", "--as=nobody"))
         .contains(
             "nodes.metrics.k8s.io is forbidden: User \"nobody\" cannot list resource \"nodes\" in"

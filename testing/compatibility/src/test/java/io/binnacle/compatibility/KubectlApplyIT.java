@@ -112,7 +112,7 @@ class KubectlApplyIT extends KubectlTest {
   }
 
   @Test
-  void diffTellsOfDifferences() throws Exception {
+  void diffPrintsDifferences() throws Exception {
     String manifest = kubectl.file("two.yaml", TWO);
     kubectl.ok("apply", "-f", manifest);
     assertThat(kubectl.ok("diff", "-f", manifest)).isEmpty();

@@ -47,7 +47,7 @@ class KubectlClusterIT extends KubectlTest {
   }
 
   @Test
-  void tellsWhoMayDoWhat() throws Exception {
+  void reportsPermissions() throws Exception {
     assertThat(kubectl.ok("auth", "can-i", "delete", "nodes")).contains("yes\n");
     ProcessResult stranger = kubectl.run("", "auth", "can-i", "get", "pods", "--as=stranger");
     assertThat(stranger.out()).isEqualTo("no\n");
@@ -83,7 +83,7 @@ class KubectlClusterIT extends KubectlTest {
   }
 
   @Test
-  void tellsWhatIsServed() throws Exception {
+  void listsServedApis() throws Exception {
     assertThat(rows(kubectl.ok("api-resources")))
         .contains(
             List.of("pods", "po", "v1", "true", "Pod"),
@@ -155,7 +155,7 @@ class KubectlClusterIT extends KubectlTest {
   }
 
   @Test
-  void namesWhatIsInvalid() throws Exception {
+  void reportsInvalidFields() throws Exception {
     assertThat(kubectl.fails("create", "configmap", "Bad_Name"))
         .startsWith(
             "error: failed to create configmap: ConfigMap \"Bad_Name\" is invalid: metadata.name:"

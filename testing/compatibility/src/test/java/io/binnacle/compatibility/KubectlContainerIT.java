@@ -76,7 +76,7 @@ class KubectlContainerIT extends KubectlTest {
   }
 
   @Test
-  void rollsBackToAReplicaSetMadeByHand() throws Exception {
+  void rollsBackToAManuallyCreatedReplicaSet() throws Exception {
     kubectl.ok("create", "deployment", "web", "--image=nginx:9");
     String uid = kubectl.ok("get", "deployment", "web", "-o", "jsonpath={.metadata.uid}");
     for (int revision = 1; revision <= 2; revision++) {
@@ -121,7 +121,7 @@ class KubectlContainerIT extends KubectlTest {
   }
 
   @Test
-  void aNamespaceThatCannotEndSaysWhy() throws Exception {
+  void aStuckNamespaceReportsWhy() throws Exception {
     String other = namespace + "-ends";
     kubectl.ok("create", "namespace", other);
     kubectl.okWith(
@@ -164,7 +164,7 @@ class KubectlContainerIT extends KubectlTest {
   }
 
   @Test
-  void tellsOfTheStoreAsAComponent() throws Exception {
+  void reportsTheStoreAsAComponent() throws Exception {
     assertThat(rows(kubectl.ok("get", "componentstatuses")).getFirst())
         .startsWith("etcd-0", "Healthy", "ok");
   }

@@ -240,7 +240,7 @@ class KubectlNodeIT extends KubectlTest {
   }
 
   @Test
-  void saysWhyANodeIsNotReached() throws Exception {
+  void reportsWhyANodeIsUnreachable() throws Exception {
     kubelet.close();
     String refused =
         "dial tcp " + kubelet.address() + ":" + kubelet.port() + ": connect: connection refused";

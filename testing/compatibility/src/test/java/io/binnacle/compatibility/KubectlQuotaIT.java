@@ -49,7 +49,7 @@ class KubectlQuotaIT extends KubectlTest {
   }
 
   @Test
-  void manyAtOnceGetWhatIsGrantedAndNoMore() throws Exception {
+  void concurrentRequestsDoNotExceedTheQuota() throws Exception {
     quota("configmaps=" + GRANTED);
     List<Callable<ProcessResult>> commands = new ArrayList<>();
     for (int i = 0; i < AT_ONCE; i++) {
@@ -73,7 +73,7 @@ class KubectlQuotaIT extends KubectlTest {
   }
 
   @Test
-  void podsMustSayWhatTheyWant() throws Exception {
+  void podsMustSpecifyTheirResources() throws Exception {
     quota("requests.cpu=1,pods=2");
 
     assertThat(kubectl.fails("run", "silent", "--image=nginx"))

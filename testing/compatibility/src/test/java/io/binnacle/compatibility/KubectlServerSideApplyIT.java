@@ -57,7 +57,7 @@ class KubectlServerSideApplyIT extends KubectlTest {
   }
 
   @Test
-  void conflictsAreToldAndForced() throws Exception {
+  void conflictsAreReportedAndCanBeForced() throws Exception {
     applies(SETTINGS);
     String red = SETTINGS.replace("blue", "red");
     assertThat(kubectl.failsWith(red, arguments("--field-manager=painter")))
@@ -80,7 +80,7 @@ class KubectlServerSideApplyIT extends KubectlTest {
   }
 
   @Test
-  void whatWasAppliedOnTheClientGoesOnOnTheServer() throws Exception {
+  void upgradesClientSideApplyToServerSide() throws Exception {
     kubectl.okWith(SETTINGS, "apply", "-f", "-");
     assertThat(field("cm/settings", ".metadata.managedFields[0].manager"))
         .isEqualTo("kubectl-client-side-apply");

@@ -159,7 +159,7 @@ class KubectlTokenIT extends KubectlTest {
   }
 
   @Test
-  void whatIsNoProperRequestIsRefused() throws Exception {
+  void rejectsInvalidRequests() throws Exception {
     kubectl.ok("create", "serviceaccount", "builder");
 
     assertThat(kubectl.fails("create", "token", "builder", "--duration=1m"))

@@ -62,7 +62,7 @@ class KustomizeIT extends KubectlTest {
   }
 
   @Test
-  void aDiffTellsWhatAnotherChanged() throws Exception {
+  void diffShowsAnotherClientsChanges() throws Exception {
     String overlay = overlay("testing");
     kubectl.ok("apply", "-k", overlay);
     kubectl.ok("scale", "deployment/testing-web", "--replicas=7");

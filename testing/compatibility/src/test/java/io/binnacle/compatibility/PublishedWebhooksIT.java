@@ -106,7 +106,7 @@ class PublishedWebhooksIT extends KubectlTest {
   }
 
   @Test
-  void gatekeeperIsAskedAboutEverythingOutsideItsNamespace() throws Exception {
+  void gatekeeperReviewsEverythingOutsideItsNamespace() throws Exception {
     Path manifests =
         new GoModule(GATEKEEPER).files(Pattern.compile("deploy/gatekeeper\\.yaml")).getFirst();
     String anyNamespace = "{apiVersion: v1, kind: Namespace, metadata: {name: any}}";
@@ -165,7 +165,7 @@ class PublishedWebhooksIT extends KubectlTest {
   }
 
   @Test
-  void thePolicyOfTheGatewayApiRefusesUnsafeUpgrades() throws Exception {
+  void thePolicyOfTheGatewayApiRejectsUnsafeUpgrades() throws Exception {
     GoModule module = new GoModule(GATEWAY_API);
     String file = "gateway\\.networking\\.k8s\\.io_%s\\.yaml";
     String classes = file.formatted("gatewayclasses");

@@ -38,7 +38,7 @@ class TellingRequestsIT extends EveryStoreTest {
   private static final AtomicInteger COUNT = new AtomicInteger();
 
   @TestFactory
-  Stream<DynamicTest> answersAsUpstreamDoes() throws Exception {
+  Stream<DynamicTest> respondsLikeUpstream() throws Exception {
     HttpClient admin = client(Credentials.of(server.kubeconfig()));
     HttpClient nobody = client(Credentials.anonymous(server.kubeconfig()));
     return TellingRequest.all(KubectlTest.resource("telling.yaml")).stream()

@@ -149,7 +149,7 @@ class PodSimulationTest {
             + " # 'restartPolicy: Never, initContainers: [{name: side, restartPolicy: Always}]'"
             + " # 0 Running ready/0 ready/0, 3 Succeeded exit0/0 exit0/0",
       })
-  void aPodLivesAsItsRulesSay(String annotations, String spec, String story) {
+  void aPodFollowsItsRules(String annotations, String spec, String story) {
     String more = spec.isEmpty() ? "" : ", " + spec;
     assertThat(story(pod(annotations, "containers: [{name: main, image: nginx}]" + more), 6))
         .isEqualTo(story);

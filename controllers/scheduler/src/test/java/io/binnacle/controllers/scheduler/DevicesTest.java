@@ -123,7 +123,7 @@ class DevicesTest {
   }
 
   @Test
-  void sharesClaimsAndAwaitsThoseThatAreMade() throws Exception {
+  void sharesClaimsAndWaitsForGeneratedOnes() throws Exception {
     try (TestCluster cluster =
         TestCluster.start(directory, "scheduler", "resourceclaim-controller")) {
       SchedulingCluster scheduling = withDevices(cluster);

@@ -90,7 +90,7 @@ class RandomWorkloadsTest {
   }
 
   @Test
-  void endsInTheStateThatTheSpecsAskFor(@TempDir Path directory) throws Exception {
+  void convergesToTheDesiredState(@TempDir Path directory) throws Exception {
     Map<String, ObjectValue> controllers = new LinkedHashMap<>();
     for (String name : CONTROLLERS) {
       controllers.put(name, ObjectValue.empty());

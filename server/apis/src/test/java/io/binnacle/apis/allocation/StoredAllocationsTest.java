@@ -55,7 +55,7 @@ class StoredAllocationsTest {
 
   /// What the first release stored for a Service, byte for byte.
   @Test
-  void whatTheFirstReleaseGaveAServiceIsItsOwnAndGoesWithIt() {
+  void allocationsOfTheFirstReleaseAreKeptAndFreedWithTheirService() {
     store(
         allocations.resource(Allocation.Type.IP_ADDRESS),
         new ObjectKey("", "10.96.140.179"),

@@ -27,14 +27,14 @@ class ExtensionApiserverAuthenticationTest {
   }
 
   @Test
-  void serversFindWhoSignsClientsWhereTheyLook() {
+  void publishesTheClientCa() {
     assertThat(wanted.text("metadata", "namespace")).contains("kube-system");
     assertThat(wanted.text("metadata", "name")).contains("extension-apiserver-authentication");
     assertThat(wanted.text("data", "client-ca-file")).contains(OURS);
   }
 
   @Test
-  void serversFindWhomToBelieveWhenOthersAreNamed() {
+  void publishesTheRequestHeaderSettings() {
     ObjectValue data = wanted.object("data").orElseThrow();
     assertThat(data.text("requestheader-client-ca-file")).contains(FRONT_PROXY);
     assertThat(data.text("requestheader-allowed-names")).contains("[\"front-proxy-client\"]");
@@ -46,19 +46,19 @@ class ExtensionApiserverAuthenticationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {OURS, OTHER + OURS, OURS + OTHER})
-  void anAuthorityThatIsThereIsNotAddedAgain(String believed) {
+  void aCaThatIsThereIsNotAddedAgain(String believed) {
     assertThat(trust.reconcile(wanted, stored(believed))).isEqualTo(stored(believed));
   }
 
   @Test
-  void anotherAuthorityStays() {
+  void anotherCaStays() {
     assertThat(trust.reconcile(wanted, stored(OTHER))).isEqualTo(stored(OTHER + OURS));
     assertThat(trust.reconcile(wanted, stored(OTHER.strip()))).isEqualTo(stored(OTHER + OURS));
     assertThat(trust.reconcile(wanted, wanted.without("data"))).isEqualTo(stored(OURS));
   }
 
   @Test
-  void aDroppedAuthorityGoesUnlessTheServerStillTrustsIt() {
+  void aDroppedCaGoesUnlessTheServerStillTrustsIt() {
     Optional<String> dropped = Optional.of(OTHER);
     assertThat(
             new ExtensionApiserverAuthentication(List.of(OURS), FRONT_PROXY, dropped)
@@ -72,7 +72,7 @@ class ExtensionApiserverAuthenticationTest {
 
   /// Nodes that were upgraded one by one have made an authority each.
   @Test
-  void whatOtherServersAreNamedByStays() {
+  void keepsTheEntriesOfOtherServers() {
     ObjectValue others =
         wanted
             .withAt(Value.of(OTHER), "data", "requestheader-client-ca-file")

@@ -37,7 +37,7 @@ final class FlowControlObjectsTest {
     "workload-low, F,     1, false, F",
     "catch-all,    false, 2, true,  true",
   })
-  void changesStayWhereTheAnnotationSaysSo(
+  void keepsChangesIfAutoUpdateIsDisabled(
       String name, String annotation, long generation, boolean isUndone, String newAnnotation) {
     ObjectValue wanted = level(name);
     ObjectValue changed =

@@ -31,7 +31,7 @@ class LegacyTokenTrackingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "yesterday", "2025-02-29", "2026-1-1"})
-  void whatIsNoDayIsReplaced(String since) {
+  void replacesAnInvalidDate(String since) {
     ObjectValue before = wanted.withAt(Value.of(since), "data", "since");
 
     assertThat(tracking.reconcile(wanted, before)).isEqualTo(wanted);

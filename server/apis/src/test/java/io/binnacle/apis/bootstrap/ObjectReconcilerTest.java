@@ -74,13 +74,13 @@ class ObjectReconcilerTest {
   }
 
   @Test
-  void theServerStartsWithoutWhatAWebhookRefuses() throws Exception {
+  void theServerStartsWithoutWhatAWebhookRejects() throws Exception {
     reconcile(new ApiException(ApiErrors.internal("no answer").status(), FailureSource.WEBHOOK));
     assertThat(requests).containsExactly("GET", "POST");
   }
 
   @Test
-  void aNewClusterIsAskedForOneObjectOfAKind() throws Exception {
+  void readsOneObjectPerKindInANewCluster() throws Exception {
     reconcileWith();
     assertThat(requests)
         .startsWith("GET a")
@@ -97,7 +97,7 @@ class ObjectReconcilerTest {
   }
 
   @Test
-  void aRestartCreatesOnlyWhatIsMissing() throws Exception {
+  void aRestartCreatesOnlyMissingObjects() throws Exception {
     reconcileWith("a", "c");
     assertThat(requests)
         .startsWith("GET a")
@@ -115,7 +115,7 @@ class ObjectReconcilerTest {
   }
 
   @Test
-  void otherErrorsPreventTheStart() {
+  void otherErrorsPreventStartup() {
     assertThatThrownBy(() -> reconcile(ApiErrors.internal("the webhook \"w\" is not to blame")))
         .hasMessageContaining("is not to blame");
   }

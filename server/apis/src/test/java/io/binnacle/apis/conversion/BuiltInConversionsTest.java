@@ -59,7 +59,7 @@ class BuiltInConversionsTest {
   }
 
   @Test
-  void theProcessorsUseIsAFieldOfItsOwn() {
+  void cpuUtilizationHasItsOwnField() {
     ObjectValue older =
         read("{'apiVersion':'autoscaling/v1','spec':{'targetCPUUtilizationPercentage':50}}");
     ObjectValue newer =
@@ -159,7 +159,7 @@ class BuiltInConversionsTest {
             + "{'name':'m'},'current':{'value':'3'}}} | [{'type':'Object','object':{'target':"
             + "{'kind':'K','name':'n'},'metricName':'m','currentValue':'3'}}]",
       })
-  void whatIsMeasuredNowIsWrittenAsGoWritesIt(String metric, String annotation) {
+  void currentMetricsAreSerializedAsInGo(String metric, String annotation) {
     ObjectValue served =
         AUTOSCALERS.fromStorage(read("{'status':{'currentMetrics':[" + metric + "]}}"));
     assertThat(
@@ -198,14 +198,14 @@ class BuiltInConversionsTest {
   }
 
   @Test
-  void whatNamesNoMetricAimsAtTheUsualOne() {
+  void anHpaWithoutMetricsGetsTheDefaultTarget() {
     ObjectValue served = read("{'apiVersion':'autoscaling/v1','spec':{'maxReplicas':1}}");
     assertThat(AUTOSCALERS.toStorage(served))
         .isEqualTo(read("{'apiVersion':'autoscaling/v2','spec':{'maxReplicas':1," + USUAL + "}}"));
   }
 
   @Test
-  void anAnnotationThatIsNoJsonSaysNothing() {
+  void ignoresAnAnnotationWithInvalidJson() {
     ObjectValue served =
         read("{'spec':{'maxReplicas':1}}").withAt(io.binnacle.spi.value.Value.of("{"), METRICS);
     assertThat(AUTOSCALERS.toStorage(served).without("metadata"))

@@ -59,7 +59,7 @@ class ConvertedFieldsTest {
         "{'capacity':{'cpu':'1'}} | {'cpu':'1'}",
         "{'capacity':{'cpu':'1'},'allocatable':{'cpu':'2'}} | {'cpu':'2'}",
       })
-  void aNodeOffersWhatItHas(String given, String offered) {
+  void allocatableDefaultsToCapacity(String given, String offered) {
     assertThat(defaulted("io.k8s.api.core.v1.NodeStatus", given).object("allocatable"))
         .contains(read(offered));
   }
@@ -85,7 +85,7 @@ class ConvertedFieldsTest {
         "{} | PersistentVolumeClaim | v1",
         "{'kind':'Other','apiVersion':'v2'} | PersistentVolumeClaim | v1",
       })
-  void claimTemplatesSayWhatTheyAre(String template, String kind, String version) {
+  void claimTemplatesGetTheirTypeMeta(String template, String kind, String version) {
     ObjectValue spec =
         defaulted(
             "io.k8s.api.apps.v1.StatefulSetSpec", "{'volumeClaimTemplates':[" + template + "]}");

@@ -158,7 +158,7 @@ class DefaulterTest {
   }
 
   @Test
-  void whatIsSaidStays() {
+  void keepsExplicitValues() {
     ObjectValue deployment =
         defaulted(
             "apps/v1",

@@ -49,7 +49,7 @@ class ApplyOperationTest {
   }
 
   @Test
-  void createsWhatIsNotThere() {
+  void createsAMissingObject() {
     Answer made = apply(MAPS + "/m?fieldManager=one", SETTINGS);
 
     assertThat(made.code()).isEqualTo(201);
@@ -81,7 +81,7 @@ class ApplyOperationTest {
   }
 
   @Test
-  void tellsConflictsWithTheirManagers() {
+  void reportsConflictsWithTheirManagers() {
     apply(MAPS + "/m?fieldManager=one", SETTINGS);
 
     Answer refused = apply(MAPS + "/m?fieldManager=two", SETTINGS.replace("blue", "red"));
@@ -107,7 +107,7 @@ class ApplyOperationTest {
   }
 
   @Test
-  void refusesWhatItCannotApply() {
+  void rejectsWhatItCannotApply() {
     assertThat(apply(MAPS + "/m", SETTINGS).text("message"))
         .isEqualTo(
             "PatchOptions.meta.k8s.io \"\" is invalid: fieldManager: Required value: is required"
@@ -183,7 +183,7 @@ class ApplyOperationTest {
   }
 
   @Test
-  void whoScalesManagesTheReplicas() {
+  void theScalingManagerOwnsTheReplicas() {
     engine.send(
         "POST /apis/apps/v1/namespaces/default/deployments?fieldManager=maker",
         "{\"metadata\":{\"name\":\"web\"},\"spec\":{\"replicas\":2,\"selector\":{\"matchLabels\":"

@@ -187,7 +187,7 @@ class DispatcherTest {
 
   @ParameterizedTest
   @FieldSource("EXCHANGES")
-  void refusesInTheWordsOfKubernetes(Exchange row) {
+  void rejectsWithKubernetesMessages(Exchange row) {
     String version =
         engine
             .send("POST " + MAPS, "{\"metadata\":{\"name\":\"x\"}}")
@@ -405,7 +405,7 @@ class DispatcherTest {
   }
 
   @Test
-  void tellsWatchersWhatHappens() throws Exception {
+  void notifiesWatchersOfChanges() throws Exception {
     String from =
         engine
             .send("POST " + MAPS, "{\"metadata\":{\"name\":\"x\"}}")

@@ -79,7 +79,7 @@ class EmptyAndMissingTest {
   }
 
   @Test
-  void aMessageShowsOfASelectorWhatIsWrittenOfIt() {
+  void aMessageShowsTheSerializedFormOfASelector() {
     assertThat(
             post(SETS, "{'metadata':{'name':'s'},'spec':{'selector':{'matchExpressions':[]}}}")
                 .text("message"))
@@ -87,7 +87,7 @@ class EmptyAndMissingTest {
   }
 
   @Test
-  void anAutoscalerThatIsToldNoPoliciesGetsNone() {
+  void anHpaWithEmptyPoliciesGetsNoDefaults() {
     Answer answer =
         post(
             "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers",
@@ -99,7 +99,7 @@ class EmptyAndMissingTest {
   }
 
   @Test
-  void whatWasSentEmptyHasItsDefaultWhenItHasBeenStored() {
+  void emptyFieldsAreDefaultedAfterStorage() {
     Answer node =
         post(
             "/api/v1/nodes",
@@ -234,7 +234,7 @@ class EmptyAndMissingTest {
   }
 
   @Test
-  void whatMayNotChangeIsShownWithItsEmptyLists() {
+  void immutableFieldErrorsShowEmptyLists() {
     String claims = "/api/v1/namespaces/default/persistentvolumeclaims";
     post(
         claims,

@@ -64,7 +64,7 @@ class GatedWritesTest {
 
   @ParameterizedTest
   @CsvSource({"1.34, false", "1.35, true"})
-  void theToleranceInAnAnnotationOfAnAutoscalerNeedsItsGate(String version, boolean isKept)
+  void theToleranceInAnAnnotationOfAnHpaNeedsItsGate(String version, boolean isKept)
       throws Exception {
     String path = "/apis/autoscaling/%s/namespaces/default/horizontalpodautoscalers";
     try (EngineFixture engine = new EngineFixture(KubernetesRelease.of(version).defaults())) {

@@ -38,7 +38,7 @@ class Kubernetes137WritesTest {
   }
 
   @Test
-  void theAnnotationsOfAnAutoscalerOfV1AreAPartOfItsSpec() {
+  void theAnnotationsOfAnHpaOfV1AreAPartOfItsSpec() {
     create(
         AUTOSCALERS,
         "{'metadata':{'name':'a'},'spec':{'maxReplicas':2,"

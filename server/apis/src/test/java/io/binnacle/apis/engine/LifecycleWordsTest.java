@@ -40,7 +40,7 @@ class LifecycleWordsTest {
   }
 
   @Test
-  void aTakenNameBesideAStemIsToldAsOneThatCouldNotBeGenerated() {
+  void aTakenNameWithGenerateNameIsReportedAsAGenerationFailure() {
     String both = map("\"name\":\"a\",\"generateName\":\"a-\"");
     assertThat(engine.send("POST " + MAPS, both).code()).isEqualTo(201);
     Answer again = engine.send("POST " + MAPS, both);
@@ -53,7 +53,7 @@ class LifecycleWordsTest {
   }
 
   @Test
-  void anUpdateThatWouldCreateTellsThatTheUidIsAnother() {
+  void anUpdateThatWouldCreateReportsAUidMismatch() {
     String body = "{\"metadata\":{\"name\":\"gone\",\"uid\":\"u\"}}";
     assertThat(engine.send("PUT " + MAPS + "/gone", body).code()).isEqualTo(404);
     Answer answer = engine.send("PUT /api/v1/namespaces/default/limitranges/gone", body);
@@ -67,7 +67,7 @@ class LifecycleWordsTest {
   }
 
   @Test
-  void namespacesHaveWordsOfTheirOwnForPreconditions() {
+  void namespacesHaveTheirOwnPreconditionMessages() {
     String uid = engine.send("GET /api/v1/namespaces/default").text("metadata", "uid");
     Answer answer =
         engine.send(

@@ -61,7 +61,7 @@ class SharedStorageTest {
   }
 
   @Test
-  void whatOneGroupChangesTheOtherTells() throws InterruptedException {
+  void changesInOneGroupAppearInTheOther() throws InterruptedException {
     engine.send("POST " + CORE, event("v1", ",\"involvedObject\":{\"namespace\":\"ns\"}"));
     String version = engine.send("GET " + CORE).text("metadata", "resourceVersion");
 
@@ -91,7 +91,7 @@ class SharedStorageTest {
   }
 
   @Test
-  void anAutoscalerIsSeenInBothVersions() {
+  void anHpaIsSeenInBothVersions() {
     Answer created =
         engine.send(
             "POST " + V1,

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestFactory;
 /// written: for each kind that has a table of defaults, with the table's base object.
 class UnchangedWritesTest {
   @TestFactory
-  Stream<DynamicTest> whatIsSentBackChangesNothing() throws Exception {
+  Stream<DynamicTest> writingAnObjectBackChangesNothing() throws Exception {
     Path tables = TestResources.path(Defaulter.class, "pods.yaml").getParent();
     try (Stream<Path> files = Files.list(tables)) {
       return files

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestFactory;
 /// version is that of the step before.
 class WriteScriptTest {
   @TestFactory
-  Stream<DynamicContainer> everyScriptIsAnsweredAsTold() throws Exception {
+  Stream<DynamicContainer> everyScriptGetsItsExpectedResponses() throws Exception {
     return FactTables.of(WriteScriptTest.class, "patches.yaml", WriteScriptTest::scripts);
   }
 

@@ -81,7 +81,7 @@ class KindRulesTest {
   }
 
   @Test
-  void onlyJobsWarnWhenNobodySaysWhatBecomesOfDependents() {
+  void onlyJobsWarnOfAnUnsetPropagationPolicy() {
     assertThat(strategy("batch", "jobs").deletionWarnings(false))
         .singleElement()
         .asString()

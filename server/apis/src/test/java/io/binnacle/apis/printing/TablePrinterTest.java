@@ -95,7 +95,7 @@ class TablePrinterTest {
   }
 
   @Test
-  void podsThatEndedSaySoInTheirRow() {
+  void rowsMarkFinishedPods() {
     ObjectValue pod =
         object("'apiVersion':'v1','kind':'Pod','metadata':{},'status':{'phase':'Failed'}");
     ObjectValue row = Kinds.of("pods").printer().get().row(pod, IncludeObject.NONE, NOW);
@@ -103,7 +103,7 @@ class TablePrinterTest {
   }
 
   @Test
-  void nodesTellTheirRoles() {
+  void nodeRowsShowRoles() {
     ObjectValue node =
         object(
             "'metadata':{'name':'n','creationTimestamp':'2025-12-31T23:59:00Z','labels':"
@@ -127,7 +127,7 @@ class TablePrinterTest {
   }
 
   @Test
-  void whatHasNoPrinterShowsWhenItWasMade() {
+  void kindsWithoutAPrinterShowTheCreationTime() {
     TablePrinter printer = TablePrinters.DEFAULT.get();
     assertThat(printer.columns()).extracting(Column::name).containsExactly("Name", "Created At");
     ObjectValue widget =

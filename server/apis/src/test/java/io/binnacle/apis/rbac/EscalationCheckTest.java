@@ -40,7 +40,7 @@ class EscalationCheckTest {
       new EscalationCheck(new AuthorizationChain(List.of(new Fake())), new FakeObjects());
 
   @Test
-  void whatIsHeldMayBeGranted() {
+  void heldPermissionsMayBeGranted() {
     holds(List.of("get", "list"), List.of(""), List.of("pods", "*/scale"));
     heldPaths.add(new RuleSet.PathRule(List.of("get"), List.of("/metrics/*")));
     write("roles", "{rules: [{verbs: [get], apiGroups: [''], resources: [pods]}]}");
@@ -52,7 +52,7 @@ class EscalationCheckTest {
   }
 
   @Test
-  void whatIsMissingIsToldRuleByRule() {
+  void reportsMissingPermissionsByRule() {
     holds(List.of("get"), List.of(""), List.of("pods"));
     assertThatThrownBy(
             () ->
@@ -88,7 +88,7 @@ class EscalationCheckTest {
   }
 
   @Test
-  void whoMayEscalateGrantsWhatHeLikes() {
+  void escalateAllowsGrantingAnyPermission() {
     allowed.add("escalate rbac.authorization.k8s.io clusterroles");
     write("clusterroles", "{rules: [{verbs: ['*'], apiGroups: ['*'], resources: ['*']}]}");
     assertThat(asked).containsExactly("escalate rbac.authorization.k8s.io clusterroles");
@@ -124,7 +124,7 @@ class EscalationCheckTest {
   }
 
   @Test
-  void aBindingToARoleThatIsMissingIsRefused() {
+  void aBindingToARoleThatIsMissingIsRejected() {
     assertThatThrownBy(
             () ->
                 write(

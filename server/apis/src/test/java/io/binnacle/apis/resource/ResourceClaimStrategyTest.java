@@ -81,7 +81,7 @@ class ResourceClaimStrategyTest {
   }
 
   @Test
-  void whatIsGrantedIsRefusedOnlyWhenItIsNew() {
+  void rejectsAdminAccessOnlyWhenItIsNew() {
     granted.add("update binding");
     ObjectValue allocated =
         object("{'status':{'allocation':{'devices':{'results':[{'adminAccess':true}]}}}}");
@@ -106,7 +106,7 @@ class ResourceClaimStrategyTest {
   }
 
   @Test
-  void whatTheSchedulerDecidesNeedsLeaveToBind() {
+  void schedulerFieldsRequireTheBindingPermission() {
     ObjectValue claim = object("{'status':{'reservedFor':[{'name':'p'}]}}");
     assertThat(strategy.validateStatus(claim, object("{}"), in("marked")))
         .extracting(FieldError::toString)
@@ -121,7 +121,7 @@ class ResourceClaimStrategyTest {
 
   /// On the node that the claim is allocated to, leave for that is enough.
   @Test
-  void driversTellOfTheirOwnDevices() {
+  void driversReportTheirOwnDevices() {
     String allocation =
         "'allocation':{'nodeSelector':{'nodeSelectorTerms':[{'matchFields':[{'key':'metadata.name',"
             + "'operator':'In','values':['n1']}]}]}}";

@@ -91,7 +91,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void selfSubjectReviewTellsWhoAsks() {
+  void selfSubjectReviewReturnsTheCaller() {
     UserInfo user = new UserInfo("u", "7", List.of("g"), Map.of("k", List.of("v")));
     assertThat(status(reviews().answerSelfSubjectReview(user, json("{}"))))
         .isEqualTo(
@@ -99,7 +99,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void reviewsOfOneselfAreAnsweredWithoutWhatWasSent() {
+  void selfReviewsDoNotEchoTheRequest() {
     ObjectValue sent =
         json("{'kind':'K','metadata':{'name':'n','labels':{'a':'b'}},'spec':{'namespace':'ns'}}");
 
@@ -112,7 +112,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void selfSubjectAccessReviewAsksForTheOneWhoAsks() {
+  void selfSubjectAccessReviewChecksTheCaller() {
     ObjectValue review =
         json(
             "{'spec':{'resourceAttributes':{'verb':'get','group':'apps','version':'v1',"
@@ -131,7 +131,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void selectorsAreAskedAboutAsFarAsTheyCanBeRead() {
+  void authorizesTheParsablePartsOfSelectors() {
     ObjectValue review =
         json(
             "{'spec':{'resourceAttributes':{'verb':'list','resource':'pods',"
@@ -164,7 +164,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void aDenialIsToldApartFromNoOpinion() {
+  void distinguishesDenialFromNoOpinion() {
     ObjectValue review = json("{'spec':{'nonResourceAttributes':{'verb':'get','path':'/x'}}}");
     assertThat(status(reviews(new Decision.Deny("no")).answerSelfSubjectAccessReview(USER, review)))
         .isEqualTo(json("{'allowed':false,'denied':true,'reason':'no'}"));
@@ -173,7 +173,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void aReviewAsksForExactlyOneThing() {
+  void aReviewRequiresExactlyOneKindOfAttributes() {
     Status none =
         failure(
             () ->
@@ -198,7 +198,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void subjectAccessReviewAsksForSomebody() {
+  void subjectAccessReviewChecksTheSpecifiedSubject() {
     ObjectValue review =
         json(
             "{'spec':{'user':'bob','uid':'7','groups':['g'],'extra':{'k':['v']},"
@@ -235,7 +235,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void rulesReviewTellsTheRulesAndWhetherTheyAreAll() {
+  void rulesReviewReturnsTheRulesAndWhetherTheyAreComplete() {
     assertThat(
             status(
                 reviews().answerSelfSubjectRulesReview(USER, json("{'spec':{'namespace':'ns'}}"))))
@@ -252,7 +252,7 @@ class AccessReviewsTest {
   }
 
   @Test
-  void tokenReviewTellsWhomATokenShows() {
+  void tokenReviewReturnsTheTokensUser() {
     assertThat(
             status(
                 reviews()

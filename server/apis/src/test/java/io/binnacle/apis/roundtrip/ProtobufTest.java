@@ -105,7 +105,7 @@ class ProtobufTest {
         "core.v1.Volume | {\"name\":\"v\"} | 0a01761200",
         "core.v1.ContainerStateRunning | {} | 0a00",
       })
-  void whatGoHoldsByValueIsWrittenAlways(String type, String json, String hex) {
+  void alwaysWritesNonPointerFields(String type, String json, String hex) {
     byte[] message =
         ProtobufWriter.message(
             JsonReader.readStored(json.getBytes(StandardCharsets.UTF_8)),

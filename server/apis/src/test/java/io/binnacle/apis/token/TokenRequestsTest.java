@@ -113,7 +113,7 @@ class TokenRequestsTest {
   }
 
   @Test
-  void aTokenSaysWhoseItIs() throws Exception {
+  void aTokenIdentifiesItsServiceAccount() throws Exception {
     ObjectValue answer = answer("{}");
 
     ObjectValue claims = part(answer, 1);
@@ -159,7 +159,7 @@ class TokenRequestsTest {
             + " {'secret':{'name':'s','uid':'u3'}}",
         "{'kind':'Node','apiVersion':'v1','name':'n'} | {'node':{'name':'n','uid':'u4'}}",
       })
-  void aTokenSaysWhatItIsBoundTo(String reference, String bound) {
+  void aTokenIdentifiesItsBoundObject(String reference, String bound) {
     ObjectValue kubernetes =
         part(answer("{'boundObjectRef':" + reference + "}"), 1)
             .object("kubernetes.io")
@@ -169,7 +169,7 @@ class TokenRequestsTest {
   }
 
   @Test
-  void theNodeOfAPodThatIsGoneIsToldByItsName() {
+  void aDeletedNodeOfAPodIsIdentifiedByName() {
     objects.remove("nodes/n");
 
     ObjectValue claims =
@@ -179,7 +179,7 @@ class TokenRequestsTest {
   }
 
   @Test
-  void whatAKubeletAsksForLivesAsLongAsItSaysIfTokensAreNotExtended() {
+  void kubeletTokensKeepTheirLifetimeIfExtensionIsDisabled() {
     boolean extendsExpiration = false;
     ObjectValue answer =
         answer(
@@ -194,7 +194,7 @@ class TokenRequestsTest {
   }
 
   @Test
-  void whatAKubeletAsksForLivesForAYear() {
+  void kubeletTokensAreExtendedToAYear() {
     String pod = "'boundObjectRef':{'kind':'Pod','apiVersion':'v1','name':'p'}";
 
     ObjectValue answer = answer("{'expirationSeconds':3607," + pod + "}");
@@ -244,7 +244,7 @@ class TokenRequestsTest {
         "{} | {'boundObjectRef':{'kind':'ConfigMap','apiVersion':'v1','name':'c'}} | 400 | cannot"
             + " bind token to object of type /v1, Kind=ConfigMap",
       })
-  void whatIsNoProperRequestIsRefused(String metadata, String spec, int code, String message) {
+  void rejectsInvalidRequests(String metadata, String spec, int code, String message) {
     ApiException refused =
         catchThrowableOfType(ApiException.class, () -> answer(metadata, spec, 0));
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class FieldErrorListTest {
   /// Such a list of keys of 320 kB took all of the memory before its errors were told.
   @Test
-  void errorsThatShowTheWholeObjectAreToldAsLongAsAnAnswerCanHoldThem() {
+  void limitsErrorsWithWholeObjectsToTheResponseSize() {
     int keys = 20_000;
     ListValue list =
         new ListValue(
@@ -45,7 +45,7 @@ class FieldErrorListTest {
   }
 
   @Test
-  void ofUsualErrorsAllAreTold() {
+  void reportsAllOrdinaryErrors() {
     List<FieldError> errors = new ArrayList<>();
     ValidatedField checked =
         ValidatedField.root(ObjectValue.of("a", new TextValue("b")), errors).field("a");

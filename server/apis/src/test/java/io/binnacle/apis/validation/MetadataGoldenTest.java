@@ -27,7 +27,7 @@ class MetadataGoldenTest {
   private record Refused(String request, ObjectValue body, List<String> errors) {}
 
   @TestFactory
-  Stream<DynamicTest> refusesWhatKubeApiserverRefuses() throws IOException {
+  Stream<DynamicTest> rejectsWhatKubeApiserverRejects() throws IOException {
     return RecordedAnswers.of("strict.jsonl")
         .flatMap(recorded -> recorded.items("steps").stream())
         .map(ObjectValue.class::cast)

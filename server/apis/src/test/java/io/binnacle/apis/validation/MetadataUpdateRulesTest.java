@@ -39,7 +39,7 @@ class MetadataUpdateRulesTest {
     "validatingwebhookconfigurations.admissionregistration.k8s.io, '', LFL GLF",
     "certificatesigningrequests.certificates.k8s.io, approval, LFL LFQ LQ",
   })
-  void eachKindTellsErrorsAsOftenAsItLooks(String resource, String subresource, String errors) {
+  void eachKindReportsErrorsOncePerValidation(String resource, String subresource, String errors) {
     ResourceDefinition definition =
         BuiltInApis.catalog().all().stream()
             .filter(one -> one.address().qualifiedResource().equals(resource))

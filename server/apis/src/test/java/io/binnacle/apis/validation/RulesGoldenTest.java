@@ -30,7 +30,7 @@ class RulesGoldenTest {
   private final CheckedKinds kinds = new CheckedKinds(KubernetesRelease.DEFAULT.defaults());
 
   @TestFactory
-  Stream<DynamicTest> refusesWhatKubeApiserverRefuses() throws IOException {
+  Stream<DynamicTest> rejectsWhatKubeApiserverRejects() throws IOException {
     return RecordedAnswers.of("validation.jsonl")
         .filter(recorded -> checkable((ObjectValue) recorded.items("steps").getLast()))
         .map(

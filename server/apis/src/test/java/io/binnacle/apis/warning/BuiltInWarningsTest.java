@@ -195,7 +195,7 @@ class BuiltInWarningsTest {
   }
 
   @Test
-  void annotationsOfOldAreTold() {
+  void warnsOfDeprecatedAnnotations() {
     ObjectValue pod =
         json(
             "{'metadata':{'name':'x','annotations':{"
@@ -222,7 +222,7 @@ class BuiltInWarningsTest {
   }
 
   @Test
-  void aNameThatIsNoLabelIsTold() {
+  void warnsOfANameThatIsNotADnsLabel() {
     assertThat(Kinds.of("pods").createWarnings(json("{'metadata':{'name':'a.b'}}")))
         .containsExactly(
             "metadata.name: this is used in the Pod's hostname, which can result in surprising"
@@ -258,7 +258,7 @@ class BuiltInWarningsTest {
         "'type':'object','format':'uri' | uri",
         "'properties':{'a':{'items':{'format':'x'}},'b':{'allOf':[{'format':'y'}]}} | x,y",
       })
-  void definitionsAreWarnedOfFormatsThatNobodyKnows(String schema, @Nullable String formats) {
+  void warnsOfUnknownFormatsInCrds(String schema, @Nullable String formats) {
     String crd = "customresourcedefinitions.apiextensions.k8s.io";
     ObjectValue definition =
         named("'spec':{'versions':[{'schema':{'openAPIV3Schema':{" + schema + "}}}]}");

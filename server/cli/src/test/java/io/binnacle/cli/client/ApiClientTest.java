@@ -80,7 +80,7 @@ class ApiClientTest {
   }
 
   @Test
-  void asksAsTheKubeconfigsUser() throws Exception {
+  void authenticatesAsTheKubeconfigsUser() throws Exception {
     try (ApiClient client = ApiClient.of(kubeconfig)) {
       ObjectValue got = client.get("/some/path").object();
       assertThat(got.text("who")).contains("CN=kubernetes-admin,O=system:masters");
@@ -92,7 +92,7 @@ class ApiClientTest {
   }
 
   @Test
-  void aRefusalIsAnAnswerUntilItsObjectIsWanted() throws Exception {
+  void anErrorResponseThrowsOnlyWhenItsObjectIsRead() throws Exception {
     try (ApiClient client = ApiClient.of(kubeconfig)) {
       ApiResponse refused = client.get("/refused");
       assertThat(refused.status()).isEqualTo(403);
@@ -113,7 +113,7 @@ class ApiClientTest {
   }
 
   @Test
-  void aServerThatTheKubeconfigDoesNotTrustIsNotAsked() throws Exception {
+  void sendsNoRequestToAnUntrustedServer() throws Exception {
     Pki foreign = Pki.open(directory.resolve("foreign"), List.of(), Clock.systemUTC());
     foreign.writeAdminKubeconfig(
         kubeconfig, "https://127.0.0.1:" + server.address().getPort(), Optional.empty());

@@ -387,7 +387,7 @@ class KubeconfigTest {
   }
 
   @Test
-  void aFileWithoutACurrentContextSaysSo() throws IOException {
+  void reportsAMissingCurrentContext() throws IOException {
     Path file = directory.resolve("kubeconfig");
     Files.writeString(file, "apiVersion: v1\ncurrent-context: ''\n");
     assertThat(asked(file)).isEqualTo(file + ": no current-context is set");

@@ -68,7 +68,7 @@ class ServerContextsTest {
   }
 
   @Test
-  void aFileWithoutACurrentContextIsRefused() {
+  void aFileWithoutACurrentContextIsRejected() {
     assertThatThrownBy(() -> add("clusters: []", Map.of("a", "https://a:1")))
         .hasMessage(folder.resolve("config") + ": no current-context is set");
   }

@@ -70,7 +70,7 @@ class CommandLineInterfaceTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
-  void aMistakeIsOneLineThatSaysWhatToWrite(Mistake mistake) {
+  void aUsageErrorIsOneLineWithARemedy(Mistake mistake) {
     CommandRun run = CommandRun.of(folder, mistake.arguments().toArray(String[]::new));
     assertThat(run.err()).startsWith("binnacle: " + mistake.complaint()).hasLineCount(1);
     assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
@@ -80,7 +80,7 @@ class CommandLineInterfaceTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"version", "--version", "-V", "dev --version", "backup -V", "member -V remove n"})
-  void theVersionIsToldHoweverItIsAskedFor(String words) {
+  void everyFormOfTheVersionCommandPrintsTheVersion(String words) {
     CommandRun run = CommandRun.of(folder, words.split(" ", -1));
     assertThat(run.out()).startsWith("binnacle ").contains("Kubernetes 1.").hasLineCount(1);
     assertThat(run.status()).isZero();
@@ -96,7 +96,7 @@ class CommandLineInterfaceTest {
   }
 
   @Test
-  void whoAsksForHelpRunsNothing() {
+  void helpRunsNoCommand() {
     CommandRun help = CommandRun.of(folder, "member", "--help", "remove", "n");
     assertThat(help.status()).isZero();
     assertThat(help.out()).isEqualTo(CommandRun.of(folder, "member", "--help").out());
@@ -115,7 +115,7 @@ class CommandLineInterfaceTest {
   }
 
   @Test
-  void aMistypedVariableIsTold() {
+  void reportsAMistypedVariable() {
     CommandRun run =
         CommandRun.of(
             folder,
@@ -140,7 +140,7 @@ class CommandLineInterfaceTest {
   }
 
   @Test
-  void aBackupsFileIsLookedAtBeforeTheServerIsAsked() throws Exception {
+  void checksTheBackupFileBeforeContactingTheServer() throws Exception {
     assertThat(CommandRun.of(folder, "backup", folder.toString()).err())
         .isEqualToIgnoringNewLines("binnacle: " + folder + ": is a directory; specify a file");
     Path file = folder.resolve("none/b");
@@ -150,7 +150,7 @@ class CommandLineInterfaceTest {
   }
 
   @Test
-  void aLoneServerTellsThatItJoinsNoCluster() throws Exception {
+  void aStandaloneServerReportsThatItJoinsNoCluster() throws Exception {
     Path file = Files.writeString(folder.resolve("b.yaml"), "join: https://127.0.0.1:1");
     // So that the start ends before there is a server.
     Path data = Files.writeString(folder.resolve("data"), "no directory");

@@ -21,7 +21,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aSecondOwnerIsRefusedUntilTheFirstIsGone() throws Exception {
+  void aSecondOwnerIsRejectedUntilTheFirstIsGone() throws Exception {
     try (DataDirectory first = open(false)) {
       assertThat(first.path().resolve("lock"))
           .hasContent(Long.toString(ProcessHandle.current().pid()));
@@ -36,7 +36,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void whatIsKeptStays() throws Exception {
+  void persistentDataIsKept() throws Exception {
     try (DataDirectory data = open(false)) {
       Files.writeString(data.path().resolve("a"), "1");
     }
@@ -108,7 +108,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void anEmptyStoreNameIsMadeUpFor() throws Exception {
+  void replacesAnEmptyStoreName() throws Exception {
     try (DataDirectory data = open(false)) {
       Files.writeString(data.path().resolve("store/member"), "1");
       Files.writeString(data.path().resolve("store.name"), "");
@@ -118,7 +118,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void whatIsEphemeralIsRemovedWithTheDirectory() throws Exception {
+  void ephemeralDataIsRemovedWithTheDirectory() throws Exception {
     try (DataDirectory data = open(true)) {
       Files.createDirectories(data.path().resolve("store/deep"));
       Files.writeString(data.path().resolve("store/deep/a"), "1");
@@ -137,7 +137,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void anEphemeralOwnerDoesNotTakeWhatIsKept() throws Exception {
+  void anEphemeralOwnerDoesNotTakePersistentData() throws Exception {
     Path data = Files.createDirectories(folder.resolve("data"));
     Files.writeString(data.resolve("mine"), "1");
     assertThatThrownBy(() -> open(true))

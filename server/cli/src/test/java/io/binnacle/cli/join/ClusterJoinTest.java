@@ -132,7 +132,7 @@ class ClusterJoinTest {
 
   /// With `--tls-cert-file` clients get another certificate unless they ask for the cluster's own.
   @Test
-  void aServerMayHaveACertificateOfAnotherAuthority() throws Exception {
+  void aServerMayHaveACertificateOfAnotherCa() throws Exception {
     ServingIdentity other =
         Pki.open(directory.resolve("elsewhere"), List.of(), Clock.systemUTC()).readServing();
     ServingIdentity own =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class AotCacheBuilderTest {
   @Test
-  void methodsOfShortLivedServersAreRecordedOnlyWhereAProcessorIsFreeToCompileThem() {
+  void recordsMethodsOfShortLivedServersOnlyWithASpareCpuCore() {
     assertThat(AotCacheBuilder.recordsMethods(/* isShortLived= */ true, 2)).isFalse();
     assertThat(AotCacheBuilder.recordsMethods(/* isShortLived= */ true, 4)).isTrue();
     assertThat(AotCacheBuilder.recordsMethods(/* isShortLived= */ false, 2)).isTrue();

@@ -108,7 +108,7 @@ class BackupFormTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void whatGoesInComesOut(boolean encrypted) throws IOException {
+  void roundTrips(boolean encrypted) throws IOException {
     for (int length :
         new int[] {0, 1, BackupOutput.CHUNK_BYTES, BackupOutput.CHUNK_BYTES * 3 + 17}) {
       byte[] content = content(length);
@@ -189,7 +189,7 @@ class BackupFormTest {
   }
 
   @Test
-  void whatFollowsTheEndIsFound() throws IOException {
+  void detectsTrailingData() throws IOException {
     byte[] good = backup(content(SMALL), Optional.empty());
     assertThat(refused(Arrays.copyOf(good, good.length + 1), Optional.empty()))
         .hasMessage("b: it has unexpected data after its end");
@@ -286,7 +286,7 @@ class BackupFormTest {
     "c2hvcnQ=, 5 bytes in base64",
     "not/base64!, 11 bytes",
   })
-  void whatIsNoKeyIsNamedWithWhatItHolds(String written, String found) throws Exception {
+  void reportsAnInvalidKeyWithItsContent(String written, String found) throws Exception {
     Path file = Files.writeString(folder.resolve("key"), written);
     assertThatThrownBy(() -> BackupKey.read(file))
         .isInstanceOf(BackupException.class)

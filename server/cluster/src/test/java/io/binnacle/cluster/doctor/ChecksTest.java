@@ -1,12 +1,12 @@
 package io.binnacle.cluster.doctor;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cluster.doctor.ClockOffsets.Bounds;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.tls.Pki;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,7 +60,7 @@ class ChecksTest {
   }
 
   @Test
-  void differencesListOnlyWhatIsNotCommon() {
+  void differencesOmitCommonEntries() {
     SharedSettings all = values("controllers", "a", "b", "c", "d", "e", "f", "g");
     assertThat(
             texts(

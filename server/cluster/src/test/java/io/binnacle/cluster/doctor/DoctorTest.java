@@ -184,7 +184,7 @@ class DoctorTest {
   }
 
   @Test
-  void aSingleServerAndAStoreOnlyClusterWriteNothingUnasked() throws Exception {
+  void aSingleServerAndAStoreOnlyClusterWriteNothingByDefault() throws Exception {
     assertThat(step(new TestServer("a", store, servers, LONG, false))).isFalse();
 
     servers.retainAll(List.of("a"));

@@ -173,7 +173,7 @@ class JoinHandlerTest {
   }
 
   @Test
-  void whoReadsTheSecretsOfTokensCannotJoin() {
+  void readingTokenSecretsDoesNotAllowJoining() {
     JoinToken token = JoinToken.random(new Random(7));
     ObjectValue stored = token.toSecret(NOW.plusSeconds(60));
     ObjectValue texts = stored.object("stringData").orElseThrow();
@@ -247,7 +247,7 @@ class JoinHandlerTest {
   }
 
   @Test
-  void aNodeWhoseJoinFailedHalfWayMayTryAgainAndNobodyElseUnderItsName() {
+  void onlyTheSameServerMayRetryAnInterruptedJoin() {
     assertThat(handler.answer(join(GOOD, "b", "127.0.0.1:2381", "mine"))).isPresent();
 
     assertThat(handler.answer(join(GOOD, "b", "127.0.0.1:2391", "mine"))).isPresent();
@@ -263,7 +263,7 @@ class JoinHandlerTest {
   }
 
   @Test
-  void aStoreOnlyNodeIsRefusedAndLeavesTheTokenUnused() {
+  void aStoreOnlyNodeIsRejectedAndLeavesTheTokenUnused() {
     RawRequest storeOnly =
         post(
             "{\"token\":\"%s\",\"name\":\"c\",\"peerAddress\":\"c:1\",\"storeOnly\":true}"
@@ -275,7 +275,7 @@ class JoinHandlerTest {
   }
 
   @Test
-  void aRefusedNameLeavesTheTokenUnused() {
+  void aRejectedNameLeavesTheTokenUnused() {
     assertThat(statusOf(join(GOOD, "a", "127.0.0.1:2381"))).isEqualTo(409);
     assertThat(handler.answer(join(GOOD, "b", "127.0.0.1:2381"))).isPresent();
   }
@@ -319,13 +319,13 @@ class JoinHandlerTest {
   }
 
   @Test
-  void aStoreThatIsNotReadYetIsNoReasonToRefuse() {
+  void aStoreThatIsNotReadYetIsNoReasonToReject() {
     secrets.ready = false;
     assertThat(statusOf(join(GOOD, "b", "127.0.0.1:2381"))).isEqualTo(503);
   }
 
   @Test
-  void aNameOrAnAddressThatIsTakenIsToldWithWhatToDo() {
+  void reportsATakenNameOrAddressWithARemedy() {
     assertThat(
             catchThrowableOfType(
                 ApiException.class, () -> handler.answer(join(GOOD, "a", "127.0.0.1:2381"))))

@@ -50,7 +50,7 @@ class JoinTokenCleanerTest {
   }
 
   @Test
-  void whatHasExpiredIsDeletedAsItWasSeenAndNothingElse() {
+  void deletesOnlyExpiredTokensWithPreconditions() {
     secrets.put("past00", Map.of("expiration", NOW.toString(), USAGE, "true"));
     secrets.put("unread", Map.of("expiration", "tomorrow", USAGE, "true"));
     secrets.put("future", Map.of("expiration", LATER, USAGE, "true"));
@@ -74,7 +74,7 @@ class JoinTokenCleanerTest {
   }
 
   @Test
-  void whatFailsIsTriedAgain() {
+  void retriesAfterAFailure() {
     secrets.put("past00", Map.of("expiration", NOW.toString(), USAGE, "true"));
     for (int answered : List.of(503, 409, 200)) {
       status = answered;

@@ -117,7 +117,7 @@ class StoredJoinTokensTest {
   }
 
   @Test
-  void anExpiredTokenIsRefusedAndDeletedWithTheNextOne() throws Exception {
+  void anExpiredTokenIsRejectedAndDeletedWithTheNextOne() throws Exception {
     assertThat(add(TOKEN, NOW)).isEqualTo(201);
     assertThat(join(TOKEN.text(), "b", true)).isEqualTo(401);
 
@@ -127,7 +127,7 @@ class StoredJoinTokensTest {
   }
 
   @Test
-  void anIdInUseAndABodyWithoutATokenAreRefused() {
+  void anIdInUseAndABodyWithoutATokenAreRejected() {
     assertThat(add(TOKEN, NOW.plusSeconds(60))).isEqualTo(201);
 
     assertThat(add(TOKEN, NOW.plusSeconds(60))).isEqualTo(409);

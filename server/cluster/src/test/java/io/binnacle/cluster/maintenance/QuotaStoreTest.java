@@ -89,7 +89,7 @@ class QuotaStoreTest {
 
   /// What other servers of a cluster have written.
   @Test
-  void whatWasNotWrittenHereCountsToo() throws Exception {
+  void countsDataWrittenElsewhere() throws Exception {
     commit(new Change.Delete(Bytes.utf8("/registry/configmaps/default/large")));
     put("/a", "{}");
     storage.store().commit(Commit.create(Bytes.utf8("/b"), Bytes.wrap(new byte[QUOTA])));

@@ -96,7 +96,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void oneIsMadeAtOnceAndThenAtEachInterval() throws Exception {
+  void backsUpImmediatelyAndThenAtEachInterval() throws Exception {
     storage.snapshot = new byte[] {1, 2, 3};
     ScheduledBackups backups = backups(7);
     assertThat(backups.backUpIfNeeded()).isEqualTo(INTERVAL);
@@ -142,7 +142,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void theNewestAreKeptAndWhatIsNotItsOwnIsNotTouched() throws Exception {
+  void keepsTheNewestBackupsAndUnrelatedFiles() throws Exception {
     Files.createDirectories(folder.resolve("b"));
     List<String> foreign =
         List.of(
@@ -282,7 +282,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void aDirectoryThatCannotBeMadeIsAFailureToo() throws Exception {
+  void aDirectoryThatCannotBeCreatedIsAFailureToo() throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "");
     assertThat(backups(file.resolve("below"), 7, Optional.empty()).backUpIfNeeded())
         .isEqualTo(Duration.ofMinutes(1));

@@ -95,7 +95,7 @@ class StorageQuotaTest {
   }
 
   @Test
-  void aStoreWithoutALeaderIsToldLater() throws Exception {
+  void retriesIfTheStoreHasNoLeader() throws Exception {
     storage.failure =
         Optional.of(new StorageException(StorageException.Code.NO_LEADER, "no leader"));
     quota.applyAndCheck();
@@ -119,7 +119,7 @@ class StorageQuotaTest {
   }
 
   @Test
-  void theFiguresTellOfIt() throws Exception {
+  void metricsReportTheQuota() throws Exception {
     AtomicLong time = new AtomicLong();
     try (Metrics metrics = new Metrics()) {
       StoreMetrics.register(storage, quota, metrics.meters("storage"), Meters.none(), time::get);
@@ -144,7 +144,7 @@ class StorageQuotaTest {
   }
 
   @Test
-  void oneCollectionAsksTheStoreOnce() {
+  void oneScrapeQueriesTheStoreOnce() {
     AtomicLong time = new AtomicLong();
     try (Metrics metrics = new Metrics()) {
       StoreMetrics.register(storage, quota, metrics.meters("storage"), Meters.none(), time::get);
@@ -154,7 +154,7 @@ class StorageQuotaTest {
   }
 
   @Test
-  void aStoreThatDoesNotAnswerHasNoFigures() {
+  void anUnresponsiveStoreHasNoMetrics() {
     try (Metrics metrics = new Metrics()) {
       StoreMetrics.register(
           storage, quota, metrics.meters("storage"), Meters.none(), System::nanoTime);

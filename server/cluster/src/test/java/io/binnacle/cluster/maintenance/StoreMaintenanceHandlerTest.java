@@ -134,7 +134,7 @@ class StoreMaintenanceHandlerTest {
   }
 
   @Test
-  void whatTheMembershipRefusesIsAStatus() {
+  void aRejectedMembershipChangeReturnsAStatus() {
     storage.membership = Optional.of(membership);
     refused(members, "POST", "/binnacle/members/c/promote", 409, "Conflict", "c has not caught up");
     refused(members, "DELETE", "/binnacle/members/x", 404, "NotFound", "there is no member \"x\"");
@@ -170,7 +170,7 @@ class StoreMaintenanceHandlerTest {
     "GET,/binnacle/members/a",
     "GET,/binnacle/members/a/lead"
   })
-  void otherMethodsAreRefused(String method, String path) {
+  void otherMethodsAreRejected(String method, String path) {
     refused(
         path.startsWith("/binnacle/members") ? members : store,
         method,
@@ -194,7 +194,7 @@ class StoreMaintenanceHandlerTest {
   }
 
   @Test
-  void statusTellsTheNodeTheStoreAndItsMembers() throws Exception {
+  void statusReportsTheServerTheStoreAndItsMembers() throws Exception {
     storage.membership = Optional.of(membership);
     quota.applyAndCheck();
     put("/registry/x", 2000);
@@ -211,7 +211,7 @@ class StoreMaintenanceHandlerTest {
   }
 
   @Test
-  void statusOfAStoreThatIsDownTellsWhatIsWrong() throws Exception {
+  void statusReportsWhyAStoreIsDown() throws Exception {
     storage.failure =
         Optional.of(new StorageException(StorageException.Code.CORRUPT, "page 7 is damaged"));
     membership.leaderless = true;
@@ -251,7 +251,7 @@ class StoreMaintenanceHandlerTest {
   }
 
   @Test
-  void aStoreWithoutSnapshotsOrThatIsClosedSaysSoInAStatus() {
+  void aStoreWithoutSnapshotsOrAClosedOneReturnsAStatus() {
     PathHandler memory =
         new StoreMaintenanceHandler(
                 storage.sound,
@@ -300,7 +300,7 @@ class StoreMaintenanceHandlerTest {
         "{\"revision\": null} | the body must be empty or {\"revision\": NUMBER}",
         "[] | the body must be empty or {\"revision\": NUMBER}"
       })
-  void aCompactionThatMakesNoSenseIsRefused(String body, String message) {
+  void aCompactionThatMakesNoSenseIsRejected(String body, String message) {
     assertThatThrownBy(() -> store.answer(request("POST", "/binnacle/compact", body)))
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.status().code()).isEqualTo(400))

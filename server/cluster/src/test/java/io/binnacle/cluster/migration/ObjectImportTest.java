@@ -149,7 +149,7 @@ class ObjectImportTest {
   }
 
   @Test
-  void cborWithoutADefinitionStaysAtItsKeyAsJson() throws Exception {
+  void cborWithoutACrdStaysAtItsKeyAsJson() throws Exception {
     byte[] cbor = HexFormat.of().parseHex("d9d9f7a1486d65746164617461a1446e616d654161");
 
     ObjectImport.Result result =
@@ -170,7 +170,7 @@ class ObjectImportTest {
         "{'apiVersion': 'networking.k8s.io/v1beta1', 'kind': 'Ingress', 'metadata': {}}",
         "{'apiVersion': 'networking.k8s.io/v1', 'kind': 'Ingress', 'metadata': {}, 'spec': 1}"
       })
-  void whatIsNoObjectHereIsSetAsideAndComesBack(String value) throws Exception {
+  void unknownEntriesAreSetAsideAndRestored(String value) throws Exception {
     Entry entry = entry("ingress/shop/web", value);
 
     ObjectImport.Result result = convert(entry);
@@ -214,7 +214,7 @@ class ObjectImportTest {
           1.36 | devicetaintrules/a | "deviceSelector":{"pool":"a"} | v1beta2=true --feature-gates=DRADeviceTaintRules=true
           1.37 | storageversionmigrations/a | "resource":"deployments" |
           """)
-  void whatKubernetesStoresInAnAlphaOrBetaVersionBecomesStable(
+  void convertsAlphaAndBetaObjectsToStable(
       String version, String key, String field, @Nullable String flag) throws Exception {
     String start = version + " " + key + " ";
     byte[] value =

@@ -50,7 +50,7 @@ class KubernetesServiceEndpointsTest {
   }
 
   @Test
-  void whatOthersMadeOfThemIsUndone() {
+  void revertsChangesByOthers() {
     KubernetesServiceEndpoints endpoints =
         new KubernetesServiceEndpoints(List.of(new Server("10.0.0.1", 6443)));
     ObjectValue wanted = endpoints.bootstrapObjects().getFirst();

@@ -192,7 +192,7 @@ class RotationTest {
   }
 
   @Test
-  void aSharedStoreIsRefused() {
+  void aSharedStoreIsRejected() {
     running.clear();
     assertRefused(() -> a.order("start"), "cannot be rotated on a shared store");
   }
@@ -253,7 +253,7 @@ class RotationTest {
   }
 
   @Test
-  void finishWaitsForTheClientsOfTheOldAuthority() throws Exception {
+  void finishWaitsForTheClientsOfTheOldCa() throws Exception {
     List<X509Certificate> old = a.certificates("admin");
     ThrowingCallable finish = () -> a.send("POST", "/finish", "", List.of());
     allEnter("start", "switch");
@@ -309,7 +309,7 @@ class RotationTest {
   }
 
   @Test
-  void aRestoredRotationOfOtherAuthoritiesIsIgnored() throws Exception {
+  void aRestoredRotationOfOtherCasIsIgnored() throws Exception {
     allEnter("start");
     running.clear();
     RotatingServer restored = start("restored");

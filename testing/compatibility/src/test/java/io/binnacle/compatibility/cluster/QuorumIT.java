@@ -95,7 +95,7 @@ class QuorumIT {
   }
 
   @Test
-  void whoIsAloneReadsItsOwnAndWritesNothing() throws Exception {
+  void anIsolatedMemberServesLocalReadsButNoWrites() throws Exception {
     Server left = cluster.servers().getFirst();
     awaitWrite(left, "before");
     cluster.servers().get(1).kill();

@@ -89,7 +89,7 @@ class RegisterHistoryTest {
   }
 
   @Test
-  void whatTakesTooLongToJudgeDoesNotPass() {
+  void aCheckThatTimesOutFails() {
     for (int i = 0; i < 30; i++) {
       history.add("a" + i, 0, 100, new Action.Write("v" + i));
       history.add("b", 101, 102, new Action.Read("none"));

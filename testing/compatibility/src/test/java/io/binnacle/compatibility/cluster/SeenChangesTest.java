@@ -45,7 +45,7 @@ class SeenChangesTest {
   }
 
   @Test
-  void aChangeOfWhatIsNotThereIsFound() {
+  void detectsAChangeOfAMissingObject() {
     List<Seen> all = List.of(MODIFIED);
     assertThat(judged(all, all)).first().asString().startsWith("out of turn");
   }

@@ -151,7 +151,7 @@ class Fabric8FollowIT extends Fabric8Test {
   }
 
   @Test
-  void anInformerTellsAgainAfterItsPeriod() throws Exception {
+  void anInformerResyncsAfterItsPeriod() throws Exception {
     configMaps().resource(configMap("a", "1")).create();
     try (SharedIndexInformer<ConfigMap> _ =
         configMaps().withLabel("seen", "yes").inform(new Handler(), 1000)) {

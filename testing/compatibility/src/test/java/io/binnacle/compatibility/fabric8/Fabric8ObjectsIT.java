@@ -36,7 +36,7 @@ class Fabric8ObjectsIT extends Fabric8Test {
   }
 
   @Test
-  void tellsTheVersion() {
+  void returnsTheVersion() {
     assertThat(client.getKubernetesVersion().getMajor()).isEqualTo("1");
     assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("36");
   }
@@ -316,7 +316,7 @@ class Fabric8ObjectsIT extends Fabric8Test {
   }
 
   @Test
-  void asksTheDiscovery() {
+  void readsDiscovery() {
     assertThat(client.getApiGroup("apps").getPreferredVersion().getVersion()).isEqualTo("v1");
     assertThat(client.supports("apps/v1", "Deployment")).isTrue();
     assertThat(client.supports("apps/v1", "Nothing")).isFalse();
@@ -324,7 +324,7 @@ class Fabric8ObjectsIT extends Fabric8Test {
   }
 
   @Test
-  void logsAndCommandsOfAPodWithoutANodeAreRefused() {
+  void logsAndCommandsOfAPodWithoutANodeAreRejected() {
     var pods = client.pods().inNamespace(namespace);
     refused(() -> pods.withName("missing").getLog(), 404, "NotFound", "pods \"missing\" not found");
     pods.resource(pod("a")).create();

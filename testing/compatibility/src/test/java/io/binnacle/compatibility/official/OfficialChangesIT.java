@@ -86,7 +86,7 @@ class OfficialChangesIT extends OfficialTest {
   }
 
   @Test
-  void aPatchThatDoesNotFitIsRefused() throws Exception {
+  void aPatchThatDoesNotFitIsRejected() throws Exception {
     createConfigMap("a", "1");
     refused(
         () ->
@@ -104,7 +104,7 @@ class OfficialChangesIT extends OfficialTest {
 
   /// The typed client without [PatchUtils] says that a patch is plain JSON, which no patch is.
   @Test
-  void aPatchWithoutAFormatIsRefused() throws Exception {
+  void aPatchWithoutAFormatIsRejected() throws Exception {
     createConfigMap("a", "1");
     refused(
         () -> core.patchNamespacedConfigMap("a", namespace, new V1Patch("[]")).execute(),

@@ -73,7 +73,7 @@ class OfficialConfigIT extends OfficialTest {
   }
 
   @Test
-  void aClientThatDoesNotKnowTheAuthorityTrustsNothing() throws Exception {
+  void aClientThatDoesNotKnowTheCaTrustsNothing() throws Exception {
     ApiClient stranger = Config.fromUrl(server.address());
     try {
       assertThatThrownBy(() -> new CoreV1Api(stranger).listNamespacedPod(namespace).execute())
@@ -85,7 +85,7 @@ class OfficialConfigIT extends OfficialTest {
   }
 
   @Test
-  void whoTellsNothingOfItselfIsAnonymous() throws Exception {
+  void aClientWithoutCredentialsIsAnonymous() throws Exception {
     ApiClient anonymous = Config.fromUrl(server.address(), false);
     try {
       refused(

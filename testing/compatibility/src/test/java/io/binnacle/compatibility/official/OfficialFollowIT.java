@@ -95,7 +95,7 @@ class OfficialFollowIT extends OfficialTest {
 
   /// The state first, then a bookmark that says so, then changes.
   @Test
-  void aWatchBeginsWithTheList() throws Exception {
+  void aWatchStartsWithTheList() throws Exception {
     createConfigMap("a", "1");
     try (Watch<V1ConfigMap> watch =
         watch(
@@ -116,7 +116,7 @@ class OfficialFollowIT extends OfficialTest {
 
   /// kube-apiserver takes it for a fault of its own, without a reason.
   @Test
-  void aWatchThatCannotBeginIsRefused() {
+  void aWatchThatCannotStartIsRejected() {
     assertThatThrownBy(
             () -> watch(core.listNamespacedConfigMap(namespace).resourceVersion("wrong")).close())
         .isInstanceOfSatisfying(
@@ -199,7 +199,7 @@ class OfficialFollowIT extends OfficialTest {
   }
 
   @Test
-  void anInformerTellsAgainAfterItsPeriod() throws Exception {
+  void anInformerResyncsAfterItsPeriod() throws Exception {
     createConfigMap("a", "1");
     SharedInformerFactory factory = new SharedInformerFactory(client);
     informer(factory, core, 1000);

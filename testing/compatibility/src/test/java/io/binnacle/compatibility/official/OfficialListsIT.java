@@ -73,7 +73,7 @@ class OfficialListsIT extends OfficialTest {
   }
 
   @Test
-  void aBadContinueTokenIsRefused() {
+  void aBadContinueTokenIsRejected() {
     refused(
         () -> core.listNamespacedConfigMap(namespace).limit(1)._continue("bad!").execute(),
         400,

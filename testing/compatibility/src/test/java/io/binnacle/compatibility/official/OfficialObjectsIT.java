@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 /// Objects by the typed client, one at a time.
 class OfficialObjectsIT extends OfficialTest {
   @Test
-  void tellsTheVersion() throws Exception {
+  void returnsTheVersion() throws Exception {
     VersionInfo version = new VersionApi(client).getCode().execute();
     assertThat(version.getMajor()).isEqualTo("1");
     assertThat(version.getMinor()).isEqualTo("36");
@@ -220,7 +220,7 @@ class OfficialObjectsIT extends OfficialTest {
 
   /// The warning is a header that the client hands on.
   @Test
-  void warnsOfWhatIsDeprecated() throws Exception {
+  void warnsOfDeprecations() throws Exception {
     V1Pod pod = pod("a");
     pod.getSpec().putNodeSelectorItem("beta.kubernetes.io/os", "linux");
     ApiResponse<V1Pod> made = core.createNamespacedPod(namespace, pod).executeWithHttpInfo();
@@ -276,7 +276,7 @@ class OfficialObjectsIT extends OfficialTest {
   }
 
   @Test
-  void asksTheDiscovery() throws Exception {
+  void readsDiscovery() throws Exception {
     assertThat(new Discovery(client).findAll())
         .filteredOn(each -> each.getGroup().equals("apps") && each.getKind().equals("Deployment"))
         .singleElement()

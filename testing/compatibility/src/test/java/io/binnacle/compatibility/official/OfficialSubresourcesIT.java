@@ -181,7 +181,7 @@ class OfficialSubresourcesIT extends OfficialTest {
   }
 
   @Test
-  void asksForATokenAndUsesIt() throws Exception {
+  void requestsATokenAndUsesIt() throws Exception {
     core.createNamespacedServiceAccount(namespace, new V1ServiceAccount().metadata(named("robot")))
         .execute();
     AuthenticationV1TokenRequest request =
@@ -238,7 +238,7 @@ class OfficialSubresourcesIT extends OfficialTest {
   }
 
   @Test
-  void aTokenThatNobodySignedIsRefused() throws Exception {
+  void rejectsAnUnsignedToken() throws Exception {
     ApiClient stranger = withToken("nonsense");
     try {
       refused(
@@ -271,7 +271,7 @@ class OfficialSubresourcesIT extends OfficialTest {
 
   /// The client asks for a WebSocket, and tells the code of the refusal alone.
   @Test
-  void commandsInAPodWithoutANodeAreRefused() throws Exception {
+  void commandsInAPodWithoutANodeAreRejected() throws Exception {
     core.createNamespacedPod(namespace, pod("a")).execute();
     CompletableFuture<Throwable> failed = new CompletableFuture<>();
     Process process =

@@ -122,7 +122,7 @@ class WriteAccessTest {
 
   @ParameterizedTest
   @EnumSource(Way.class)
-  void whoMayNotApproveForTheSignerApprovesNothing(Way way) throws Exception {
+  void approvalRequiresPermissionForTheSigner(Way way) throws Exception {
     String path = requested("example.com/one");
 
     Answer refused = api.set("writer", way, path, "/approval", "status", APPROVAL);
@@ -142,7 +142,7 @@ class WriteAccessTest {
 
   @ParameterizedTest
   @EnumSource(Way.class)
-  void whoMayNotSignForTheSignerWritesNoCertificateAndNoCondition(Way way) throws Exception {
+  void certificatesAndConditionsRequirePermissionToSign(Way way) throws Exception {
     String path = requested("example.com/two");
     String certificate = "{\"certificate\": \"%s\"}".formatted(encoded(file("certificate.pem")));
 
@@ -177,7 +177,7 @@ class WriteAccessTest {
   }
 
   @Test
-  void nobodyRequestsACertificateForMasters() throws Exception {
+  void rejectsCsrsForMasters() throws Exception {
     String clients = "kubernetes.io/kube-apiserver-client";
     for (String user : new String[] {"writer", ADMIN}) {
       Answer refused = request(user, clients, "masters-request.pem", "{}");
@@ -198,7 +198,7 @@ class WriteAccessTest {
         "name | bootstrap.kubernetes.io/token | stringData | true",
         "generateName | bootstrap.kubernetes.io/token | data | dHJ1ZQ==",
       })
-  void whoMayOnlyWriteSecretsMakesNoTokenThatLetsNodesJoin(
+  void writingSecretsDoesNotAllowCreatingJoinTokens(
       String naming, String type, String member, String value) {
     made++;
     String body =
@@ -250,7 +250,7 @@ class WriteAccessTest {
   }
 
   @Test
-  void whoMayNotReadParametersNamesNoneInPolicies() {
+  void policyParametersRequireReadPermission() {
     String policies = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies";
     String bindings = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings";
     String policy =

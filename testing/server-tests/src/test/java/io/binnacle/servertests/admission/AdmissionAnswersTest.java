@@ -37,7 +37,7 @@ class AdmissionAnswersTest {
   @TempDir private Path folder;
 
   @Test
-  void answersLikeKubeApiServer() throws Exception {
+  void respondsLikeKubeApiServer() throws Exception {
     ObjectValue table =
         ObjectValue.of(
             "requests", YamlReader.parse(Files.readAllBytes(file("requests.yaml"))).value());

@@ -34,7 +34,7 @@ class GrowthCheckTest {
   }
 
   @Test
-  void findsQuadraticTimeBesideFixedAndLinearCostsOnlyIfTimeCounts() {
+  void findsQuadraticTimeAmongFixedAndLinearCostsOnlyIfTimeCounts() {
     IntFunction<Cost> cost = n -> new Cost(100L * n, n, 2_000_000 + 30_000L * n + 40L * n * n, 0);
     assertThat(check.problem(cost).orElseThrow()).startsWith("CPU time grows too fast");
     assertThat(new GrowthCheck(/* checksTime= */ false, /* limitsFactor= */ true).problem(cost))

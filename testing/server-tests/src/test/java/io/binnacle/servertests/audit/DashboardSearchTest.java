@@ -169,7 +169,7 @@ class DashboardSearchTest {
   }
 
   @Test
-  void aSearchSaysIfItLeavesOutNamespacesButAlwaysIncludesTheSelectedOne() throws Exception {
+  void aSearchReportsOmittedNamespacesAndAlwaysIncludesTheSelectedOne() throws Exception {
     create(
         RBAC + "clusterroles",
         "tenant",

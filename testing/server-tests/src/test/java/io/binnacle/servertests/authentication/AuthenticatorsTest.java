@@ -211,7 +211,7 @@ class AuthenticatorsTest {
   }
 
   @Test
-  void theWebhookIsAskedOncePerToken() {
+  void theWebhookIsCalledOncePerToken() {
     // Other tests show other tokens.
     REVIEWS.clear();
     for (int i = 0; i < 2; i++) {

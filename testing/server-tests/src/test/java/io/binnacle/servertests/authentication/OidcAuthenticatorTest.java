@@ -249,7 +249,7 @@ class OidcAuthenticatorTest {
 
   /// Groups too many for a token lie at another address, in a token of their own.
   @Test
-  void readsGroupsFromWhereTheTokenSays() throws Exception {
+  void readsGroupsFromDistributedClaims() throws Exception {
     Authenticator authenticator =
         start(
             """
@@ -298,7 +298,7 @@ class OidcAuthenticatorTest {
   }
 
   @Test
-  void refusesForgedTokens() throws Exception {
+  void rejectsForgedTokens() throws Exception {
     Authenticator authenticator = start();
     String good = TestProvider.sign(firstKey, claims().build());
     assertThat(user(authenticate(authenticator, good)).name()).isEqualTo("p:jane");
@@ -318,7 +318,7 @@ class OidcAuthenticatorTest {
   }
 
   @Test
-  void refusesTokensForOthersAndOfOtherTimes() throws Exception {
+  void rejectsTokensForOthersAndOfOtherTimes() throws Exception {
     Authenticator authenticator = start();
     Date past = Date.from(now.get().minusSeconds(2));
     Date future = Date.from(now.get().plusSeconds(90));
@@ -477,7 +477,7 @@ class OidcAuthenticatorTest {
 
   /// The messages are those of kube-apiserver, from `recorder`.
   @Test
-  void refusesWrongConfigurations() throws Exception {
+  void rejectsWrongConfigurations() throws Exception {
     List<String> documents = List.of(resource("configurations.yaml").split("\n---\n", -1));
     List<Value> expected =
         ((ListValue) YamlReader.parse(resource("configurations.json")).value()).items();
@@ -504,7 +504,7 @@ class OidcAuthenticatorTest {
   }
 
   @Test
-  void refusesFieldsThatDoNotExist() {
+  void rejectsFieldsThatDoNotExist() {
     assertThatThrownBy(
             () -> start("claimMapping: {username: {claim: sub}}\nclaimMappings: {groups: 7}"))
         .hasMessageEndingWith(

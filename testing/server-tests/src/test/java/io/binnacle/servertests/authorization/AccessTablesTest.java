@@ -58,13 +58,13 @@ class AccessTablesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rbac", "node"})
-  void whoMayDoWhatIsAsInKubernetes(String table) throws Exception {
+  void permissionsMatchKubernetes(String table) throws Exception {
     assertThat(AccessTable.read(table).differences(server.admin())).isEmpty();
   }
 
   /// Escalations, and what nodes write.
   @Test
-  void whatNobodyMayWriteIsRefusedInTheWordsOfKubernetes() throws Exception {
+  void rejectsForbiddenWritesWithKubernetesMessages() throws Exception {
     assertThat(WriteTable.read("writes").differences(server, data.resolve("data/pki/admin.crt")))
         .isEmpty();
   }

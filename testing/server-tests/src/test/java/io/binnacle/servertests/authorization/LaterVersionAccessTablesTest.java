@@ -54,12 +54,12 @@ class LaterVersionAccessTablesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1.37/rbac", "1.37/node"})
-  void whoMayDoWhatIsAsInKubernetes(String table) throws Exception {
+  void permissionsMatchKubernetes(String table) throws Exception {
     assertThat(AccessTable.read(table).differences(server.admin())).isEmpty();
   }
 
   @Test
-  void nobodyGetsCertificatesOrTrustWithoutPermission() throws Exception {
+  void certificatesAndTrustRequirePermission() throws Exception {
     Path certificate = data.resolve("data/pki/admin.crt");
 
     assertThat(WriteTable.read("1.37/writes").differences(server, certificate)).isEmpty();

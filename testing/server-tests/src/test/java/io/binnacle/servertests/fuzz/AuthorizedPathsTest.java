@@ -190,7 +190,8 @@ class AuthorizedPathsTest {
     "GET, /api/v1/namespaces/team-a/nodes",
     "GET, /apis/rbac.authorization.k8s.io/v1/namespaces/team-a/clusterroles/cluster-admin",
   })
-  void whoOwnsOneNamespaceReachesNothingOutside(String method, String target) throws Exception {
+  void aNamespaceAdministratorCannotAccessAnythingOutsideIt(String method, String target)
+      throws Exception {
     int mark = target.indexOf('?');
     RawRequest request =
         Walk.request(

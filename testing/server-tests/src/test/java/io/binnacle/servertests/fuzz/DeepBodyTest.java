@@ -95,7 +95,7 @@ class DeepBodyTest {
         "'not':~",
         "'additionalProperties':~",
       })
-  void bodiesOfADefinition(String schema) {
+  void bodiesOfACrd(String schema) {
     everywhere(DEFINITION, definition(schema));
   }
 
@@ -114,7 +114,7 @@ class DeepBodyTest {
         "application/json;as=Table;v=v1;g=meta.k8s.io",
         "application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io",
       })
-  void whatIsDeepIsReadInEveryForm(String accept) {
+  void readsDeepObjectsInEveryFormat(String accept) {
     String deep = deep("{'metadata':{'name':'z'},'revision':1,'data':#}", "{'a':", "1", "}");
     sent("POST", REVISION, "json", deep);
     examined(request("GET", REVISION + "/z", accept, "application/json", "", new byte[0]));
@@ -122,7 +122,7 @@ class DeepBodyTest {
   }
 
   @Test
-  void whatIsDeepCanBeChangedBySmallPatches() {
+  void smallPatchesCanChangeDeepObjects() {
     sent("POST", REVISION, "json", deep("{'metadata':{'name':'w'},'data':#}", "{'a':", "1", "}"));
     String schema = definition("'type':'object','properties':{'a':~}").replace("xs", "ws");
     sent("POST", DEFINITION, "json", deep(schema, "", "", ""));

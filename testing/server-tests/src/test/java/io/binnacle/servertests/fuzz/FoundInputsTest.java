@@ -102,7 +102,7 @@ class FoundInputsTest {
 
   @ParameterizedTest
   @MethodSource("inputs")
-  void isTakenOrRefusedCheaply(Found found) throws Throwable {
+  void isTakenOrRejectedCheaply(Found found) throws Throwable {
     List<Parser> named = Parser.all().stream().filter(p -> p.name().equals(found.parser)).toList();
     ParserExamination examination = new ParserExamination(named.getFirst());
     byte[] input = found.text().getBytes(ISO_8859_1);

@@ -55,7 +55,7 @@ class ParserFuzz {
 
   @MethodSource("seeds")
   @FuzzTest(maxDuration = "10m")
-  void everyInputIsTakenOrRefused(byte[] data) {
+  void everyInputIsTakenOrRejected(byte[] data) {
     if (data != null && data.length > 0) {
       int parser = Byte.toUnsignedInt(data[0]) % nanos.length;
       long before = ParserExamination.nanos();

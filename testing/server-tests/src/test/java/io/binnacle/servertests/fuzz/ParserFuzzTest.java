@@ -26,7 +26,7 @@ class ParserFuzzTest {
 
   @ParameterizedTest
   @MethodSource("parsers")
-  void everyInputIsTakenOrRefused(Parser parser) throws Throwable {
+  void everyInputIsTakenOrRejected(Parser parser) throws Throwable {
     TestRun run = TestRun.current();
     int parsers = parsers().size();
     ParserExamination examination = new ParserExamination(parser);

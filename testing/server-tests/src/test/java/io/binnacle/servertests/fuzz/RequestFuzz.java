@@ -36,7 +36,7 @@ class RequestFuzz {
   }
 
   @FuzzTest(maxDuration = "10m")
-  void everyRequestIsAnsweredWell(byte[] data) {
+  void everyRequestGetsAValidResponse(byte[] data) {
     if (++requests % 200 == 0) {
       examination.plant();
     }

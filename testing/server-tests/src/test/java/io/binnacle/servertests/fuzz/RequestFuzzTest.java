@@ -64,7 +64,7 @@ class RequestFuzzTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyRequestIsAnsweredWell(Area area) throws Exception {
+  void everyRequestGetsAValidResponse(Area area) throws Exception {
     Queue<String> found = new ConcurrentLinkedQueue<>();
     IntPredicate rounds = TestRun.current().rounds(1_000, 1_000_000, Area.values().length);
     AtomicInteger next = new AtomicInteger();

@@ -40,7 +40,7 @@ class PodAdmissionTest {
   /// @param enabled the plugins to enable besides those on by default
   @ParameterizedTest
   @CsvSource({"security,", "placement,'PodNodeSelector,PodTolerationRestriction'"})
-  void answersLikeKubeApiServer(String folder, @Nullable String enabled) throws Exception {
+  void respondsLikeKubeApiServer(String folder, @Nullable String enabled) throws Exception {
     ObjectValue table =
         ObjectValue.of(
             "requests",

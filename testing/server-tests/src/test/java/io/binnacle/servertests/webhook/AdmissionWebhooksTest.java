@@ -280,7 +280,7 @@ class AdmissionWebhooksTest {
   }
 
   @Test
-  void aWebhookChangesWhatIsNotStoredAsWell() throws Exception {
+  void aWebhookAlsoMutatesObjectsThatAreNotStored() throws Exception {
     String configuration =
         server.configure(
             "mutating",
@@ -302,7 +302,7 @@ class AdmissionWebhooksTest {
   }
 
   @Test
-  void warningsComeWithAnyAnswer() throws Exception {
+  void warningsComeWithAnyResponse() throws Exception {
     String configuration =
         server.configure(
             "validating",

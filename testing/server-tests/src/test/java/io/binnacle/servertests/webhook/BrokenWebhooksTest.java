@@ -115,7 +115,7 @@ class BrokenWebhooksTest {
   }
 
   @Test
-  void theClientWaitsNoLongerThanItAsksFor() throws Exception {
+  void honorsTheClientsTimeout() throws Exception {
     CountDownLatch end = new CountDownLatch(1);
     String configuration =
         server.configure(
@@ -182,7 +182,7 @@ class BrokenWebhooksTest {
   }
 
   @Test
-  void redirectsAndHugeAnswersAreRefused() throws Exception {
+  void rejectsRedirectsAndHugeResponses() throws Exception {
     TestWebhooks.Answer redirecting =
         _ ->
             TestWebhooks.json(307, "")

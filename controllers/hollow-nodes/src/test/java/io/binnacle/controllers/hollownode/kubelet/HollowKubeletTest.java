@@ -89,7 +89,7 @@ class HollowKubeletTest {
   }
 
   @Test
-  void tellsWhatDoesNotExist() throws Exception {
+  void reportsMissingPodsAndContainers() throws Exception {
     assertThat(kubelet.get("/containerLogs/default/none/main").body())
         .isEqualTo("pod \"none\" does not exist");
     assertThat(kubelet.get("/containerLogs/default/web/none").body())
@@ -114,7 +114,7 @@ class HollowKubeletTest {
   }
 
   @Test
-  void tellsHowACommandHasFailed() throws Exception {
+  void reportsHowACommandFailed() throws Exception {
     assertThat(
             kubelet.exec(
                 "/exec/default/web/main?output=1&error=1&command=sh&command=-c&command=exit%203",
@@ -124,7 +124,7 @@ class HollowKubeletTest {
   }
 
   @Test
-  void aForwardedPortSaysThatThePodIsSimulated() throws Exception {
+  void aForwardedPortReportsThatThePodIsSimulated() throws Exception {
     assertThat(kubelet.forward("/portForward/default/web?port=80", "GET / HTTP/1.1\r\n\r\n"))
         .startsWith("0:P\0" + "1:P\0" + "0:HTTP/1.1 200 OK")
         .contains("Pod default/web is simulated");

@@ -48,7 +48,7 @@ class ClientCertificateAuthenticatorTest {
   }
 
   @Test
-  void aChainMayLeadOnToAnAuthorityThatIsNotTrusted() throws Exception {
+  void aChainMayLeadOnToACaThatIsNotTrusted() throws Exception {
     KeyPair old = ClientCertificates.keyPair();
     KeyPair current = ClientCertificates.keyPair();
     X500Name name = new X500Name("CN=new");

@@ -28,7 +28,7 @@ class PodParserTest {
   }
 
   @Test
-  void podsOfOneTemplateShareWhatIsParsed() {
+  void podsOfOneTemplateShareParsedFields() {
     PodInfo first = parser.summary(pod("ns", "a", "web"));
     PodInfo second = parser.summary(pod("ns", "b", "web"));
     assertThat(second.requests()).isSameAs(first.requests());

@@ -29,7 +29,7 @@ class ResourceScoreTest {
           {type: MostAllocated, resources: [{name: example.com/gpu, weight: 1}]}              | 100
           {type: RequestedToCapacityRatio, requestedToCapacityRatio: {shape: [{utilization: 0, score: 0}, {utilization: 50, score: 10}, {utilization: 100, score: 0}]}} | 75
           """)
-  void comparesWhatIsInUse(String strategy, long score) {
+  void comparesResourceUsage(String strategy, long score) {
     PodInfo pod =
         PodInfo.of(
             Pod.of(

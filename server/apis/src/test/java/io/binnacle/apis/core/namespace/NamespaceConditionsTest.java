@@ -20,7 +20,7 @@ class NamespaceConditionsTest {
   private static final GroupVersionResource JOBS = new GroupVersionResource("batch", "v1", "jobs");
 
   @Test
-  void anEmptyNamespaceSaysSoInFiveConditions() {
+  void anEmptyNamespaceHasFiveConditions() {
     ObjectValue updated = NamespaceConditions.withConditions(NAMESPACE, NamespaceContent.NONE, NOW);
     assertThat(told(updated))
         .containsExactly(
@@ -38,7 +38,7 @@ class NamespaceConditionsTest {
   }
 
   @Test
-  void whatRemainsIsCounted() throws Exception {
+  void countsRemainingContent() throws Exception {
     NamespaceContent.Counter count = new NamespaceContent.Counter(NAMESPACE, NOW);
     count.add(
         PODS,

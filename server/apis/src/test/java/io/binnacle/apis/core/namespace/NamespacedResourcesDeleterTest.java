@@ -166,7 +166,7 @@ class NamespacedResourcesDeleterTest {
   }
 
   @Test
-  void whatCannotBeDeletedIsToldAndHoldsUpNothingButTheEnd() throws Exception {
+  void failedDeletionsAreReportedAndBlockOnlyFinalization() throws Exception {
     String uid = deleteNamespace();
     AtomicBoolean refuses = new AtomicBoolean(true);
     NamespacedResourcesDeleter deleter =
@@ -212,7 +212,7 @@ class NamespacedResourcesDeleterTest {
   }
 
   @Test
-  void whatAppearsMeanwhileGoesWithTheNextLook() throws Exception {
+  void theNextPassDeletesObjectsCreatedMeanwhile() throws Exception {
     String uid = deleteNamespace();
     AtomicBoolean late = new AtomicBoolean(true);
     NamespacedResourcesDeleter deleter =
@@ -235,7 +235,7 @@ class NamespacedResourcesDeleterTest {
   }
 
   @Test
-  void aNamespaceThatBeganAnewKeepsWhatIsInIt() throws Exception {
+  void aRecreatedNamespaceKeepsItsContent() throws Exception {
     String uid = deleteNamespace();
     AtomicBoolean first = new AtomicBoolean(true);
     NamespacedResourcesDeleter deleter =
@@ -256,7 +256,7 @@ class NamespacedResourcesDeleterTest {
   }
 
   @Test
-  void anotherControllersWordsAreNotAnswered() throws Exception {
+  void doesNotReactToAnotherControllersConditions() throws Exception {
     create("configmaps", "kept", "\"example.com/hold\"");
     String uid = deleteNamespace();
     NamespacedResourcesDeleter deleter = deleter();

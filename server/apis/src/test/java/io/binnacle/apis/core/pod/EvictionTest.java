@@ -81,7 +81,7 @@ class EvictionTest {
   }
 
   @Test
-  void withoutABudgetAPodGoesAndSaysWhy() {
+  void evictsAPodWithoutAPdbAndSetsItsCondition() {
     assertThat(evict("").code()).isEqualTo(201);
     ObjectValue pod = engine.send("GET " + PODS + "/p").body();
     assertThat(pod.text("metadata", "deletionTimestamp")).isPresent();
@@ -110,7 +110,7 @@ class EvictionTest {
   }
 
   @Test
-  void aBudgetGivesWhatItHas() {
+  void aPdbAllowsItsRemainingDisruptions() {
     budget(
         "b",
         """
@@ -126,7 +126,7 @@ class EvictionTest {
   }
 
   @Test
-  void theServerIsToldAsWhoTookFromTheBudget() {
+  void attributesThePdbUpdateToTheServer() {
     budget(
         "b",
         """
@@ -145,7 +145,7 @@ class EvictionTest {
   }
 
   @Test
-  void whatHasEndedSaysWhyItGoesToo() {
+  void aFinishedPodAlsoGetsTheDisruptionCondition() {
     engine.patch(PODS + "/p/status", "{\"status\":{\"phase\":\"Pending\"}}");
     engine.patch(PODS + "/p", "{\"metadata\":{\"finalizers\":[\"a.b/c\"]}}");
     assertThat(evict("").code()).isEqualTo(201);
@@ -166,7 +166,7 @@ class EvictionTest {
   }
 
   @Test
-  void aBudgetThatHasNothingLeftRefuses() {
+  void aBudgetThatHasNothingLeftRejects() {
     budget(
         "b",
         """
@@ -195,7 +195,7 @@ class EvictionTest {
     "2, False, Why, '', does not allow evicting pods currently",
     "2, True, Why, text, does not allow evicting pods currently",
   })
-  void saysWhyABudgetAllowsNoEviction(
+  void reportsWhyAPdbAllowsNoEviction(
       int healthy, String status, String reason, String message, String why) {
     budget(
         "b",
@@ -211,7 +211,7 @@ class EvictionTest {
   }
 
   @Test
-  void aBudgetThatNobodyHasLookedAtYetRefuses() {
+  void anUnobservedPdbRejectsEvictions() {
     budget(
         "b",
         "{\"disruptionsAllowed\":5,\"currentHealthy\":5,\"desiredHealthy\":1,\"expectedPods\":5}");
@@ -221,7 +221,7 @@ class EvictionTest {
   }
 
   @Test
-  void whatIsNotReadyGoesWhereEnoughIsHealthy() {
+  void evictsUnreadyPodsIfEnoughAreHealthy() {
     budget(
         "b",
         """
@@ -233,7 +233,7 @@ class EvictionTest {
   }
 
   @Test
-  void whatHasEndedGoesWithoutABudget() {
+  void evictsFinishedPodsRegardlessOfPdbs() {
     budget(
         "b",
         """

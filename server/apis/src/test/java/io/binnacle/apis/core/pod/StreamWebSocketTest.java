@@ -82,7 +82,7 @@ class StreamWebSocketTest {
   }
 
   @Test
-  void pingAndCloseAreAnsweredWhileTheLogIsSilent(@TempDir Path directory) throws Exception {
+  void respondsToPingAndCloseWhileTheLogIsSilent(@TempDir Path directory) throws Exception {
     try (ServedFixture served = new ServedFixture(directory, 1024, _ -> respond(KEY, "13", ""));
         Socket socket = served.socket()) {
       send(socket, "GET /x HTTP/1.1\r\nHost: x\r\n");

@@ -72,7 +72,7 @@ class ServiceAllocationRepairTest {
   }
 
   @Test
-  void whatIsUsedStays() {
+  void keepsAllocationsInUse() {
     repair.repair();
     repair.repair();
     assertThat(owner(address("10.96.0.10"))).contains(SERVICE);
@@ -81,7 +81,7 @@ class ServiceAllocationRepairTest {
 
   /// Older members of a cluster make the claim first, and may be killed then.
   @Test
-  void whatNobodyUsesInTwoRoundsIsFree() {
+  void freesAllocationsUnusedForTwoRounds() {
     ObjectKey gone = new ObjectKey("ns", "gone");
     allocations.create(address("10.96.0.11"), gone);
     allocations.create(port("30081"), gone);
@@ -93,7 +93,7 @@ class ServiceAllocationRepairTest {
   }
 
   @Test
-  void whatSomebodyMadeByHandStays() {
+  void keepsManuallyCreatedAllocations() {
     assertThat(
             engine
                 .send(
@@ -110,7 +110,7 @@ class ServiceAllocationRepairTest {
   }
 
   @Test
-  void whatAServiceUsesWithoutAClaimIsTaken() {
+  void restoresMissingAllocationsOfAService() {
     engine.send("DELETE " + ADDRESSES + "/10.96.0.10");
     remove(port("30080"));
     repair.repair();
@@ -143,7 +143,7 @@ class ServiceAllocationRepairTest {
   }
 
   @Test
-  void anIpAddressThatSaysItIsAnothersIsPutRight() {
+  void repairsAnIpAddressWithTheWrongParent() {
     engine.send("DELETE " + ADDRESSES + "/10.96.0.10");
     allocations.create(address("10.96.0.10"), new ObjectKey("ns", "other"));
     repair.repair();
@@ -152,7 +152,7 @@ class ServiceAllocationRepairTest {
   }
 
   @Test
-  void whatWasReplacedMeanwhileIsNotCorrected() {
+  void doesNotRepairAnObjectReplacedMeanwhile() {
     String uid = Metadata.uid(stored(address("10.96.0.10")).orElseThrow().value());
     engine.send("DELETE " + ADDRESSES + "/10.96.0.10");
     allocations.create(address("10.96.0.10"), SERVICE);
@@ -162,7 +162,7 @@ class ServiceAllocationRepairTest {
   }
 
   @Test
-  void labelsThatSomebodyTookAreThereAgain() {
+  void restoresRemovedLabels() {
     engine.patch(
         ADDRESSES + "/10.96.0.10",
         "{\"metadata\":{\"labels\":{\"ipaddress.kubernetes.io/managed-by\":null}}}");

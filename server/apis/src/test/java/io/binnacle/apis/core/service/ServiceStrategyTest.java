@@ -72,7 +72,7 @@ class ServiceStrategyTest {
   }
 
   @Test
-  void refusesAnAddressThatIsTaken() {
+  void rejectsAnAddressThatIsTaken() {
     ObjectValue wanted = service("ClusterIP").withAt(Value.of("10.96.0.5"), "spec", "clusterIP");
     create("first", wanted);
 
@@ -121,7 +121,7 @@ class ServiceStrategyTest {
 
   /// Upstream shows the network's own address.
   @Test
-  void aDryRunShowsAnAddressThatNobodyCanHave() {
+  void aDryRunReturnsAPlaceholderAddress() {
     WriteContext context = context("s", true);
     ObjectValue prepared = strategy.prepareForCreate(service("ClusterIP"), context);
 
@@ -233,7 +233,7 @@ class ServiceStrategyTest {
   }
 
   @Test
-  void whatTheFamiliesCannotBeIsRefusedBeforeAnythingIsTaken() {
+  void rejectsInvalidIpFamiliesBeforeAllocating() {
     for (String spec :
         List.of(
             "{'ipFamilyPolicy':'RequireDualStack'}=spec.ipFamilyPolicy: Invalid value:"

@@ -56,7 +56,7 @@ class MemberCommandsTest {
   }
 
   @Test
-  void anUnknownFormatIsRefused(@TempDir Path folder) {
+  void anUnknownFormatIsRejected(@TempDir Path folder) {
     CommandRun run = CommandRun.of(folder, "member", "list", "-o", "yaml");
     assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
     assertThat(run.err()).contains("--output: \"yaml\" is not a valid format; use text or json");

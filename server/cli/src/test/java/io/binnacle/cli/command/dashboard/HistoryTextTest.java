@@ -42,7 +42,7 @@ class HistoryTextTest {
   }
 
   @Test
-  void saysThatNothingHasChanged() {
+  void reportsThatNothingHasChanged() {
     assertThat(lines("{\"horizon\": {\"revision\": 7, \"time\": \"T\"}, \"revisions\": []}"))
         .containsExactly(
             "Retained history starts after revision 7 (T). The object has not changed since.");
@@ -53,7 +53,7 @@ class HistoryTextTest {
     "compaction, Changes up to revision 3 (S) are lost: the store has compacted them.",
     "limit, Changes up to revision 3 (S) are left out: only the newest are shown."
   })
-  void saysWhatIsMissingAndWhatIsInferred(String reason, String expected) {
+  void marksMissingAndInferredHistory(String reason, String expected) {
     String history =
         """
         {"horizon": {"revision": 7, "time": "T"}, "omittedStatusUpdates": 2,

@@ -115,7 +115,7 @@ class MigrateCommandTest {
   }
 
   @Test
-  void whatIsRefusedChangesNothing() throws Exception {
+  void aRejectedMigrationChangesNothing() throws Exception {
     Path data = filled(folder.resolve("data"), "raft-mapdb");
 
     assertRefused(migrate(data, ""), ExitStatus.USAGE, "--to STORE is required");

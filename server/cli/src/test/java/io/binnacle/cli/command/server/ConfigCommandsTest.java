@@ -18,7 +18,7 @@ class ConfigCommandsTest {
   @TempDir private Path folder;
 
   @Test
-  void theTokenIsShownToNobody() {
+  void neverPrintsTheToken() {
     CommandRun run = CommandRun.of(folder, "config", "print", "--token", "abcdef.s3cret");
     assertThat(run.out()).contains("token: (hidden)").doesNotContain("s3cret");
     assertThat(CommandRun.of(folder, "config", "print").out()).contains("token: \"\"");
@@ -188,7 +188,7 @@ class ConfigCommandsTest {
 
   @ParameterizedTest
   @MethodSource("refusedStarts")
-  void whatAStartWouldRefuseIsToldWithoutOne(RefusedStart refused) throws Exception {
+  void reportsStartupErrorsWithoutStarting(RefusedStart refused) throws Exception {
     Files.writeString(folder.resolve("text"), "no key, no certificate");
     Files.createDirectories(folder.resolve("filled/store/member"));
     Files.createDirectories(folder.resolve("filled/pki"));
@@ -261,7 +261,7 @@ class ConfigCommandsTest {
   }
 
   @Test
-  void whatPrintShowsOfAStoreOnlyNodeIsGood() throws Exception {
+  void thePrintedConfigOfAStoreOnlyServerIsValid() throws Exception {
     Path file = folder.resolve("b.yaml");
     Files.writeString(file, CommandRun.of(folder, "config", "print", "--store-only").out());
 
@@ -279,7 +279,7 @@ class ConfigCommandsTest {
   }
 
   @Test
-  void whatPrintShowsIsNoNodeOfACluster() throws Exception {
+  void thePrintedConfigIsNotThatOfAClusterMember() throws Exception {
     Path file = folder.resolve("b.yaml");
     Files.writeString(file, CommandRun.of(folder, "config", "print").out());
     CommandRun run = CommandRun.of(folder, "config", "check", "--config", file.toString());

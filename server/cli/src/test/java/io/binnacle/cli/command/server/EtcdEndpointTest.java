@@ -112,7 +112,7 @@ class EtcdEndpointTest {
   }
 
   @Test
-  void aStoreOnlyNodeTellsItsHealthToAllAndTheRestToAdministrators() throws Exception {
+  void aStoreOnlyServerRestrictsAllButHealthToAdministrators() throws Exception {
     try (Node node = new Node("a", "--store-only", "--store=memory")) {
       String address = node.server().address().toString();
       Path ann = folder.resolve("ann");
@@ -135,7 +135,7 @@ class EtcdEndpointTest {
   }
 
   @Test
-  void theEndpointRunsBesideTheApiWhoseDataIsNoneForAStoreOnlyNode() {
+  void runsAlongsideTheApiWhoseDataAStoreOnlyServerRejects() {
     Node api = new Node("a", "--store=h2", "--etcd-quota=1Mi");
     try (api) {
       assertThat(api.server().endpointAddresses()).containsOnlyKeys("etcd");
@@ -152,7 +152,7 @@ class EtcdEndpointTest {
   }
 
   @Test
-  void theKeysOfARestoredStoreTellThatItIsStoreOnly() throws Exception {
+  void detectsStoreOnlyModeFromRestoredKeys() throws Exception {
     Path backup = folder.resolve("backup");
     try (Node node = new Node("a", "--store-only", "--store=h2")) {
       var _ = node.server();

@@ -188,7 +188,7 @@ class ManifestsTest {
   }
 
   @Test
-  void whatTheServerRejectsIsReportedAtItsLine() throws Exception {
+  void reportsRejectedObjectsWithTheirLine() throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("app.yaml"),

@@ -126,7 +126,7 @@ class ServerCommandTest {
   }
 
   @Test
-  void aStoreWithoutMembersIsRefusedBeforeAnythingIsAskedOrWritten() {
+  void rejectsAStoreWithoutMembersBeforeAnyRequestOrWrite() {
     for (String store : List.of("h2", "memory")) {
       CommandRun run = join(store);
       assertThat(run.err())
@@ -142,7 +142,7 @@ class ServerCommandTest {
   }
 
   @Test
-  void aNodeWithoutDataMustBeToldHowToComeToItsCluster() {
+  void aMemberWithoutDataRequiresClusterOptions() {
     CommandRun run = server("--name", "a");
     assertThat(run.err()).startsWith("binnacle: --init or --join: specify one of these flags");
     assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
