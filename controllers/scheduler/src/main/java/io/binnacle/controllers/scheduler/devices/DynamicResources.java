@@ -111,6 +111,11 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return arguments.text(name).flatMap(GoDuration::parseNonNegative);
   }
 
+  @Override
+  public String name() {
+    return "DynamicResources";
+  }
+
   /// Whether a DeviceClass provides an extended resource.
   public boolean hasDeviceClass(String resource) {
     return shared.objects().classOf(resource).isPresent();

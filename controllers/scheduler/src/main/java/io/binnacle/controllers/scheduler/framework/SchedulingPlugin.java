@@ -11,10 +11,8 @@ import java.util.Optional;
 /// A plugin that excludes or scores nodes for a pod. Called by one thread at a time; must not
 /// block.
 public interface SchedulingPlugin {
-  /// The name in a KubeSchedulerConfiguration. The class of a built-in plugin has that name.
-  default String name() {
-    return getClass().getSimpleName();
-  }
+  /// The name in a KubeSchedulerConfiguration.
+  String name();
 
   /// Whether a pod is not to be tried yet. Nothing is written then, not even that it is
   /// unschedulable (`PreEnqueue` in upstream).

@@ -25,6 +25,11 @@ public record ImageLocality(KubernetesVersion version) implements SchedulingPlug
   private static final long LARGE = 1000 * MEBIBYTE;
 
   @Override
+  public String name() {
+    return "ImageLocality";
+  }
+
+  @Override
   public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     List<String> images = new ArrayList<>();
     PodSpec spec = pod.object().spec();

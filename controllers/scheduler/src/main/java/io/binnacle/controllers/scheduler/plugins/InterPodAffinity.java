@@ -28,6 +28,10 @@ import java.util.Optional;
 public record InterPodAffinity(
     TypedInformer<Namespace> namespaces, int requirementWeight, boolean ignoresExistingPods)
     implements SchedulingPlugin {
+  @Override
+  public String name() {
+    return "InterPodAffinity";
+  }
 
   private ObjectValue namespaceLabels(PodInfo pod) {
     return namespaces

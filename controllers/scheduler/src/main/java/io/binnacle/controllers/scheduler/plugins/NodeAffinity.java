@@ -39,6 +39,11 @@ public record NodeAffinity(Optional<NodeMatcher> enforced, List<PreferredSchedul
   }
 
   @Override
+  public String name() {
+    return "NodeAffinity";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     RequiredNodes required = RequiredNodes.of(pod.object().spec());
     if (required.isUnrestricted() && enforced.isEmpty()) {

@@ -23,6 +23,11 @@ public final class NodeDeclaredFeatures implements SchedulingPlugin {
       Optional.of(Rejection.unresolvable("node(s) didn't match Pod's required features"));
 
   @Override
+  public String name() {
+    return "NodeDeclaredFeatures";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<String> required = requiredBy(pod.object().spec());
     return required.isEmpty()

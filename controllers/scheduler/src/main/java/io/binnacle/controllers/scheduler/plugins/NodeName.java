@@ -14,6 +14,11 @@ public final class NodeName implements SchedulingPlugin {
       Optional.of(Rejection.unresolvable("node(s) didn't match the requested node name"));
 
   @Override
+  public String name() {
+    return "NodeName";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return pod.node().isEmpty()
         ? PreFilterResult.skip()

@@ -20,6 +20,11 @@ public final class NodePorts implements SchedulingPlugin {
           Rejection.resolvable("node(s) didn't have free ports for the requested pod ports"));
 
   @Override
+  public String name() {
+    return "NodePorts";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return pod.ports().isEmpty()
         ? PreFilterResult.skip()

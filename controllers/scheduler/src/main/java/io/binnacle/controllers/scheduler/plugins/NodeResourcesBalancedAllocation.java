@@ -33,6 +33,11 @@ public record NodeResourcesBalancedAllocation(List<String> resources, Kubernetes
   }
 
   @Override
+  public String name() {
+    return "NodeResourcesBalancedAllocation";
+  }
+
+  @Override
   public Optional<NodeScorer> scorer(PodInfo pod, NodeSample nodes, Cluster cluster) {
     Resources requests = pod.requests();
     List<String> counted = new ArrayList<>();

@@ -35,6 +35,11 @@ public record NodeResourcesFit(
     implements SchedulingPlugin {
 
   @Override
+  public String name() {
+    return "NodeResourcesFit";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return PreFilterResult.filter(filter(pod));
   }

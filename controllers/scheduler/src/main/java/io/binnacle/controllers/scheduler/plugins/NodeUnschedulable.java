@@ -19,6 +19,11 @@ public final class NodeUnschedulable implements SchedulingPlugin {
       Optional.of(Rejection.unresolvable("node(s) were unschedulable"));
 
   @Override
+  public String name() {
+    return "NodeUnschedulable";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return TaintToleration.isTolerated(pod.tolerations(), CORDONED)
         ? PreFilterResult.skip()

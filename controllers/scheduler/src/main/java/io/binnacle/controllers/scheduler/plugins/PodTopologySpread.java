@@ -39,6 +39,11 @@ public record PodTopologySpread(
         .withWhenUnsatisfiable(SpreadConstraint.SOFT);
   }
 
+  @Override
+  public String name() {
+    return "PodTopologySpread";
+  }
+
   private static boolean hasConstraints(PodInfo pod) {
     return !pod.object().spec().topologySpreadConstraints().isEmpty();
   }

@@ -23,6 +23,11 @@ public final class TaintToleration implements SchedulingPlugin {
       Optional.of(Rejection.unresolvable("node(s) had untolerated taint(s)"));
 
   @Override
+  public String name() {
+    return "TaintToleration";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     return PreFilterResult.filter(new HardTaints(pod.tolerations()));
   }

@@ -37,6 +37,11 @@ public record NodeVolumeLimits(VolumeObjects objects, boolean requiresDrivers)
   private static final Set<String> UNCOUNTED_SOURCES = Set.of("azureFile", "vsphereVolume");
 
   @Override
+  public String name() {
+    return "NodeVolumeLimits";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<CsiVolume> needed = volumes(pod);
     if (needed.isEmpty()) {

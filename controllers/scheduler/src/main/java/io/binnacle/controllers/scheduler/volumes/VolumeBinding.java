@@ -66,6 +66,11 @@ public final class VolumeBinding implements SchedulingPlugin {
   }
 
   @Override
+  public String name() {
+    return "VolumeBinding";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<PvcReference> references = PvcReference.of(pod);
     if (references.isEmpty()) {

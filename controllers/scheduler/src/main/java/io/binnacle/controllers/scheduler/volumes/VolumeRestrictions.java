@@ -25,6 +25,11 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
                   + " already in-use by another pod"));
 
   @Override
+  public String name() {
+    return "VolumeRestrictions";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     Set<ObjectKey> exclusive = new HashSet<>();
     for (PvcReference reference : PvcReference.of(pod)) {

@@ -41,6 +41,11 @@ public record VolumeZone(VolumeObjects objects) implements SchedulingPlugin {
   }
 
   @Override
+  public String name() {
+    return "VolumeZone";
+  }
+
+  @Override
   public PreFilterResult preFilter(PodInfo pod, Cluster cluster) {
     List<Zone> zones = new ArrayList<>();
     for (PvcReference reference : PvcReference.of(pod)) {
