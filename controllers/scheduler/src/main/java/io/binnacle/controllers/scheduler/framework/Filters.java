@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /// The filters of all plugins for one pod. Immutable.
 ///
@@ -30,11 +31,18 @@ public record Filters(
     List<Named> filters = new ArrayList<>();
     Optional<Set<String>> candidates = Optional.empty();
     Set<String> rejectingPlugins = new HashSet<>();
+    Optional<Rejection> rejectionOfAllNodes = Optional.empty();
     for (SchedulingPlugin plugin : profile.filters()) {
       switch (plugin.preFilter(pod, cluster)) {
         case PreFilterResult.Skip() -> {}
         case PreFilterResult.Rejected(Rejection rejection) -> {
-          return new Filters(Optional.of(rejection), List.of(), candidates, Set.of(plugin.name()));
+          rejectingPlugins.add(plugin.name());
+          if (rejection.isUnresolvable()) {
+            return new Filters(
+                Optional.of(rejection), List.of(), candidates, Set.of(plugin.name()));
+          }
+          // The other filters are still needed to find out whether preemption can help.
+          rejectionOfAllNodes = Optional.of(rejection);
         }
         case PreFilterResult.Filter(NodeFilter filter, Optional<Set<String>> names) -> {
           filters.add(new Named(plugin.name(), filter));
@@ -49,7 +57,7 @@ public record Filters(
             Optional.of(conflict(rejectingPlugins)), List.of(), candidates, rejectingPlugins);
       }
     }
-    return new Filters(Optional.empty(), List.copyOf(filters), candidates, rejectingPlugins);
+    return new Filters(rejectionOfAllNodes, List.copyOf(filters), candidates, rejectingPlugins);
   }
 
   private static Set<String> intersection(Optional<Set<String>> candidates, Set<String> names) {
@@ -80,11 +88,20 @@ public record Filters(
                     + "]"));
   }
 
-  /// See [NodeFilter#changed].
-  Filters changed(PodInfo other, NodeInfo node, int change) {
+  /// Returns the filters for the case that another pod is added to a node.
+  Filters withPod(PodInfo other, NodeInfo node) {
+    return with(filter -> filter.withPod(other, node));
+  }
+
+  /// Returns the filters for the case that another pod is removed from a node.
+  Filters withoutPod(PodInfo other, NodeInfo node) {
+    return with(filter -> filter.withoutPod(other, node));
+  }
+
+  private Filters with(UnaryOperator<NodeFilter> change) {
     List<Named> changed = new ArrayList<>(filters.size());
     for (Named named : filters) {
-      changed.add(new Named(named.plugin(), named.filter().changed(other, node, change)));
+      changed.add(new Named(named.plugin(), change.apply(named.filter())));
     }
     return new Filters(rejectionOfAllNodes, List.copyOf(changed), candidates, rejectingPlugins);
   }

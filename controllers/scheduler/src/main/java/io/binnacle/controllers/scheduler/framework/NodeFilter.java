@@ -27,11 +27,17 @@ public interface NodeFilter {
     return true;
   }
 
-  /// Returns the filter for the case that another pod is added to a node or removed from it.
+  /// Returns the filter for the case that another pod is added to a node.
   ///
-  /// @param node the node before the change
-  /// @param change 1 if the pod is added, -1 if it is removed
-  default NodeFilter changed(PodInfo other, NodeInfo node, int change) {
+  /// @param node the node without the pod
+  default NodeFilter withPod(PodInfo other, NodeInfo node) {
+    return this;
+  }
+
+  /// Returns the filter for the case that another pod is removed from a node.
+  ///
+  /// @param node the node with the pod
+  default NodeFilter withoutPod(PodInfo other, NodeInfo node) {
     return this;
   }
 }

@@ -9,7 +9,7 @@ public sealed interface PreFilterResult {
   /// The plugin rejects no node.
   record Skip() implements PreFilterResult {}
 
-  /// The pod fits on no node, even if other pods are evicted.
+  /// The pod fits on no node.
   record Rejected(Rejection rejection) implements PreFilterResult {}
 
   /// The plugin checks each node.
@@ -25,6 +25,7 @@ public sealed interface PreFilterResult {
     return new Filter(filter, Optional.empty());
   }
 
+  /// Rejects all nodes for a reason that preemption cannot resolve.
   static PreFilterResult rejected(String reason) {
     return new Rejected(Rejection.unresolvable(reason));
   }

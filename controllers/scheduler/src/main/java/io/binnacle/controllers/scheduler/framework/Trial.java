@@ -15,12 +15,12 @@ public record Trial(PodInfo pod, NodeInfo node, Filters filters) {
 
   /// Adds another pod to the node.
   public Trial with(PodInfo other) {
-    return new Trial(pod, node.with(other), filters.changed(other, node, 1));
+    return new Trial(pod, node.with(other), filters.withPod(other, node));
   }
 
   /// Removes another pod from the node.
   public Trial without(PodInfo other) {
-    return new Trial(pod, node.without(other), filters.changed(other, node, -1));
+    return new Trial(pod, node.without(other), filters.withoutPod(other, node));
   }
 
   /// Adds an assigned pod to its own node again, which need not be the node of this trial.
@@ -30,7 +30,7 @@ public record Trial(PodInfo pod, NodeInfo node, Filters filters) {
     }
     return cluster
         .node(other.node())
-        .map(host -> new Trial(pod, node, filters.changed(other, host.without(other), 1)))
+        .map(host -> new Trial(pod, node, filters.withPod(other, host.without(other))))
         .orElse(this);
   }
 
@@ -41,7 +41,7 @@ public record Trial(PodInfo pod, NodeInfo node, Filters filters) {
     }
     return cluster
         .node(other.node())
-        .map(host -> new Trial(pod, node, filters.changed(other, host, -1)))
+        .map(host -> new Trial(pod, node, filters.withoutPod(other, host)))
         .orElse(this);
   }
 

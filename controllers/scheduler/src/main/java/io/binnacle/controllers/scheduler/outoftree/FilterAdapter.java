@@ -5,7 +5,6 @@ import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.NodeFilter;
 import io.binnacle.controllers.scheduler.framework.Rejection;
 import io.binnacle.spi.scheduler.Filter;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,14 +26,17 @@ record FilterAdapter(Filter filter, PluginCalls calls) implements NodeFilter {
   }
 
   @Override
-  public NodeFilter changed(PodInfo other, NodeInfo node, int change) {
-    ObjectValue pod = other.object().json();
-    NodeView view = new NodeView(node);
-    Filter changed =
-        change > 0
-            ? calls.call("running AddPod on PreFilter plugin %s", () -> filter.addPod(pod, view))
-            : calls.call(
-                "running RemovePod on PreFilter plugin %s", () -> filter.removePod(pod, view));
-    return new FilterAdapter(changed, calls);
+  public NodeFilter withPod(PodInfo other, NodeInfo node) {
+    return calls.call(
+        "running AddPod on PreFilter plugin %s",
+        () -> new FilterAdapter(filter.addPod(other.object().json(), new NodeView(node)), calls));
+  }
+
+  @Override
+  public NodeFilter withoutPod(PodInfo other, NodeInfo node) {
+    return calls.call(
+        "running RemovePod on PreFilter plugin %s",
+        () ->
+            new FilterAdapter(filter.removePod(other.object().json(), new NodeView(node)), calls));
   }
 }

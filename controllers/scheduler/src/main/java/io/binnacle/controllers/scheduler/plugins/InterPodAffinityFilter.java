@@ -91,8 +91,16 @@ record InterPodAffinityFilter(
   }
 
   @Override
-  public NodeFilter changed(PodInfo other, NodeInfo info, int change) {
-    ParsedNode node = info.node();
+  public NodeFilter withPod(PodInfo other, NodeInfo node) {
+    return changed(other, node.node(), 1);
+  }
+
+  @Override
+  public NodeFilter withoutPod(PodInfo other, NodeInfo node) {
+    return changed(other, node.node(), -1);
+  }
+
+  private NodeFilter changed(PodInfo other, ParsedNode node, int change) {
     TopologyCounts newObjectors = objectors;
     for (AffinityTerm term : other.affinity().requiredAnti()) {
       if (term.matches(pod, namespaceLabels)) {

@@ -42,11 +42,19 @@ record PodTopologySpreadFilter(
     return Optional.empty();
   }
 
+  @Override
+  public NodeFilter withPod(PodInfo other, NodeInfo node) {
+    return changed(other, node.node(), 1);
+  }
+
+  @Override
+  public NodeFilter withoutPod(PodInfo other, NodeInfo node) {
+    return changed(other, node.node(), -1);
+  }
+
   /// As in kube-scheduler, this includes a terminating pod, which the counts leave out. Preemption
   /// can therefore wait for such a pod before it evicts another.
-  @Override
-  public NodeFilter changed(PodInfo other, NodeInfo info, int change) {
-    ParsedNode node = info.node();
+  private NodeFilter changed(PodInfo other, ParsedNode node, int change) {
     if (!SpreadConstraint.hasAllLabels(node, constraints)) {
       return this;
     }

@@ -67,8 +67,13 @@ public record VolumeRestrictions(VolumeObjects objects) implements SchedulingPlu
     }
 
     @Override
-    public NodeFilter changed(PodInfo other, NodeInfo node, int change) {
-      return new Filter(disks, exclusive, users + change * uses(other, exclusive));
+    public NodeFilter withPod(PodInfo other, NodeInfo node) {
+      return new Filter(disks, exclusive, users + uses(other, exclusive));
+    }
+
+    @Override
+    public NodeFilter withoutPod(PodInfo other, NodeInfo node) {
+      return new Filter(disks, exclusive, users - uses(other, exclusive));
     }
   }
 
