@@ -50,12 +50,12 @@ record ClusterUpdates(
     Clock clock,
     KubernetesFeatures features) {
 
-  static boolean isPodOrNode(ClusterChange.OfObject change) {
+  static boolean isPodOrNode(ObjectChange change) {
     return change.resource().equals(Pod.TYPE.resource())
         || change.resource().equals(Node.TYPE.resource());
   }
 
-  void apply(ClusterChange.OfObject change) {
+  void apply(ObjectChange change) {
     if (change.resource().equals(Pod.TYPE.resource())) {
       applyPod(change);
     } else if (change.resource().equals(Node.TYPE.resource())) {
@@ -63,11 +63,11 @@ record ClusterUpdates(
     } else if (change.resource().equals(PodGroup.TYPE.resource())) {
       applyGroup(change);
     } else {
-      retry(change);
+      retry(new ClusterChange.OfObject(change.resource(), change.before(), change.after()));
     }
   }
 
-  private void applyNode(ClusterChange.OfObject change) {
+  private void applyNode(ObjectChange change) {
     Optional<ParsedNode> before =
         change.before().flatMap(node -> cluster.node(Node.of(node).name())).map(NodeInfo::node);
     Optional<ParsedNode> after = change.after().map(Node::of).map(ParsedNode::of);
@@ -76,7 +76,7 @@ record ClusterUpdates(
     retry(new ClusterChange.OfNode(before, after));
   }
 
-  private void applyGroup(ClusterChange.OfObject change) {
+  private void applyGroup(ObjectChange change) {
     Optional<PodGroup> before = change.before().map(PodGroup.TYPE::view);
     Optional<PodGroup> after = change.after().map(PodGroup.TYPE::view);
     ObjectKey key = after.or(() -> before).orElseThrow().key();
@@ -102,7 +102,7 @@ record ClusterUpdates(
     return cluster.groups().keyOf(queued.pod().uid()).filter(group::equals).isPresent();
   }
 
-  private void applyPod(ClusterChange.OfObject change) {
+  private void applyPod(ObjectChange change) {
     Optional<Pod> before = change.before().map(Pod::of);
     Optional<Pod> after = change.after().map(Pod::of);
     String uid = after.or(() -> before).map(Pod::uid).orElse("");

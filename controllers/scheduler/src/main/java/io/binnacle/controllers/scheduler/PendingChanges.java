@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,13 +10,12 @@ final class PendingChanges {
   /// The number of changes that may wait until the next pod is scheduled.
   private static final int MAX_WAITING = 1000;
 
-  private final ConcurrentLinkedQueue<ClusterChange.OfObject> waiting =
-      new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<ObjectChange> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicLong dependencyChanges = new AtomicLong();
 
   /// @return false if there are so many that they should be applied soon
-  boolean add(ClusterChange.OfObject change) {
+  boolean add(ObjectChange change) {
     waiting.add(change);
     if (!ClusterUpdates.isPodOrNode(change)) {
       dependencyChanges.incrementAndGet();
@@ -26,9 +24,9 @@ final class PendingChanges {
   }
 
   /// Removes all changes in their order.
-  void drainTo(Consumer<ClusterChange.OfObject> consumer) {
+  void drainTo(Consumer<ObjectChange> consumer) {
     count.set(0);
-    ClusterChange.OfObject change = waiting.poll();
+    ObjectChange change = waiting.poll();
     while (change != null) {
       consumer.accept(change);
       change = waiting.poll();

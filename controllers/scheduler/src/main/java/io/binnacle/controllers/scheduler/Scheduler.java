@@ -5,7 +5,6 @@ import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodParser;
 import io.binnacle.controllers.scheduler.framework.ApiWrite;
-import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Decision;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
 import io.binnacle.controllers.scheduler.framework.Parallelism;
@@ -109,7 +108,7 @@ final class Scheduler {
   /// @param isLarge whether the change takes too much memory to wait with many others
   /// @return whether a worker must apply the changes soon, because they may make a pod schedulable,
   ///   or because there are too many
-  boolean addChange(ClusterChange.OfObject change, boolean isLarge) {
+  boolean addChange(ObjectChange change, boolean isLarge) {
     boolean hasRoom = changes.add(change) && !isLarge;
     // Workers start when the informers have reported the whole cluster, whose parsed pods would
     // fill the heap by then.

@@ -7,7 +7,6 @@ import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.devices.DynamicResources;
-import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.PodBackoff;
@@ -137,8 +136,7 @@ final class SchedulerController implements TypedController, Lifecycle {
           new ChangeTrigger(
               resource,
               (before, after) ->
-                  changed(
-                      new ClusterChange.OfObject(resource, before, after), /* isLarge= */ false)));
+                  changed(new ObjectChange(resource, before, after), /* isLarge= */ false)));
     }
     return triggers;
   }
@@ -151,21 +149,16 @@ final class SchedulerController implements TypedController, Lifecycle {
     Optional<Pod> shown = after.filter(_ -> large.isEmpty() || !largePods.isDeferred(key));
     boolean isLarge = after.isPresent() ? large.isPresent() : PodInfo.isLarge(before.orElseThrow());
     List<ObjectKey> keys = new ArrayList<>(resumed);
-    List<ObjectKey> wakeUps = changed(changeOfPod(before, shown), isLarge);
+    List<ObjectKey> wakeUps = changed(ObjectChange.ofPod(before, shown), isLarge);
     keys.addAll(
         after.filter(pod -> pod.spec().nodeName().isEmpty()).isPresent() ? List.of(key) : wakeUps);
     for (ObjectKey other : resumed) {
-      var _ = changed(changeOfPod(Optional.empty(), pods.get(other)), /* isLarge= */ true);
+      var _ = changed(ObjectChange.ofPod(Optional.empty(), pods.get(other)), /* isLarge= */ true);
     }
     return keys;
   }
 
-  private static ClusterChange.OfObject changeOfPod(Optional<Pod> before, Optional<Pod> after) {
-    return new ClusterChange.OfObject(
-        Pod.TYPE.resource(), before.map(Pod::json), after.map(Pod::json));
-  }
-
-  private List<ObjectKey> changed(ClusterChange.OfObject change, boolean isLarge) {
+  private List<ObjectKey> changed(ObjectChange change, boolean isLarge) {
     return scheduler().addChange(change, isLarge) ? List.of(CHANGES) : List.of();
   }
 

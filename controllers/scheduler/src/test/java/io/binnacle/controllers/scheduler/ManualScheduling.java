@@ -1,7 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.Extenders;
 import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
@@ -35,7 +34,7 @@ final class ManualScheduling {
   }
 
   static void add(Scheduler scheduler, ResourceType<?> type, ObjectValue object) {
-    var change = new ClusterChange.OfObject(type.resource(), Optional.empty(), Optional.of(object));
+    var change = new ObjectChange(type.resource(), Optional.empty(), Optional.of(object));
     var _ = scheduler.addChange(change, /* isLarge= */ false);
   }
 

@@ -65,8 +65,7 @@ public sealed interface ClusterChange {
     }
   }
 
-  /// A change as an informer reports it. Plugins get it for objects other than pods and nodes, for
-  /// example a PersistentVolumeClaim.
+  /// Another object changed, for example a PersistentVolumeClaim.
   record OfObject(
       GroupVersionResource resource, Optional<ObjectValue> before, Optional<ObjectValue> after)
       implements ClusterChange {}
