@@ -18,7 +18,12 @@ record WebhookInvocation(
 
   /// Returns the JSON of such an annotation. The names need no escaping, since they are DNS names.
   String auditValue(String moreMembers) {
-    return "{\"configuration\":\"%s\",\"webhook\":\"%s\",%s}"
-        .formatted(webhook.configuration(), webhook.name(), moreMembers);
+    return "{\"configuration\":\""
+        + webhook.configuration()
+        + "\",\"webhook\":\""
+        + webhook.name()
+        + "\","
+        + moreMembers
+        + "}";
   }
 }

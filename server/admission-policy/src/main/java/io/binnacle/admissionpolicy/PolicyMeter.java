@@ -15,27 +15,18 @@ record PolicyMeter(PolicyMetrics metrics, String policy, String binding) {
         selected.binding().name());
   }
 
-  /// Records a validation that a request did not meet, or that failed.
-  ///
   /// @param message why the request does not meet the validation
-  /// @param action what is done about it: `deny`, `warn`, `audit`, or `allow` for ignored failures
+  /// @param action what is done about it, such as `deny`
   void recordValidation(String message, String action, Duration duration) {
-    String[] labels = {policy, binding, errorType(message), action};
-    metrics.validations.labelValues(labels).inc();
-    metrics.validationDuration.labelValues(labels).observe(duration);
+    metrics.observeValidation(policy, binding, errorType(message), action, duration);
   }
 
   void recordMutation(Duration duration) {
-    observeMutation("no_error", duration);
+    metrics.observeMutation(policy, binding, "no_error", duration);
   }
 
   void recordFailedMutation(String error, Duration duration) {
-    observeMutation(errorType(error), duration);
-  }
-
-  private void observeMutation(String errorType, Duration duration) {
-    metrics.mutations.labelValues(policy, binding, errorType).inc();
-    metrics.mutationDuration.labelValues(policy, binding, errorType).observe(duration);
+    metrics.observeMutation(policy, binding, errorType(error), duration);
   }
 
   /// Returns the label `error_type`. Like upstream, derives it from the message, so that a
