@@ -213,11 +213,21 @@ public final class AuthenticatorSettings {
           configuration.isSet(Setting.SERVICE_ACCOUNTS.signingKeyFile)
               || configuration.isSet(Setting.SERVICE_ACCOUNTS.keyFile);
       case "bootstrap-token" -> configuration.isTrue(bootstrapTokenAuth);
-      default ->
-          flags().stream()
-              .filter(flag -> flag.enables() && flag.authenticator().equals(name))
-              .anyMatch(flag -> configuration.isSet(flag.setting()));
+      default -> firstEnablingFlag(configuration, name, List.of()).isPresent();
     };
+  }
+
+  private Optional<Setting<?>> firstEnablingFlag(
+      Configuration configuration, String authenticator, List<Setting<?>> ignored) {
+    for (Flag flag : flags()) {
+      if (flag.enables()
+          && flag.authenticator().equals(authenticator)
+          && configuration.isSet(flag.setting())
+          && !ignored.contains(flag.setting())) {
+        return Optional.of(flag.setting());
+      }
+    }
+    return Optional.empty();
   }
 
   /// Whether anonymous requests are refused although `--anonymous-auth` is true, as kube-apiserver
@@ -233,13 +243,7 @@ public final class AuthenticatorSettings {
   }
 
   private void checkOidc(Configuration configuration) throws ConfigurationException {
-    Optional<Setting<?>> first =
-        flags().stream()
-            .filter(flag -> flag.authenticator().equals(OIDC))
-            .<Setting<?>>map(Flag::setting)
-            .filter(setting -> setting != configFile)
-            .filter(configuration::isSet)
-            .findFirst();
+    Optional<Setting<?>> first = firstEnablingFlag(configuration, OIDC, List.of(configFile));
     if (first.isEmpty()) {
       return;
     }

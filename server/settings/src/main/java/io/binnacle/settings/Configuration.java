@@ -133,7 +133,7 @@ public final class Configuration {
     T value = parse(setting);
     for (SettingType.Rule<T> rule : setting.type().rules()) {
       if (!rule.isValid().test(value, this)) {
-        throw error(setting, rule.message().apply(text(setting)));
+        throw error(setting, rule.message().replace("{}", text(setting)));
       }
     }
     return value;
@@ -145,7 +145,7 @@ public final class Configuration {
   }
 
   private <T> T parse(Setting<T> setting) {
-    return setting.type().parser().apply(text(setting));
+    return setting.type().parse(text(setting));
   }
 
   public boolean isTrue(Setting<Boolean> setting) {

@@ -37,13 +37,8 @@ public final class ServiceAccountTokenSettings {
       flag(Topic.SERVICE_ACCOUNTS, "service-account-key-file", repeated("FILE"))
           .help("Additional public keys for verifying service account tokens.");
   private final Setting<String> jwksUri =
-      flag(
-              Topic.SERVICE_ACCOUNTS,
-              "service-account-jwks-uri",
-              text("URL")
-                  .with(
-                      (uri, _) -> uri.startsWith("https://"),
-                      uri -> "\"" + uri + "\" must start with https://"))
+      flag(Topic.SERVICE_ACCOUNTS, "service-account-jwks-uri", text("URL"))
+          .checking(uri -> uri.startsWith("https://"), "\"{}\" must start with https://")
           .help(
               "HTTPS URL of the public keys (JWKS) to publish in OIDC discovery. Defaults to this"
                   + " server.");

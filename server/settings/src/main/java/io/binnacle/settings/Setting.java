@@ -35,7 +35,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// All settings: each is a flag, an environment variable and a key of the configuration file.
 ///
@@ -352,8 +351,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
   /// A setting that is being declared.
   record Draft<T>(Topic topic, boolean isCommon, String name, SettingType<T> type) {
     Draft<T> checking(Predicate<T> isValid, String why) {
-      return new Draft<>(
-          topic, isCommon, name, type.with((value, _) -> isValid.test(value), _ -> why));
+      return new Draft<>(topic, isCommon, name, type.checking(isValid, why));
     }
 
     Draft<T> expecting(Predicate<T> isValid, String expected) {
@@ -366,13 +364,11 @@ public final class Setting<T> implements Comparable<Setting<?>> {
 
     /// A switch that is off requires nothing.
     Draft<T> requiring(Setting<?> other, String reason) {
-      return new Draft<>(
-          topic,
-          isCommon,
-          name,
-          type.with(
+      SettingType.Rule<T> rule =
+          new SettingType.Rule<>(
               (value, configuration) -> value.equals(false) || configuration.isSet(other),
-              _ -> "must be set with " + other.flag() + reason));
+              "must be set with " + other.flag() + reason);
+      return new Draft<>(topic, isCommon, name, type.with(rule));
     }
 
     Setting<T> help(String description) {
@@ -417,10 +413,13 @@ public final class Setting<T> implements Comparable<Setting<?>> {
 
     /// Splits a text into its values, without empty ones.
     public List<String> split(String text) {
-      return Stream.of(text.split(separator(), -1))
-          .map(String::strip)
-          .filter(value -> !value.isEmpty())
-          .toList();
+      List<String> values = new ArrayList<>();
+      for (String value : text.split(separator(), -1)) {
+        if (!value.isBlank()) {
+          values.add(value.strip());
+        }
+      }
+      return Collections.unmodifiableList(values);
     }
   }
 

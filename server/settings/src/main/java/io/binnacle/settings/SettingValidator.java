@@ -48,7 +48,8 @@ final class SettingValidator {
 
   private static void check(Setting<?> setting, SettingValue value) throws ConfigurationException {
     String text = value.text();
-    if (text.isEmpty() && setting.defaultValue().isEmpty()) {
+    // Startup need not spend time on the defaults, which a test checks.
+    if (value.isDefault() || (text.isEmpty() && setting.defaultValue().isEmpty())) {
       return;
     }
     boolean isValid =

@@ -21,17 +21,15 @@ import java.util.regex.Pattern;
 /// The certificates, TLS versions and cipher suites of the API port.
 public final class TlsSettings {
   /// The suites that kube-apiserver knows. Hardening guides list some that are never offered here.
-  private static final Pattern SUITE =
-      Pattern.compile(
-          """
+  private static final String SUITE =
+      """
           TLS_(AES_128_GCM_SHA256 | AES_256_GCM_SHA384 | CHACHA20_POLY1305_SHA256)
           | TLS_(ECDHE_ECDSA | ECDHE_RSA | RSA)_WITH_
             (AES_128_GCM_SHA256 | AES_256_GCM_SHA384 | AES_128_CBC_SHA256 | AES_(128|256)_CBC_SHA
               | RC4_128_SHA)
           | TLS_ECDHE_(ECDSA | RSA)_WITH_CHACHA20_POLY1305(_SHA256)?
           | TLS_(ECDHE_RSA | RSA)_WITH_3DES_EDE_CBC_SHA
-          """,
-          Pattern.COMMENTS);
+          """;
 
   public final Setting<Path> certFile =
       flag(Topic.TLS, "tls-cert-file", FILE)
@@ -63,7 +61,7 @@ public final class TlsSettings {
     String version = configuration.get(minVersion);
     Set<String> suites = new HashSet<>();
     for (String suite : configuration.list(cipherSuites)) {
-      if (!SUITE.matcher(suite).matches()) {
+      if (!Pattern.compile(SUITE, Pattern.COMMENTS).matcher(suite).matches()) {
         throw configuration.error(
             cipherSuites,
             "\""

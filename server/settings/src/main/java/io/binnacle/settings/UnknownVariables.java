@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.name.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -33,29 +34,26 @@ public final class UnknownVariables {
 
   /// Returns a warning for each variable whose name resembles that of a setting.
   public static List<String> of(Map<String, String> environment) {
-    List<String> known = new ArrayList<>();
-    Setting.values().stream()
-        .map(setting -> setting.variable().substring(PREFIX.length()))
-        .forEach(known::add);
-    known.addAll(OTHERS);
     List<String> warnings = new ArrayList<>();
-    new TreeMap<>(environment)
-        .forEach(
-            (variable, value) -> {
-              String name = variable.startsWith(PREFIX) ? variable.substring(PREFIX.length()) : "";
-              boolean isServiceLink = SERVICE_LINK.matcher(name).matches() || value.contains("://");
-              if (!name.isEmpty() && !known.contains(name) && !isServiceLink) {
-                Suggestion.nearest(name, known)
-                    .ifPresent(
-                        meant ->
-                            warnings.add(
-                                variable
-                                    + ": unknown variable; did you mean \""
-                                    + PREFIX
-                                    + meant
-                                    + "\"?"));
-              }
-            });
+    for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
+      String name = variable.getKey();
+      if (name.startsWith(PREFIX) && !variable.getValue().contains("://")) {
+        meant(name.substring(PREFIX.length()))
+            .map(meant -> name + ": unknown variable; did you mean \"" + PREFIX + meant + "\"?")
+            .ifPresent(warnings::add);
+      }
+    }
     return warnings;
+  }
+
+  private static Optional<String> meant(String name) {
+    List<String> known = new ArrayList<>();
+    for (Setting<?> setting : Setting.values()) {
+      known.add(setting.variable().substring(PREFIX.length()));
+    }
+    known.addAll(OTHERS);
+    return name.isEmpty() || known.contains(name) || SERVICE_LINK.matcher(name).matches()
+        ? Optional.empty()
+        : Suggestion.nearest(name, known);
   }
 }
