@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.DoubleAdder;
-import java.util.stream.Stream;
 
 /// A histogram with fixed buckets. That of the Prometheus client has no weighted observations, and
 /// its time series take four times as much memory. Thread-safe.
@@ -24,10 +23,11 @@ public final class Histogram implements Collector {
 
   Histogram(MetricDefinition metric) {
     this.metric = metric;
-    this.bounds =
-        Stream.concat(metric.buckets().stream(), Stream.of(Double.POSITIVE_INFINITY))
-            .mapToDouble(Double::doubleValue)
-            .toArray();
+    this.bounds = new double[metric.buckets().size() + 1];
+    for (int i = 0; i < metric.buckets().size(); i++) {
+      bounds[i] = metric.buckets().get(i);
+    }
+    bounds[bounds.length - 1] = Double.POSITIVE_INFINITY;
     this.labelNames = metric.labelNames();
     if (labelNames.length == 0) {
       series.put(List.of(), new Series());

@@ -15,6 +15,6 @@ public record MetricDefinition(
   }
 
   String[] labelNames() {
-    return labels.toArray(String[]::new);
+    return labels.toArray(new String[0]);
   }
 }

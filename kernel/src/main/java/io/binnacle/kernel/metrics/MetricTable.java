@@ -2,6 +2,7 @@ package io.binnacle.kernel.metrics;
 
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.lazy.Lazy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,7 @@ import java.util.Map;
 public final class MetricTable {
   static final MetricTable KERNEL = new MetricTable(MetricTable.class);
 
-  private static final String CONTINUATION = "\n" + " ".repeat(10);
+  private static final String CONTINUATION = " ".repeat(10);
 
   private final Lazy<Map<String, MetricDefinition>> definitions;
 
@@ -39,14 +40,21 @@ public final class MetricTable {
     return definition;
   }
 
+  /// Runs at startup, before anything is compiled, so it avoids streams and regular expressions.
   static Map<String, MetricDefinition> parse(String text) {
     Map<String, MetricDefinition> byName = new HashMap<>();
-    String unfolded = text.replace("\r\n", "\n").replace(CONTINUATION, " ");
-    for (String entry : unfolded.split("\n\n", -1)) {
-      List<String> lines = entry.lines().filter(line -> !line.startsWith("#")).toList();
-      if (!lines.isEmpty()) {
-        MetricDefinition definition = parseEntry(lines);
-        byName.put(definition.name(), definition);
+    List<String> entry = new ArrayList<>();
+    for (String line : text.concat("\n").split("\n", -1)) {
+      if (line.isBlank()) {
+        if (!entry.isEmpty()) {
+          MetricDefinition definition = parseEntry(entry);
+          byName.put(definition.name(), definition);
+        }
+        entry.clear();
+      } else if (line.startsWith(CONTINUATION)) {
+        entry.add(String.join(" ", entry.removeLast(), line.strip()));
+      } else if (!line.startsWith("#")) {
+        entry.add(line.strip());
       }
     }
     return byName;
@@ -58,16 +66,24 @@ public final class MetricTable {
     List<Double> buckets = List.of();
     String help = "";
     for (String line : lines.subList(1, lines.size())) {
-      String[] field = line.strip().split(" ", 2);
+      String[] field = line.split(" ", 2);
       switch (field[0]) {
         case "labels" -> labels = words(field[1]);
-        case "buckets" -> buckets = words(field[1]).stream().map(Double::valueOf).toList();
+        case "buckets" -> buckets = numbers(field[1]);
         case "help" -> help = field[1].strip();
         default -> throw new IllegalArgumentException("metrics.txt has an unknown field: " + line);
       }
     }
     var type = MetricDefinition.Type.valueOf(heading.get(0).toUpperCase(Locale.ROOT));
     return new MetricDefinition(type, heading.get(1), labels, buckets, help);
+  }
+
+  private static List<Double> numbers(String text) {
+    List<Double> numbers = new ArrayList<>();
+    for (String word : words(text)) {
+      numbers.add(Double.valueOf(word));
+    }
+    return List.copyOf(numbers);
   }
 
   private static List<String> words(String text) {
