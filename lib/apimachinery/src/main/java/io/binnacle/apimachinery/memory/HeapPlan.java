@@ -31,6 +31,11 @@ public enum HeapPlan {
   /// has closed.
   RAFT_VALUES(1.0 / 16, 0, 512),
 
+  /// The history that `dev` and named clusters keep in the stores `memory` and `h2`, in place of
+  /// the two shares of the Raft store. That of `h2` is on disk, but a watch from an old revision
+  /// loads it.
+  DEV_HISTORY(1.0 / 8, 0, 256),
+
   /// The events that wait for an audit backend, or that it is writing.
   AUDIT_BUFFER(1.0 / 16, 0, 256),
 

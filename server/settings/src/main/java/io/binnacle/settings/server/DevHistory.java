@@ -1,5 +1,6 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -21,33 +22,24 @@ public final class DevHistory {
   /// every evening never reaches the age limit.
   private static final long REVISIONS = 150_000;
 
-  private static final long BYTES = 256 << 20;
-
-  /// Also for `h2`, whose history is on disk: a watch from an old revision loads it.
-  private static final int PART_OF_HEAP = 8;
-
   private DevHistory() {}
 
   /// Returns the store with these defaults for the keys that its section lacks. It is unchanged if
   /// the section has an age limit, for the servers of tests, and for a store-only server.
-  public static ExtensionChoice applyTo(
-      ExtensionChoice store, Configuration configuration, long heapBytes) {
+  public static ExtensionChoice applyTo(ExtensionChoice store, Configuration configuration) {
     if (store.section().has(MAX_AGE)
         || configuration.isTrue(Setting.EPHEMERAL)
         || configuration.isTrue(Setting.STORE_ONLY)) {
       return store;
     }
     ObjectValue section =
-        ObjectValue.builder()
-            .putAll(defaults(store.name(), heapBytes))
-            .putAll(store.section())
-            .build();
+        ObjectValue.builder().putAll(defaults(store.name())).putAll(store.section()).build();
     return new ExtensionChoice(store.name(), section, store.path(), store.chosenBy());
   }
 
-  private static ObjectValue defaults(String store, long heapBytes) {
+  private static ObjectValue defaults(String store) {
     ObjectValue age = ObjectValue.of(MAX_AGE, Value.of(AGE));
-    Value bytes = Value.of(Math.min(BYTES, heapBytes / PART_OF_HEAP));
+    Value bytes = Value.of(HeapPlan.DEV_HISTORY.bytes());
     return switch (store) {
       // This store always limits the size of its history.
       case "raft-mapdb" -> age.with(MAX_REVISIONS, Value.of(REVISIONS));

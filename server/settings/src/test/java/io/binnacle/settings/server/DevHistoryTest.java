@@ -14,15 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DevHistoryTest {
-  private static final long HEAP = 1 << 30;
+  private static final long SHARE = Math.min(Runtime.getRuntime().maxMemory() / 8, 256 << 20);
   private static final ObjectValue NONE = ObjectValue.empty();
 
   private static ObjectValue section(
       String store, ObjectValue configured, Map<Setting<?>, String> flags) throws Exception {
     return DevHistory.applyTo(
             new ExtensionChoice(store, configured, "storage." + store, "test"),
-            Configuration.of(flags, Map.of(), Optional.empty()),
-            HEAP)
+            Configuration.of(flags, Map.of(), Optional.empty()))
         .section();
   }
 
@@ -34,8 +33,7 @@ class DevHistoryTest {
 
   @Test
   void theMemoryStoreIsLimitedToAPartOfTheHeap() throws Exception {
-    assertThat(section("memory", NONE, Map.of()).get("compaction-bytes"))
-        .contains(Value.of(HEAP / 8));
+    assertThat(section("memory", NONE, Map.of()).get("compaction-bytes")).contains(Value.of(SHARE));
   }
 
   @ParameterizedTest
@@ -62,6 +60,6 @@ class DevHistoryTest {
         section("h2", ObjectValue.of("compaction-revisions", Value.of(5)), Map.of());
     assertThat(section.get("compaction-revisions")).contains(Value.of(5));
     assertThat(section.text("compaction-interval")).contains("PT12H");
-    assertThat(section.get("compaction-bytes")).contains(Value.of(HEAP / 8));
+    assertThat(section.get("compaction-bytes")).contains(Value.of(SHARE));
   }
 }

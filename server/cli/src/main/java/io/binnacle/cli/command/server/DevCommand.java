@@ -40,8 +40,7 @@ public final class DevCommand implements Command {
         EnabledExtensions.of(
             configuration,
             DataDirectory.storeIn(configuration.dataDirectory(), Setting.STORE.defaultValue()));
-    return extensions.withStorage(
-        DevHistory.applyTo(extensions.storage(), configuration, Runtime.getRuntime().maxMemory()));
+    return extensions.withStorage(DevHistory.applyTo(extensions.storage(), configuration));
   }
 
   private static void warnOfJoin(Configuration configuration, CommandEnvironment environment) {
