@@ -40,8 +40,7 @@ final class ApiListener implements AutoCloseable {
       ServerOptions options, ServerRuntime runtime, ServerKeys keys, Extensions extensions) {
     ServerCertificates certificates = keys.certificates();
     this.names = runtime.names();
-    this.compressesWatchLists =
-        FeatureGate.WATCH_LIST_COMPRESSION.isEnabledIn(options.kubernetes().features());
+    this.compressesWatchLists = FeatureGate.WATCH_LIST_COMPRESSION.isEnabledIn(options.features());
     this.address = names.url(options.securePort() == 0 ? DEFAULT_PORT : options.securePort());
     // A program that opens the port on demand also knows when its clients are done.
     HttpTimeouts timeouts =

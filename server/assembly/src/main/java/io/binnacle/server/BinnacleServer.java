@@ -259,7 +259,7 @@ public final class BinnacleServer implements AutoCloseable {
 
   /// The Kubernetes version of a ready server, which may be that of its store.
   public KubernetesRelease kubernetesRelease() {
-    return KubernetesRelease.of(parts.options().kubernetes().features());
+    return parts.options().release();
   }
 
   /// The URL of the server.

@@ -70,37 +70,20 @@ import java.util.function.Supplier;
 
 /// Wires all that a request passes before it reaches the store, and the paths that the server
 /// answers itself.
-final class RequestComponentsFactory {
-  private final ServerOptions options;
-  private final ServerRuntime runtime;
-  private final LoopbackApi api;
-  private final ServerKeys keys;
-  private final Extensions extensions;
-  private final StorageComponents storage;
-  private final GatedStore store;
-
-  RequestComponentsFactory(
-      ServerOptions options,
-      ServerRuntime runtime,
-      LoopbackApi api,
-      ServerKeys keys,
-      Extensions extensions,
-      StorageComponents storage,
-      GatedStore store) {
-    this.options = options;
-    this.runtime = runtime;
-    this.api = api;
-    this.keys = keys;
-    this.extensions = extensions;
-    this.storage = storage;
-    this.store = store;
-  }
+record RequestComponentsFactory(
+    ServerOptions options,
+    ServerRuntime runtime,
+    LoopbackApi api,
+    ServerKeys keys,
+    Extensions extensions,
+    StorageComponents storage,
+    GatedStore store) {
 
   static AuditLogFactory auditLogs(ServerRuntime runtime, LoopbackApi api) {
     return new AuditLogFactory(
         runtime.featureMetrics().audit(),
         new EndpointServiceResolver(api.client(), runtime.random()),
-        CertificateDefectReporter.ofWebhooks(runtime.metrics().kubernetesMeters()),
+        runtime.webhookCertificateDefects(),
         runtime.random(),
         runtime.clock(),
         System.out);
@@ -202,7 +185,7 @@ final class RequestComponentsFactory {
 
   /// The metrics would show Nodes and Pods that clients must not see if their APIs are disabled.
   private boolean servesHollowMetrics() {
-    KubernetesFeatures features = options.kubernetes().features();
+    KubernetesFeatures features = options.features();
     return features.serves(GroupVersionResource.core("nodes"))
         && features.serves(GroupVersionResource.core("pods"))
         && options.controllers().inCluster(store.defaults()).stream()
@@ -226,9 +209,7 @@ final class RequestComponentsFactory {
     return new NodeAuthorization(
         options,
         ConfiguredAuthorizers.start(options, extensions, runtime.fileWatcher(), metrics),
-        choice ->
-            ConfiguredAuthorizers.startMode(
-                choice, extensions, metrics, options.kubernetes().features()));
+        choice -> ConfiguredAuthorizers.startMode(choice, extensions, metrics, options.features()));
   }
 
   private List<PathHandler> ownPaths(
@@ -280,7 +261,7 @@ final class RequestComponentsFactory {
   }
 
   private boolean isEnabled(FeatureGate gate) {
-    return gate.isEnabledIn(options.kubernetes().features());
+    return gate.isEnabledIn(options.features());
   }
 
   private CertificateVerifier clientCertificates() {

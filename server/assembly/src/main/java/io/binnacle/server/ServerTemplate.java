@@ -1,6 +1,5 @@
 package io.binnacle.server;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.StorageKeys;
@@ -66,9 +65,7 @@ public final class ServerTemplate {
     try (copy) {
       copy.start();
       List<Bytes> version =
-          VersionRecord.entries(KubernetesRelease.of(options.kubernetes().features()), 1).stream()
-              .map(Entry::key)
-              .toList();
+          VersionRecord.entries(options.release(), 1).stream().map(Entry::key).toList();
       for (Entry entry : copy.store().list(KeyRange.all(), ListOptions.latest()).entries()) {
         if (!isCopied(entry.key().utf8()) && !version.contains(entry.key())) {
           List<Change> deletion = List.of(new Change.Delete(entry.key()));

@@ -41,14 +41,14 @@ public final class StartCheck {
     // Only to see whether the ranges can be parsed.
     var _ = options.serviceRanges();
     if (!options.ephemeral()) {
-      Pki.check(options.dataDirectory().resolve("pki"));
-      FrontProxyTls.check(options.dataDirectory().resolve("pki"));
+      Pki.check(options.pkiDirectory());
+      FrontProxyTls.check(options.pkiDirectory());
       if (options.etcd().isPresent()) {
-        EtcdPki.check(options.dataDirectory().resolve("pki"));
-        DerivedKey.ETCD_CA.requireAvailable(options.dataDirectory().resolve("pki"));
+        EtcdPki.check(options.pkiDirectory());
+        DerivedKey.ETCD_CA.requireAvailable(options.pkiDirectory());
       }
       if (options.encryption().encryptsSecrets()) {
-        DerivedKey.SECRETS.requireAvailable(options.dataDirectory().resolve("pki"));
+        DerivedKey.SECRETS.requireAvailable(options.pkiDirectory());
       }
     }
     ServerCertificates.check(options.certificates());
@@ -57,7 +57,7 @@ public final class StartCheck {
     try (Unstarted server = Unstarted.of(options, plugins)) {
       createAndCheck(server.extensions(), ExtensionPoint.STORAGE, List.of(options.storage()));
       server.checkRequestExtensions();
-      return server.controllers().strictly(options.dataDirectory().resolve("pki"));
+      return server.controllers().strictly(options.pkiDirectory());
     }
   }
 
@@ -110,7 +110,7 @@ public final class StartCheck {
                     choice -> checked(extensions.create(ExtensionPoint.AUTHORIZATION, choice)),
                     new AuthorizationMetrics(
                         runtime.metrics().kubernetesMeters(), runtime.clock(), ""),
-                    options.kubernetes().features())
+                    options.features())
                 .load();
       }
       checkAdmission();

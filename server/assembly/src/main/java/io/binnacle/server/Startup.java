@@ -84,7 +84,7 @@ final class Startup {
     this.plugins = plugins;
     this.origin = origin;
     this.runtime = runtime;
-    this.usage = new ApiUsage(options.kubernetes().features());
+    this.usage = new ApiUsage(options.features());
   }
 
   /// Returns when the server listens and answers health checks.
@@ -278,7 +278,7 @@ final class Startup {
       RequestComponents requests)
       throws SpiException, InterruptedException {
     OpenStore open =
-        new StoreLoader(options, runtime, api, store).load(services, requests, extensions);
+        new StoreLoader(options, runtime, api, extensions, store).load(services, requests);
     openStore.open(open);
     services.versions().orElseThrow().start(open.objects(), api.catalog());
     runtime

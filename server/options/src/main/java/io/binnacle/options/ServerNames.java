@@ -66,7 +66,7 @@ public final class ServerNames {
   public List<String> etcdCertificateNames(String etcdBindAddress) {
     Set<String> names = new LinkedHashSet<>();
     Stream.of(etcdBindAddress, options.bindAddress(), options.advertisedHost())
-        .filter(name -> !name.isEmpty() && !isAllInterfaces(name))
+        .filter(name -> !name.isEmpty() && !AdvertisedAddress.isWildcard(name))
         .forEach(names::add);
     options.peers().ifPresent(peers -> names.add(peers.name()));
     names.addAll(options.certificateNames());
@@ -74,11 +74,7 @@ public final class ServerNames {
   }
 
   private boolean bindsAllInterfaces() {
-    return isAllInterfaces(options.bindAddress());
-  }
-
-  private static boolean isAllInterfaces(String address) {
-    return AdvertisedAddress.isWildcard(address);
+    return AdvertisedAddress.isWildcard(options.bindAddress());
   }
 
   /// Returns the host for URLs: the advertised host, else the bind address, or `127.0.0.1` if the
@@ -91,7 +87,8 @@ public final class ServerNames {
   /// Returns the host at which clients reach the etcd endpoint: that of the server, unless the
   /// endpoint listens on another address alone.
   public String etcdHost(String etcdBindAddress) {
-    return isAllInterfaces(etcdBindAddress) || etcdBindAddress.equals(options.bindAddress())
+    return AdvertisedAddress.isWildcard(etcdBindAddress)
+            || etcdBindAddress.equals(options.bindAddress())
         ? host()
         : etcdBindAddress;
   }

@@ -13,6 +13,7 @@ import io.binnacle.httpserver.TlsPolicy;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -210,6 +211,18 @@ public record ServerOptions(
         tls,
         newSelection,
         newApi);
+  }
+
+  public Path pkiDirectory() {
+    return dataDirectory.resolve("pki");
+  }
+
+  public KubernetesFeatures features() {
+    return kubernetes.features();
+  }
+
+  public KubernetesRelease release() {
+    return KubernetesRelease.of(features());
   }
 
   /// Returns the ranges of the cluster IPs of Services, the primary one first.

@@ -64,7 +64,7 @@ public final class ConfiguredAuthorizers {
   public static Supplier<List<Authorizer>> start(
       ServerOptions options, Extensions extensions, FileWatcher files, AuthorizationMetrics metrics)
       throws SpiException {
-    KubernetesFeatures features = options.kubernetes().features();
+    KubernetesFeatures features = options.features();
     AuthorizerSource source = choice -> extensions.start(ExtensionPoint.AUTHORIZATION, choice);
     if (options.authorizationFile().isPresent()) {
       Path file = options.authorizationFile().get();

@@ -11,7 +11,6 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
-import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.server.extension.ControllerServices;
@@ -40,18 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Creates the manager of the controllers that this server runs. Plugins provide the controllers.
-final class ControllerManagerFactory {
+record ControllerManagerFactory(Extensions extensions, Supplier<ResourceCatalog> catalog) {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerManagerFactory.class);
-
-  private final PluginRegistry plugins;
-  private final Extensions extensions;
-  private final Supplier<ResourceCatalog> catalog;
-
-  ControllerManagerFactory(Extensions extensions, Supplier<ResourceCatalog> catalog) {
-    this.plugins = extensions.plugins();
-    this.extensions = extensions;
-    this.catalog = catalog;
-  }
 
   /// Returns the manager of the controllers; empty if this server runs none.
   ///
@@ -88,7 +77,7 @@ final class ControllerManagerFactory {
       throws SpiException {
     List<EnabledController> controllers = new ArrayList<>();
     for (ExtensionChoice choice : choices) {
-      if (plugins.factory(ExtensionPoint.CONTROLLERS, choice)
+      if (extensions.plugins().factory(ExtensionPoint.CONTROLLERS, choice)
               instanceof ControllerFactory<?> factory
           && factory.appliesTo(catalog.get().features())) {
         controllers.add(
@@ -110,7 +99,7 @@ final class ControllerManagerFactory {
                         new ControllerServices(
                             informers, this::resources, Optional.of(clients.asServer(fence)))),
                 // Built-in controllers watch optional APIs on purpose.
-                plugins.isBuiltIn(ExtensionPoint.CONTROLLERS, choice)
+                extensions.plugins().isBuiltIn(ExtensionPoint.CONTROLLERS, choice)
                     ? (_, _) -> {}
                     : new UnservedResourceWarning(choice.name(), catalog)::log));
       }

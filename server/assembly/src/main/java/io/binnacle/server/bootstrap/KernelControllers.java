@@ -21,59 +21,34 @@ import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.server.lifecycle.LeaderTasks;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.PostStartTasks;
+import io.binnacle.server.runtime.LoopbackApi;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.OpenStore;
-import java.util.random.RandomGenerator;
 
 /// Starts the controllers that every server has, whichever plugins it runs: those of namespaces,
 /// custom resources, Services' addresses, leases and aggregated APIs.
-final class KernelControllers {
-  private final LiveCatalog catalog;
-  private final ResourceCatalog builtIn;
-  private final CachedObjectReader objects;
-  private final OpenStore storage;
-  private final FencedClients clients;
-  private final ObjectReconciler reconciler;
-  private final ObjectReconciler leaderReconciler;
-  private final LeaderTasks leader;
-  private final PostStartTasks tasks;
-  private final ServerTime time;
-  private final RandomGenerator random;
-
-  /// @param reconciler for the objects that each server writes
-  /// @param leaderReconciler for the objects that only the leader writes
-  KernelControllers(
-      LiveCatalog catalog,
-      CachedObjectReader objects,
-      OpenStore storage,
-      FencedClients clients,
-      ObjectReconciler reconciler,
-      ObjectReconciler leaderReconciler,
-      LeaderTasks leader,
-      ServerTime time,
-      RandomGenerator random) {
-    this.catalog = catalog;
-    this.builtIn = catalog.get();
-    this.objects = objects;
-    this.storage = storage;
-    this.clients = clients;
-    this.reconciler = reconciler;
-    this.leaderReconciler = leaderReconciler;
-    this.leader = leader;
-    this.tasks = leader.tasks();
-    this.time = time;
-    this.random = random;
-  }
+///
+/// @param reconciler for the objects that each server writes
+/// @param leaderReconciler for the objects that only the leader writes
+record KernelControllers(
+    ServerRuntime runtime,
+    LoopbackApi api,
+    OpenStore storage,
+    ObjectReconciler reconciler,
+    ObjectReconciler leaderReconciler,
+    LeaderTasks leader) {
 
   /// @param addresses the ranges of the Services' addresses
   /// @param self the address and port of this server
-  /// @param runsNamespaceController whether to run the controller of namespaces
   /// @param hasControllers whether the server does the work of kube-controller-manager too
-  void start(
-      DefaultServiceCidr addresses,
-      Server self,
-      ApiAggregator aggregation,
-      boolean runsNamespaceController,
-      boolean hasControllers) {
+  void start(DefaultServiceCidr addresses, Server self, boolean hasControllers) {
+    FencedClients clients = new FencedClients(api.objects(), storage.requests());
+    ApiAggregator aggregation = storage.requests().aggregation();
+    LiveCatalog catalog = api.catalog();
+    ResourceCatalog builtIn = catalog.get();
+    CachedObjectReader objects = api.objects();
+    PostStartTasks tasks = leader.tasks();
+    ServerTime time = runtime.time();
     tasks.start("custom-resources", storage.crds()::run, PostStartHook.CUSTOM_RESOURCE_INFORMERS);
     leader.startController(
         "definition-status",
@@ -95,7 +70,7 @@ final class KernelControllers {
             leader.isLeader(),
             leader.scope(),
             time));
-    if (runsNamespaceController) {
+    if (runtime.environment().runsNamespaceController()) {
       leader.startController(
           "namespace-controller",
           new NamespaceController(
@@ -112,7 +87,7 @@ final class KernelControllers {
     leader.start(
         "service-allocation-repair",
         new ServiceAllocationRepair(
-                builtIn, storage.objects(), leader.isLeader(), time.clock(), random)
+                builtIn, storage.objects(), leader.isLeader(), time.clock(), runtime.random())
             ::run,
         PostStartHook.SERVICE_REPAIR);
     leader.startController(
@@ -155,14 +130,14 @@ final class KernelControllers {
                 objects,
                 leader.isLeader(),
                 time,
-                random)
+                runtime.random())
             ::run,
         PostStartHook.IDENTITY_LEASE,
         PostStartHook.IDENTITY_LEASE_COLLECTION);
-    startAggregation(aggregation);
+    startAggregation(aggregation, tasks);
   }
 
-  private void startAggregation(ApiAggregator aggregation) {
+  private void startAggregation(ApiAggregator aggregation, PostStartTasks tasks) {
     tasks.start(
         "apiservice-availability",
         () ->

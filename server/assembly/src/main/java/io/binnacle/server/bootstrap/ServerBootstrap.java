@@ -163,21 +163,10 @@ public final class ServerBootstrap {
             ? LeaderTasks.fenced(tasks, storage.leadership().candidate())
             : LeaderTasks.unfenced(tasks);
     ObjectReconciler leaderReconciler = fencedReconciler(leader.fence());
-    new KernelControllers(
-            api.catalog(),
-            api.objects(),
-            storage,
-            new FencedClients(api.objects(), components),
-            reconciler,
-            leaderReconciler,
-            leader,
-            runtime.time(),
-            runtime.random())
+    new KernelControllers(runtime, api, storage, reconciler, leaderReconciler, leader)
         .start(
             addresses,
             new Server(runtime.names().advertised().endpointAddress(), port),
-            components.aggregation(),
-            runtime.environment().runsNamespaceController(),
             !options.controllers().isEmpty());
     leader.start(
         "system-objects",

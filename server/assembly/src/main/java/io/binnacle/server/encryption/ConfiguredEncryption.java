@@ -81,14 +81,10 @@ public final class ConfiguredEncryption {
                                 new GrpcKeyService(
                                     provider, runtime.featureMetrics().encryption()))),
             runtime.fileWatcher(),
-            new ConfigurationMetrics(
-                runtime.metrics().kubernetesMeters(),
-                runtime.clock(),
-                "encryption",
-                runtime.names().serverId()));
+            runtime.configurationMetrics("encryption"));
     if (keyProvider.isPresent()
         || options.encryption().configurationFile().isPresent()
-        || Files.exists(options.dataDirectory().resolve("pki").resolve(SecretsKeyFile.NAME))) {
+        || Files.exists(options.pkiDirectory().resolve(SecretsKeyFile.NAME))) {
       runtime.background().start("key-services", new KeyServiceChecks(encryption)::run);
     }
     return encryption;
@@ -108,7 +104,7 @@ public final class ConfiguredEncryption {
       throws SpiException {
     EncryptionOptions encryption = options.encryption();
     Optional<String> keyProvider = encryption.keyProvider().map(ExtensionChoice::name);
-    Path directory = options.dataDirectory().resolve("pki");
+    Path directory = options.pkiDirectory();
     if (encryption.encryptsSecrets()) {
       DerivedKey.SECRETS.requireAvailable(directory);
       SecretsKeyFile.create(directory);

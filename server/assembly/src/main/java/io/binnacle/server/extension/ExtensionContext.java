@@ -3,18 +3,16 @@ package io.binnacle.server.extension;
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.cel.plugin.CompiledDeviceSelector;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
-import io.binnacle.clients.webhook.CertificateDefectReporter;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.clients.webhook.HttpJsonClient;
 import io.binnacle.clients.webhook.KubeconfigReviewClient;
-import io.binnacle.files.FileWatcher;
 import io.binnacle.files.PemFile;
 import io.binnacle.files.TextFile;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.admission.AdmissionChain;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.manifests.AdmissionManifestDirectory;
 import io.binnacle.options.ObjectFile;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;
@@ -50,31 +48,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// The [PluginContext] that the server passes to an extension.
 ///
-/// @param serverId the server's id
 /// @param admission what only admission plugins can use; empty for other extensions
 /// @param controllers what only controllers can use; empty for other extensions
 /// @param installedSchedulerPlugins the filter and score plugins, for controllers
 /// @param serverKeys the directory of the server's certificates and keys, for controllers
 /// @param currentTokenTrust returns the issuers, audiences and keys of the service account tokens
 ///   that are accepted now
-/// @param fileWatcher reloads the files that the extension reads
 /// @param otherCas receives the CAs of client certificates that only the extension accepts
-/// @param failure called when the extension reports a fatal error
 record ExtensionContext(
     String instanceName,
     Path dataDirectory,
-    ServerTime time,
+    ServerRuntime runtime,
     RandomGenerator random,
     Meters meters,
     Meters kubernetesMeters,
-    String serverId,
     KubernetesFeatures kubernetesFeatures,
     ControllerClient client,
     Optional<AdmissionServices> admission,
@@ -83,18 +76,16 @@ record ExtensionContext(
     Optional<Path> serverKeys,
     Supplier<TokenTrust> currentTokenTrust,
     Optional<PeerNetwork> peers,
-    FileWatcher fileWatcher,
-    Consumer<Supplier<List<X509Certificate>>> otherCas,
-    BiConsumer<String, Throwable> failure)
+    Consumer<Supplier<List<X509Certificate>>> otherCas)
     implements PluginContext {
   @Override
   public Clock clock() {
-    return time.clock();
+    return runtime.clock();
   }
 
   @Override
   public Ticker ticker() {
-    return time;
+    return runtime.time();
   }
 
   @Override
@@ -124,7 +115,7 @@ record ExtensionContext(
     return KubeconfigReviewClient.fromFile(
         kubeconfig,
         new EndpointServiceResolver(client, random),
-        CertificateDefectReporter.ofWebhooks(kubernetesMeters),
+        runtime.webhookCertificateDefects(),
         random);
   }
 
@@ -133,7 +124,7 @@ record ExtensionContext(
     return KubeconfigReviewClient.fromFile(
         kubeconfig,
         new EndpointServiceResolver(client, random),
-        CertificateDefectReporter.ofWebhooks(kubernetesMeters),
+        runtime.webhookCertificateDefects(),
         random,
         firstPause);
   }
@@ -151,7 +142,7 @@ record ExtensionContext(
   @Override
   public ClientCertificateVerifier clientCertificateVerifier(Path file) throws SpiException {
     Supplier<List<X509Certificate>> cas =
-        fileWatcher.watch(List.of(file), () -> PemFile.read(file).certificates());
+        runtime.fileWatcher().watch(List.of(file), () -> PemFile.read(file).certificates());
     otherCas.accept(cas);
     ClientCertificates certificates = new ClientCertificates(cas, clock(), _ -> {});
     return presented -> {
@@ -180,15 +171,10 @@ record ExtensionContext(
       return;
     }
     ConfigurationMetrics metrics =
-        new ConfigurationMetrics(
-            kubernetesMeters,
-            clock(),
-            "manifest_admission",
-            serverId,
-            "plugin",
-            AdmissionChain.metricsName(instanceName));
+        runtime.configurationMetrics(
+            "manifest_admission", "plugin", AdmissionChain.metricsName(instanceName));
     new AdmissionManifestDirectory(directory, kinds, admission.get().builtIn(), metrics)
-        .watch(fileWatcher, listener);
+        .watch(runtime.fileWatcher(), listener);
   }
 
   @Override
@@ -232,11 +218,11 @@ record ExtensionContext(
 
   @Override
   public <T> Supplier<T> watchFiles(List<Path> files, FileLoader<T> loader) throws SpiException {
-    return fileWatcher.watch(files, loader);
+    return runtime.fileWatcher().watch(files, loader);
   }
 
   @Override
   public void fail(String reason, Throwable cause) {
-    failure.accept(reason, cause);
+    runtime.lifecycle().fail(reason, cause);
   }
 }

@@ -2,7 +2,6 @@ package io.binnacle.server.extension;
 
 import io.binnacle.admissionpolicy.CompiledMatchConditions;
 import io.binnacle.clients.webhook.AdmissionWebhookClient;
-import io.binnacle.clients.webhook.CertificateDefectReporter;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.clients.webhook.WebhookUsers;
@@ -20,6 +19,7 @@ import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionFactory;
@@ -74,8 +74,6 @@ public final class Extensions implements AutoCloseable {
   /// The newest instance of each controller that serves a kubelet API, by name.
   private final Map<String, KubeletHost> kubeletHosts = new ConcurrentHashMap<>();
 
-  private final String serverId;
-
   /// @param tokenKeys returns the current public keys of service account tokens
   /// @param peers the network for the store's connections to other members
   public Extensions(
@@ -88,7 +86,6 @@ public final class Extensions implements AutoCloseable {
     this.options = options;
     this.plugins = plugins;
     this.runtime = runtime;
-    this.serverId = runtime.names().serverId();
     this.pluginFailures = new PluginFailureLog(runtime.metrics().meters("plugin"), runtime.time());
     this.client = client;
     this.tokenTrust =
@@ -287,22 +284,19 @@ public final class Extensions implements AutoCloseable {
     return new ExtensionContext(
         choice.name(),
         directory,
-        runtime.time(),
+        runtime,
         runtime.random(),
         runtime.metrics().meters(point.key() + "_" + choice.name()),
         runtime.metrics().kubernetesMeters(),
-        serverId,
-        options.kubernetes().features(),
+        options.features(),
         controllers.flatMap(ControllerServices::client).orElse(client),
         admission,
         controllers,
         controllers.map(this::schedulerPlugins),
-        controllers.map(_ -> options.dataDirectory().resolve("pki")),
+        controllers.map(_ -> options.pkiDirectory()),
         tokenTrust,
         storage ? peers : Optional.empty(),
-        runtime.fileWatcher(),
-        otherCas::add,
-        runtime.lifecycle()::fail);
+        otherCas::add);
   }
 
   private SchedulerPluginRegistry schedulerPlugins(ControllerServices services) {
@@ -316,24 +310,23 @@ public final class Extensions implements AutoCloseable {
   private AdmissionServices admissionServices(Authorizer authorization) {
     return new AdmissionServices(
         authorization,
-        kubeconfig ->
-            runtime
-                .environment()
-                .webhooks()
-                .apply(
-                    new AdmissionWebhookClient(
-                        new WebhookClient(
-                                new EndpointServiceResolver(client, runtime.random()),
-                                kubeconfig.isPresent()
-                                    ? WebhookUsers.read(kubeconfig.get())
-                                    : WebhookUsers.none(),
-                                CertificateDefectReporter.ofWebhooks(
-                                    runtime.metrics().kubernetesMeters()))
-                            .in(options.kubernetes().features()))),
+        kubeconfig -> runtime.environment().webhooks().apply(webhookClient(kubeconfig)),
         webhook ->
-            new CompiledMatchConditions(
-                options.kubernetes().features().version(), webhook, authorization),
+            new CompiledMatchConditions(options.features().version(), webhook, authorization),
         options.kubernetes().completeCatalog());
+  }
+
+  private AdmissionWebhookClient webhookClient(Optional<Path> kubeconfig) throws SpiException {
+    WebhookUsers users =
+        kubeconfig.isPresent() ? WebhookUsers.read(kubeconfig.get()) : WebhookUsers.none();
+    return new AdmissionWebhookClient(webhookClient(client, users));
+  }
+
+  /// @param services has the Services and endpoints of the webhooks
+  public WebhookClient webhookClient(ObjectReader services, WebhookUsers users) {
+    EndpointServiceResolver resolver = new EndpointServiceResolver(services, runtime.random());
+    return new WebhookClient(resolver, users, runtime.webhookCertificateDefects())
+        .in(options.features());
   }
 
   @Override

@@ -25,7 +25,7 @@ public record IssuedKeys(
         options.isStoreOnly()
             ? server.certificateNames()
             : server.certificateNames(options.serviceRanges().getFirst().firstAddress());
-    Path directory = options.dataDirectory().resolve("pki");
+    Path directory = options.pkiDirectory();
     Pki pki = Pki.open(directory, names, clock);
     return new IssuedKeys(
         directory,

@@ -44,8 +44,7 @@ public record ServerKeys(
       throws SpiException {
     return options.peers().isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            PeerTls.open(options.dataDirectory().resolve("pki"), options.peers().get(), clock));
+        : Optional.of(PeerTls.open(options.pkiDirectory(), options.peers().get(), clock));
   }
 
   /// Writes `DATA/admin.kubeconfig` for a server that listens at this address.

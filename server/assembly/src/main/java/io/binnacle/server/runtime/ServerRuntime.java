@@ -1,6 +1,9 @@
 package io.binnacle.server.runtime;
 
+import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.apimachinery.thread.CarrierGuard;
+import io.binnacle.clients.http.CertificateObserver;
+import io.binnacle.clients.webhook.CertificateDefectReporter;
 import io.binnacle.discovery.ServerVersion;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.metrics.Metrics;
@@ -33,7 +36,7 @@ public record ServerRuntime(
   public static ServerRuntime create(
       ServerOptions options, ServerEnvironment environment, HostProcess process) {
     Metrics metrics = new Metrics(MetricHelp.load());
-    metrics.showVersion(ServerVersion.labels(options.kubernetes().features().version()));
+    metrics.showVersion(ServerVersion.labels(options.features().version()));
     BackgroundTasks background = new BackgroundTasks();
     ServerLifecycle lifecycle = new ServerLifecycle();
     lifecycle.closeAt(ShutdownStage.BACKGROUND_TASKS, background);
@@ -50,6 +53,17 @@ public record ServerRuntime(
         background,
         new PostStartHooks(),
         lifecycle);
+  }
+
+  public CertificateObserver webhookCertificateDefects() {
+    return CertificateDefectReporter.ofWebhooks(metrics.kubernetesMeters());
+  }
+
+  /// @param subject what a file configures, such as `encryption`
+  /// @param labels the names and values of further labels
+  public ConfigurationMetrics configurationMetrics(String subject, String... labels) {
+    return new ConfigurationMetrics(
+        metrics.kubernetesMeters(), clock(), subject, names.serverId(), labels);
   }
 
   public ServerTime time() {

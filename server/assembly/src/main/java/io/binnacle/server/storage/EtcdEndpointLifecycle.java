@@ -54,7 +54,7 @@ public final class EtcdEndpointLifecycle implements AutoCloseable {
       throws SpiException {
     EtcdEndpointOptions options = server.etcd().orElseThrow();
     ServerNames names = new ServerNames(server);
-    Path directory = server.dataDirectory().resolve("pki");
+    Path directory = server.pkiDirectory();
     DerivedKey.ETCD_CA.requireAvailable(directory);
     EtcdPki pki = EtcdPki.open(directory, names.etcdCertificateNames(options.bindAddress()), clock);
     return new EtcdEndpointLifecycle(

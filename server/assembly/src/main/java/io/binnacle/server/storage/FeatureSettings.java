@@ -17,7 +17,7 @@ import java.nio.file.Path;
 public record FeatureSettings(ServerOptions options, Path keyFile, boolean makesKeyFile) {
   /// Must be called before the server opens its encryption.
   public static FeatureSettings of(ServerOptions options) {
-    Path keyFile = options.dataDirectory().resolve("pki").resolve(SecretsKeyFile.NAME);
+    Path keyFile = options.pkiDirectory().resolve(SecretsKeyFile.NAME);
     return new FeatureSettings(
         options, keyFile, options.encryption().encryptsSecrets() && Files.notExists(keyFile));
   }

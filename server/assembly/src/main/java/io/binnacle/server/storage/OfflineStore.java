@@ -50,13 +50,11 @@ public final class OfflineStore implements AutoCloseable {
   private static final String DIRECTORY = "store";
 
   private final Path dataDirectory;
-  private final Path directory;
   private final Metrics metrics = new Metrics();
   private final CachedObjectReader objects =
       new CachedObjectReader(
           () -> BuiltInApis.of(KubernetesRelease.LATEST.defaults()).catalog(), ServerTime.system());
   private final AtomicReference<String> fatalError = new AtomicReference<>("");
-  private final Optional<PeerNetwork> peers;
   private final StorageBackend storage;
 
   private OfflineStore(
@@ -65,10 +63,18 @@ public final class OfflineStore implements AutoCloseable {
       PluginRegistry plugins,
       Optional<PeerNetwork> peers)
       throws SpiException {
-    this.peers = peers;
     this.dataDirectory = dataDirectory;
-    this.directory = dataDirectory.resolve(DIRECTORY);
-    this.storage = plugins.create(ExtensionPoint.STORAGE, choice, new Context(choice.name()));
+    Context context =
+        new Context(
+            choice.name(),
+            directory(dataDirectory),
+            Clock.systemUTC(),
+            new SecureRandom(),
+            metrics.meters("storage_" + choice.name()),
+            objects,
+            peers,
+            fatalError);
+    this.storage = plugins.create(ExtensionPoint.STORAGE, choice, context);
   }
 
   /// Creates the store without starting it.
@@ -272,49 +278,16 @@ public final class OfflineStore implements AutoCloseable {
   }
 
   /// The context for a store without a server.
-  private final class Context implements PluginContext {
-    private final String name;
-    private final RandomGenerator random = new SecureRandom();
-
-    Context(String name) {
-      this.name = name;
-    }
-
-    @Override
-    public String instanceName() {
-      return name;
-    }
-
-    @Override
-    public Path dataDirectory() {
-      return directory;
-    }
-
-    @Override
-    public Clock clock() {
-      return Clock.systemUTC();
-    }
-
-    @Override
-    public RandomGenerator random() {
-      return random;
-    }
-
-    @Override
-    public Meters meters() {
-      return metrics.meters("storage_" + name);
-    }
-
-    @Override
-    public ObjectReader objects() {
-      return objects;
-    }
-
-    @Override
-    public Optional<PeerNetwork> peers() {
-      return peers;
-    }
-
+  private record Context(
+      String instanceName,
+      Path dataDirectory,
+      Clock clock,
+      RandomGenerator random,
+      Meters meters,
+      ObjectReader objects,
+      Optional<PeerNetwork> peers,
+      AtomicReference<String> fatalError)
+      implements PluginContext {
     @Override
     public void fail(String reason, Throwable cause) {
       fatalError.set(reason);

@@ -1,6 +1,5 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.maintenance.ServerIdentity;
 import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.cluster.presence.MasterLeases;
@@ -15,14 +14,8 @@ import io.binnacle.spi.storage.StorageBackend;
 import java.util.Optional;
 
 /// This server among those that share its store: its identity, and whether it leads. Thread-safe.
-public final class ServerLeadership implements StoreLeadership {
-  private final StorageBackend storage;
-  private final ServerOptions options;
-
-  public ServerLeadership(StorageBackend storage, ServerOptions options) {
-    this.storage = storage;
-    this.options = options;
-  }
+public record ServerLeadership(StorageBackend storage, ServerOptions options)
+    implements StoreLeadership {
 
   /// Whether this server is the leader, which runs the controllers. For a moment two servers may
   /// both consider themselves the leader. Therefore the writes of controllers are fenced.
@@ -48,8 +41,7 @@ public final class ServerLeadership implements StoreLeadership {
 
   /// The Kubernetes versions of the servers that share the store, which must be started.
   public ServerVersions versions() {
-    return new ServerVersions(
-        storage, identity().name(), KubernetesRelease.of(options.kubernetes().features()));
+    return new ServerVersions(storage, identity().name(), options.release());
   }
 
   public ServerIdentity identity() {

@@ -10,9 +10,6 @@ import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.clients.http.OutboundClient;
 import io.binnacle.clients.http.Proxy;
-import io.binnacle.clients.webhook.CertificateDefectReporter;
-import io.binnacle.clients.webhook.EndpointServiceResolver;
-import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.join.JoinTokenWriteCheck;
 import io.binnacle.cluster.maintenance.StoreRetries;
@@ -45,10 +42,14 @@ import java.util.concurrent.CompletableFuture;
 
 /// Loads the API objects of a started store, and wires the operations on them.
 public record StoreLoader(
-    ServerOptions options, ServerRuntime runtime, LoopbackApi api, StorageComponents store) {
+    ServerOptions options,
+    ServerRuntime runtime,
+    LoopbackApi api,
+    Extensions extensions,
+    StorageComponents store) {
 
   /// Waits for a quorum.
-  public OpenStore load(StoreServices services, RequestComponents requests, Extensions extensions)
+  public OpenStore load(StoreServices services, RequestComponents requests)
       throws SpiException, InterruptedException {
     StorageBackend storage = store.observed();
     if (store.existed()) {
@@ -73,7 +74,7 @@ public record StoreLoader(
             forObjects,
             options.kubernetes().storedResources(options.resources().eventTtl()),
             new RecentChanges(),
-            services.maintenance().outdatedValues(options.kubernetes().features().version()),
+            services.maintenance().outdatedValues(options.features().version()),
             runtime.metrics().storage(),
             runtime.time());
     // If an ephemeral store has objects at startup, it is a copy of another one.
@@ -92,8 +93,7 @@ public record StoreLoader(
         });
     ServedCrds crds = serveCrds(objects);
     objects.shareLoadedObjects(false);
-    OperationDispatcher operations =
-        crds.awaitingNewCrds(dispatcher(objects, requests, extensions));
+    OperationDispatcher operations = crds.awaitingNewCrds(dispatcher(objects, requests));
     return new OpenStore(
         store.leadership(),
         defaults,
@@ -139,11 +139,7 @@ public record StoreLoader(
             api.catalog(),
             objects,
             new CustomResourceConverterFactory(
-                new WebhookClient(
-                        new EndpointServiceResolver(services, runtime.random()),
-                        WebhookUsers.none(),
-                        CertificateDefectReporter.ofWebhooks(runtime.metrics().kubernetesMeters()))
-                    .in(options.kubernetes().features())));
+                extensions.webhookClient(services, WebhookUsers.none())));
     return StoreRetries.whileUnavailable(
         () -> {
           crds.start();
@@ -152,8 +148,7 @@ public record StoreLoader(
   }
 
   /// Wires the operations on objects to the store, admission, authorization and the kubelets.
-  private OperationDispatcher dispatcher(
-      ObjectStore objects, RequestComponents requests, Extensions extensions) {
+  private OperationDispatcher dispatcher(ObjectStore objects, RequestComponents requests) {
     AuthorizationChain authorization = requests.authorization();
     PolicyParameterCheck policyParameters =
         new PolicyParameterCheck(
@@ -173,7 +168,7 @@ public record StoreLoader(
                 api.catalog()),
             request -> DispatcherAdapters.requireCreatePermission(authorization, request),
             (request, verb) -> DispatcherAdapters.refusal(authorization, request, verb),
-            EngineOptions.of(options.kubernetes().features()),
+            EngineOptions.of(options.features()),
             runtime.clock(),
             runtime.random());
     return options
@@ -190,7 +185,7 @@ public record StoreLoader(
                     options.tokens().audiences(),
                     runtime.clock()),
                 new TokenRequests(
-                    options.kubernetes().features(),
+                    options.features(),
                     options.tokens(),
                     requests.keys().tokenSigner(),
                     api.objects(),

@@ -5,10 +5,8 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
-import io.binnacle.cluster.maintenance.EtcdQuota;
 import io.binnacle.cluster.maintenance.HistoryPurge;
 import io.binnacle.cluster.maintenance.LeaderChangeCounter;
-import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.cluster.maintenance.QuotaStore;
 import io.binnacle.cluster.maintenance.ReencryptionHandler;
 import io.binnacle.cluster.maintenance.ScheduledBackups;
@@ -29,20 +27,17 @@ import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.StaleStoredValues;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /// Runs the maintenance of the store: its quota, scheduled backups and metrics. Confined to the
 /// thread that starts and stops the server.
@@ -50,48 +45,35 @@ public final class StoreMaintenance {
   private static final Duration KEY_REPORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final StorageBackend storage;
-  private final MaintenanceOptions options;
   private final StorageQuota quota;
-  private final ServerTime time;
-  private final Clock clock;
-  private final Metrics metrics;
+  private final ServerOptions server;
+  private final ServerRuntime runtime;
   private final HistoryPurge historyPurge;
   private final Supplier<Encryption> encryption;
   private final EncryptionKeyConsistencyCheck writeKeys;
   private final StoreBackup backup;
-  private final BackupIdentity backupIdentity;
   private final ServerIdentity identity;
   private final Optional<LeaderChangeCounter> leaderChanges;
   private volatile Optional<ScheduledBackups> scheduledBackups = Optional.empty();
 
-  /// @param encryption returns the current encryption
-  StoreMaintenance(
-      StorageBackend storage,
-      ServerOptions server,
-      Optional<EtcdQuota> etcd,
-      Supplier<Encryption> encryption,
-      ServerIdentity identity,
-      ServerTime time,
-      RandomGenerator random,
-      Metrics metrics) {
-    this.storage = storage;
-    this.options = server.maintenance();
-    this.backupIdentity = new BackupIdentity(server.dataDirectory());
+  StoreMaintenance(ServerOptions server, ServerRuntime runtime, StorageComponents store) {
+    this.server = server;
+    this.runtime = runtime;
+    this.storage = store.observed();
     this.quota =
         new StorageQuota(
             storage,
-            options.quota(),
-            etcd,
+            server.maintenance().quota(),
+            store.etcd().map(EtcdEndpointLifecycle::quota),
             () -> ServerResources.measure(OfflineStore.directory(server.dataDirectory())));
-    this.time = time;
-    this.clock = time.clock();
-    this.metrics = metrics;
-    this.identity = identity;
+
+    this.identity = store.leadership().identity();
     this.historyPurge = new HistoryPurge(storage, identity.name());
-    this.encryption = encryption;
+    this.encryption = store.encryption();
     this.writeKeys =
         new EncryptionKeyConsistencyCheck(storage, identity.name(), encryption, KEY_REPORT_TIMEOUT);
-    this.backup = new StoreBackup(storage, identity, clock, random);
+    this.backup = new StoreBackup(storage, identity, runtime.clock(), runtime.random());
+    Metrics metrics = runtime.metrics();
     StoreMetrics.register(
         storage, quota, metrics.meters("storage"), metrics.kubernetesMeters(), System::nanoTime);
     this.leaderChanges =
@@ -145,9 +127,9 @@ public final class StoreMaintenance {
   }
 
   /// Returns the checks of the quota, the backups and the other resources of the server.
-  ResourceChecks resourceChecks(ServerOptions server, BooleanSupplier memoryShortage) {
-    return new ResourceChecks(
-        storage, server, quota, () -> scheduledBackups, new HeapCheck(memoryShortage));
+  ResourceChecks resourceChecks() {
+    HeapCheck heap = new HeapCheck(runtime.process().isShortOfMemory());
+    return new ResourceChecks(storage, server, quota, () -> scheduledBackups, heap);
   }
 
   /// Starts the background tasks; closing the result ends them.
@@ -156,19 +138,20 @@ public final class StoreMaintenance {
   public AutoCloseable start() throws StorageException {
     BackgroundTasks tasks = new BackgroundTasks();
     quota.applyAndCheck();
-    tasks.start("storage-quota", () -> quota.run(time));
-    tasks.start("history-purge", () -> historyPurge.run(time));
+    tasks.start("storage-quota", () -> quota.run(runtime.time()));
+    tasks.start("history-purge", () -> historyPurge.run(runtime.time()));
     if (storage.leadership().isPresent()) {
       tasks.start("write-keys", writeKeys::run);
     }
     leaderChanges.ifPresent(changes -> tasks.start("leader-changes", changes::run));
-    scheduledBackups = options.backups().map(this::backups);
+    scheduledBackups = server.maintenance().backups().map(this::backups);
     scheduledBackups.ifPresent(backups -> tasks.start("scheduled-backups", backups::run));
     return tasks;
   }
 
   private ScheduledBackups backups(BackupSchedule schedule) {
+    BackupIdentity origin = new BackupIdentity(server.dataDirectory());
     return new ScheduledBackups(
-        schedule, storage, backup, backupIdentity, clock, metrics.meters("backup"));
+        schedule, storage, backup, origin, runtime.clock(), runtime.metrics().meters("backup"));
   }
 }

@@ -45,20 +45,11 @@ public record StoreServices(
       VersionServices.RestartCheck restartCheck) {
     StorageBackend storage = store.observed();
     ServerIdentity identity = store.leadership().identity();
-    StoreMaintenance maintenance =
-        new StoreMaintenance(
-            storage,
-            options,
-            store.etcd().map(EtcdEndpointLifecycle::quota),
-            store.encryption(),
-            identity,
-            runtime.time(),
-            runtime.random(),
-            runtime.metrics());
+    StoreMaintenance maintenance = new StoreMaintenance(options, runtime, store);
     ServerDoctor doctor =
         new ServerDoctor(
             identity.name(),
-            maintenance.resourceChecks(options, runtime.process().isShortOfMemory()),
+            maintenance.resourceChecks(),
             api.objects(),
             plugins,
             store.encryption(),
@@ -71,7 +62,7 @@ public record StoreServices(
     store.rotation().ifPresent(rotation -> paths.add(rotation.requestHandler(runtime.random())));
 
     Optional<String> cluster = storage.leadership().map(Leadership::cluster);
-    Path pki = options.dataDirectory().resolve("pki");
+    Path pki = options.pkiDirectory();
     JoinHandler join;
     Optional<VersionServices> versions = Optional.empty();
     if (options.isStoreOnly()) {

@@ -21,11 +21,12 @@ record VersionCheck(ServerOptions options, Store store) {
   /// Must precede every other write that makes the store that of a Kubernetes cluster.
   void proposeIfNew() throws SpiException, InterruptedException {
     KubernetesRelease wanted = options.selection().release().orElse(KubernetesRelease.DEFAULT);
-    boolean needsNothing = wanted.equals(VersionRecord.UNRECORDED) && wanted.equals(wired());
+    boolean needsNothing =
+        wanted.equals(VersionRecord.UNRECORDED) && wanted.equals(options.release());
     if (needsNothing || !StoreRetries.whileUnavailable(() -> VersionRecord.isUndecided(store))) {
       return;
     }
-    if (!wanted.equals(wired())) {
+    if (!wanted.equals(options.release())) {
       // Settings that do not fit the version must fail while another one can still be chosen.
       var _ = options.forRelease(wanted, _ -> {});
     }
@@ -46,7 +47,7 @@ record VersionCheck(ServerOptions options, Store store) {
       // An upgrade that did not see the registration may have ignored this server.
       requireWired();
     }
-    log(wired());
+    log(options.release());
   }
 
   private void requireWired() throws SpiException, InterruptedException {
@@ -55,13 +56,9 @@ record VersionCheck(ServerOptions options, Store store) {
     if (!options.ephemeral()) {
       VersionHint.update(options.dataDirectory(), recorded);
     }
-    if (!recorded.equals(wired())) {
+    if (!recorded.equals(options.release())) {
       throw new VersionMismatchException(recorded);
     }
-  }
-
-  private KubernetesRelease wired() {
-    return KubernetesRelease.of(options.kubernetes().features());
   }
 
   private void log(KubernetesRelease recorded) {
@@ -72,7 +69,7 @@ record VersionCheck(ServerOptions options, Store store) {
           .addKeyValue("served", recorded)
           .log("--kubernetes-version is ignored: it only sets the version of a new cluster");
     }
-    KubernetesFeatures features = options.kubernetes().features();
+    KubernetesFeatures features = options.features();
     LOG.atInfo()
         .addKeyValue("version", features.version().gitVersion())
         .addKeyValue("featureGates", String.join(",", NonDefaultFeatures.gates(features)))
