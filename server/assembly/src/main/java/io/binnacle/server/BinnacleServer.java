@@ -33,7 +33,9 @@ public final class BinnacleServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BinnacleServer.class);
 
   private final PluginRegistry plugins;
-  private final Wiring wiring;
+  private final ServerEnvironment environment;
+  private final HostProcess process;
+  private final ServerOrigin origin;
 
   /// Replaced before the server is ready if the store has another Kubernetes version.
   private volatile StartedParts parts;
@@ -41,17 +43,24 @@ public final class BinnacleServer implements AutoCloseable {
   /// Guarded by this.
   private boolean closed;
 
-  /// Wires and begins to start the parts of this server.
-  @FunctionalInterface
-  private interface Wiring {
-    StartedParts begin(ServerOptions options) throws StartException;
-  }
-
-  private BinnacleServer(ServerOptions options, PluginRegistry plugins, Wiring wiring)
+  private BinnacleServer(
+      ServerOptions options,
+      PluginRegistry plugins,
+      ServerEnvironment environment,
+      HostProcess process,
+      ServerOrigin origin)
       throws StartException {
     this.plugins = plugins;
-    this.wiring = wiring;
-    this.parts = wiring.begin(options);
+    this.environment = environment;
+    this.process = process;
+    this.origin = origin;
+    this.parts = beginParts(options);
+  }
+
+  /// Wires and begins to start the parts of this server.
+  private StartedParts beginParts(ServerOptions options) throws StartException {
+    ServerRuntime runtime = ServerRuntime.create(options, environment, process);
+    return runtime.lifecycle().begin(new Startup(options, plugins, origin, runtime)::begin);
   }
 
   /// Starts a server and returns when it is ready.
@@ -68,21 +77,18 @@ public final class BinnacleServer implements AutoCloseable {
   public static BinnacleServer start(
       ServerOptions options, PluginRegistry plugins, ServerEnvironment environment)
       throws StartException, InterruptedException {
-    return awaitStart(begin(options, plugins, environment));
+    return start(options, plugins, environment, new ServerOrigin.Configured());
   }
 
+  /// Waits until the server is ready, and stops it if this thread is interrupted before.
   static BinnacleServer start(
       ServerOptions options,
       PluginRegistry plugins,
       ServerEnvironment environment,
       ServerOrigin origin)
       throws StartException, InterruptedException {
-    return awaitStart(begin(options, plugins, environment, HostProcess.SHARED, origin));
-  }
-
-  /// Waits until a server is ready, and stops it if this thread is interrupted before.
-  private static BinnacleServer awaitStart(BinnacleServer server)
-      throws StartException, InterruptedException {
+    BinnacleServer server =
+        new BinnacleServer(options, plugins, environment, HostProcess.SHARED, origin);
     try {
       // A server that is ready already would not make the wait notice the interrupt.
       if (Thread.interrupted()) {
@@ -106,8 +112,8 @@ public final class BinnacleServer implements AutoCloseable {
   public BinnacleServer fork(ServerEnvironment forkEnvironment)
       throws StartException, InterruptedException {
 
-    ServerOrigin origin = new ServerOrigin.Fork(parts.keys(), forkStore(forkEnvironment.time()));
-    return start(parts.options(), plugins, forkEnvironment, origin);
+    ServerOrigin copy = new ServerOrigin.Fork(parts.keys(), forkStore(forkEnvironment.time()));
+    return start(parts.options(), plugins, forkEnvironment, copy);
   }
 
   /// Returns a template for more clusters like this one. This must be a new cluster that is ready,
@@ -146,30 +152,15 @@ public final class BinnacleServer implements AutoCloseable {
   public static BinnacleServer begin(
       ServerOptions options, PluginRegistry plugins, ServerEnvironment environment)
       throws StartException {
-    return begin(options, plugins, environment, HostProcess.SHARED, new ServerOrigin.Configured());
+    return new BinnacleServer(
+        options, plugins, environment, HostProcess.SHARED, new ServerOrigin.Configured());
   }
 
   /// Does the same for a server that has its process for itself.
   public static BinnacleServer begin(
       ServerOptions options, PluginRegistry plugins, HostProcess process) throws StartException {
-    return begin(
-        options, plugins, ServerEnvironment.ofProcess(), process, new ServerOrigin.Configured());
-  }
-
-  private static BinnacleServer begin(
-      ServerOptions options,
-      PluginRegistry plugins,
-      ServerEnvironment environment,
-      HostProcess process,
-      ServerOrigin origin)
-      throws StartException {
     return new BinnacleServer(
-        options,
-        plugins,
-        wired -> {
-          ServerRuntime runtime = ServerRuntime.create(wired, environment, process);
-          return runtime.lifecycle().begin(new Startup(wired, plugins, origin, runtime)::begin);
-        });
+        options, plugins, ServerEnvironment.ofProcess(), process, new ServerOrigin.Configured());
   }
 
   /// Waits until the server is ready. If its store turns out to have another Kubernetes version,
@@ -209,7 +200,7 @@ public final class BinnacleServer implements AutoCloseable {
                 LOG.atWarn()
                     .addKeyValue("warning", warning)
                     .log("ignoring an item of --feature-gates or --runtime-config");
-        parts = wiring.begin(stopped.options().forRelease(recorded, warnings));
+        parts = beginParts(stopped.options().forRelease(recorded, warnings));
       } catch (SpiException e) {
         throw StartException.of(e);
       }

@@ -4,16 +4,12 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.bootstrap.ServerBootstrap;
 import io.binnacle.server.extension.Extensions;
-import io.binnacle.server.pki.CertificateRenewalTask;
 import io.binnacle.server.pki.IssuedKeys;
-import io.binnacle.server.pki.ServerCertificates;
 import io.binnacle.server.pki.ServerKeys;
-import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
-import io.binnacle.tls.PeerTls;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,36 +29,13 @@ sealed interface ServerOrigin {
 
   void createSystemObjects(ServerBootstrap bootstrap) throws SpiException, InterruptedException;
 
-  /// Starts to reload and renew the certificates; closing the result stops the renewal.
-  AutoCloseable maintainCertificates(
-      ServerOptions options, ServerRuntime runtime, ServerKeys keys, Optional<PeerTls> peers)
-      throws SpiException;
-
-  /// Returns the server's part in CA rotation; empty if it must not change its keys.
-  Optional<ServerRotation> createRotation(
-      ServerOptions options, ServerRuntime runtime, StorageBackend store);
-
-  /// A server that owns the keys in its data directory.
-  sealed interface KeyOwner extends ServerOrigin {
-    @Override
-    default AutoCloseable maintainCertificates(
-        ServerOptions options, ServerRuntime runtime, ServerKeys keys, Optional<PeerTls> peers)
-        throws SpiException {
-      ServerCertificates.reloadOnChange(
-          keys.outboundTls(), keys.frontProxy(), peers, runtime.fileWatcher());
-      return CertificateRenewalTask.start(
-          options, runtime.metrics().meters("certificate"), runtime.time());
-    }
-
-    @Override
-    default Optional<ServerRotation> createRotation(
-        ServerOptions options, ServerRuntime runtime, StorageBackend store) {
-      return Optional.of(new ServerRotation(store, options.dataDirectory(), runtime.time()));
-    }
+  /// Whether the server reloads, renews and rotates the keys in its data directory.
+  default boolean ownsKeys() {
+    return true;
   }
 
   /// A server with the store that its options configure.
-  record Configured() implements KeyOwner {
+  record Configured() implements ServerOrigin {
     @Override
     public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException {
       return ServerKeys.open(
@@ -97,7 +70,7 @@ sealed interface ServerOrigin {
   /// @param store a copy of the template's store
   /// @param storedKinds the kinds whose system objects that store already has
   record FromTemplate(IssuedKeys keys, StorageBackend store, Set<String> storedKinds)
-      implements KeyOwner {
+      implements ServerOrigin {
     @Override
     public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException {
       return ServerKeys.open(options, keys, runtime.fileWatcher());
@@ -135,15 +108,8 @@ sealed interface ServerOrigin {
     }
 
     @Override
-    public AutoCloseable maintainCertificates(
-        ServerOptions options, ServerRuntime runtime, ServerKeys shared, Optional<PeerTls> peers) {
-      return () -> {};
-    }
-
-    @Override
-    public Optional<ServerRotation> createRotation(
-        ServerOptions options, ServerRuntime runtime, StorageBackend copy) {
-      return Optional.empty();
+    public boolean ownsKeys() {
+      return false;
     }
   }
 }

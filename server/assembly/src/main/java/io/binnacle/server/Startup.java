@@ -17,7 +17,9 @@ import io.binnacle.server.lifecycle.Gate;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.server.lifecycle.StartProgress;
+import io.binnacle.server.pki.CertificateRenewalTask;
 import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.server.pki.SharedStoreCa;
 import io.binnacle.server.request.RequestComponents;
 import io.binnacle.server.runtime.FilePolling;
@@ -120,7 +122,13 @@ final class Startup {
     if (runtime.environment().listensAtStart()) {
       frontend.listen();
     }
-    closeAt(ShutdownStage.SERVICES, origin.maintainCertificates(options, runtime, keys, peers));
+    if (origin.ownsKeys()) {
+      keys.reloadOnChange(peers, runtime.fileWatcher());
+      closeAt(
+          ShutdownStage.SERVICES,
+          CertificateRenewalTask.start(
+              options, runtime.metrics().meters("certificate"), runtime.time()));
+    }
     runtime.hooks().markFinished(PostStartHook.FRONT_PROXY_CERTIFICATE);
     listening.open(frontend);
     return new StartedParts(options, runtime, keys, store, frontend, openStore::current);
@@ -213,7 +221,9 @@ final class Startup {
         newlyEnforced,
         features,
         ConfiguredEncryption.start(options, runtime, extensions),
-        origin.createRotation(options, runtime, backend),
+        origin.ownsKeys()
+            ? Optional.of(new ServerRotation(backend, options.dataDirectory(), runtime.time()))
+            : Optional.empty(),
         etcd);
   }
 

@@ -7,9 +7,6 @@ import io.binnacle.options.CertificateOptions.KeyPairPaths;
 import io.binnacle.options.CertificateOptions.NamedCertificate;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.CaRotation;
-import io.binnacle.tls.FrontProxyTls;
-import io.binnacle.tls.OutboundTls;
-import io.binnacle.tls.PeerTls;
 import io.binnacle.tls.Pki;
 import io.binnacle.tls.ServiceAccountKeys;
 import io.binnacle.tls.ServingCertificates;
@@ -18,7 +15,6 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -63,36 +59,6 @@ public record ServerCertificates(
     } else {
       var _ = ServiceAccountKeys.readPublicKeys(options.tokenPublicKeys());
     }
-  }
-
-  /// Keeps the certificates of the server's own connections up to date.
-  public static void reloadOnChange(
-      OutboundTls outboundTls,
-      FrontProxyTls frontProxy,
-      Optional<PeerTls> peers,
-      FileWatcher watcher)
-      throws SpiException {
-    reloadOnChange(outboundTls.files(), outboundTls::reload, watcher);
-    reloadOnChange(frontProxy.files(), frontProxy::reload, watcher);
-    if (peers.isPresent()) {
-      reloadOnChange(peers.get().files(), peers.get()::reload, watcher);
-    }
-  }
-
-  @FunctionalInterface
-  private interface Reload {
-    void run() throws SpiException;
-  }
-
-  private static void reloadOnChange(List<Path> files, Reload reload, FileWatcher watcher)
-      throws SpiException {
-    var _ =
-        watcher.watch(
-            files,
-            () -> {
-              reload.run();
-              return files;
-            });
   }
 
   private static ServingIdentity read(KeyPairPaths files) throws SpiException {

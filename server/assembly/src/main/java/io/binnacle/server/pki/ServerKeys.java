@@ -10,7 +10,9 @@ import io.binnacle.tls.OutboundTls;
 import io.binnacle.tls.PeerTls;
 import io.binnacle.tls.Pki;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 
 /// The certificates and keys of a server, except for its connections to other members. A server and
@@ -45,6 +47,31 @@ public record ServerKeys(
     return options.peers().isEmpty()
         ? Optional.empty()
         : Optional.of(PeerTls.open(options.pkiDirectory(), options.peers().get(), clock));
+  }
+
+  /// Keeps the certificates of the server's own connections up to date.
+  public void reloadOnChange(Optional<PeerTls> peers, FileWatcher watcher) throws SpiException {
+    reloadOnChange(outboundTls.files(), outboundTls::reload, watcher);
+    reloadOnChange(frontProxy.files(), frontProxy::reload, watcher);
+    if (peers.isPresent()) {
+      reloadOnChange(peers.get().files(), peers.get()::reload, watcher);
+    }
+  }
+
+  @FunctionalInterface
+  private interface Reload {
+    void run() throws SpiException;
+  }
+
+  private static void reloadOnChange(List<Path> files, Reload reload, FileWatcher watcher)
+      throws SpiException {
+    var _ =
+        watcher.watch(
+            files,
+            () -> {
+              reload.run();
+              return files;
+            });
   }
 
   /// Writes `DATA/admin.kubeconfig` for a server that listens at this address.
