@@ -1,6 +1,5 @@
 package io.binnacle.server.authorization;
 
-import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -100,27 +99,11 @@ public final class ConfiguredAuthorizers {
   /// @throws SpiException naming the file and what is wrong, in kube-apiserver's words
   public List<Authorizer> load() throws SpiException {
     boolean isReload = !started.isEmpty();
-    ConfigurationMetrics fileMetrics = metrics.configuration();
-    try {
-      byte[] content = ObjectFile.readBytes(file);
-      List<Authorizer> authorizers =
-          start(AuthorizationConfiguration.of(ObjectFile.parse(file.toString(), content)));
-      fileMetrics.setConfiguration(content);
-      if (isReload) {
-        fileMetrics.countReload(/* success= */ true);
-      }
-      return authorizers;
-    } catch (SpiException e) {
-      if (isReload) {
-        fileMetrics.countReload(/* success= */ false);
-      }
-      throw e.getMessage() != null && e.getMessage().startsWith(file.toString())
-          ? e
-          : SpiException.misconfigured(file + ": " + e.getMessage());
-    }
+    return ObjectFile.load(file, metrics.configuration(), isReload, this::start);
   }
 
-  private List<Authorizer> start(AuthorizationConfiguration configuration) throws SpiException {
+  private List<Authorizer> start(ObjectValue content) throws SpiException {
+    AuthorizationConfiguration configuration = AuthorizationConfiguration.of(content);
     Set<String> configured = new TreeSet<>();
     for (Entry entry : configuration.authorizers()) {
       if (entry.webhook().isEmpty()) {

@@ -6,7 +6,7 @@ import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
 import io.binnacle.encryption.EncryptionFactory;
-import io.binnacle.encryption.KeyService;
+import io.binnacle.encryption.EncryptionMetrics;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.encryption.StorageResources;
 import io.binnacle.files.FileWatcher;
@@ -20,6 +20,7 @@ import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.encryption.KeyManagement;
+import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -61,27 +62,19 @@ public final class ConfiguredEncryption {
         choice.isPresent()
             ? Optional.of(extensions.start(ExtensionPoint.ENCRYPTION, choice.get()))
             : Optional.empty();
+    EncryptionMetrics metrics = runtime.featureMetrics().encryption();
+    EncryptionFactory factory =
+        new EncryptionFactory(
+            builtInResources(options.kubernetes()),
+            metrics,
+            metrics.registerEnvelopes(runtime.names().serverId(), runtime.clock()),
+            runtime.random(),
+            provider ->
+                choice.isPresent() && provider.isKeyProvider(choice.get().name())
+                    ? new ExtensionKeyService(keyProvider.orElseThrow())
+                    : new GrpcKeyService(provider, metrics));
     Supplier<Encryption> encryption =
-        open(
-            options,
-            new EncryptionFactory(
-                builtInResources(options.kubernetes()),
-                runtime.featureMetrics().encryption(),
-                runtime
-                    .featureMetrics()
-                    .encryption()
-                    .registerEnvelopes(runtime.names().serverId(), runtime.clock()),
-                runtime.random(),
-                provider ->
-                    keyProvider
-                        .filter(_ -> provider.isKeyProvider(choice.orElseThrow().name()))
-                        .<KeyService>map(ExtensionKeyService::new)
-                        .orElseGet(
-                            () ->
-                                new GrpcKeyService(
-                                    provider, runtime.featureMetrics().encryption()))),
-            runtime.fileWatcher(),
-            runtime.configurationMetrics("encryption"));
+        open(options, factory, runtime.fileWatcher(), runtime.configurationMetrics("encryption"));
     if (keyProvider.isPresent()
         || options.encryption().configurationFile().isPresent()
         || Files.exists(options.pkiDirectory().resolve(SecretsKeyFile.NAME))) {
@@ -142,18 +135,12 @@ public final class ConfiguredEncryption {
   }
 
   static EncryptionConfiguration read(Path file, Optional<String> keyProvider) throws SpiException {
-    try {
-      EncryptionConfiguration configuration =
-          EncryptionConfiguration.of(ObjectFile.read(file), keyProvider);
-      requireUse(keyProvider, configuration);
-      return configuration;
-    } catch (SpiException e) {
-      throw withName(file, e);
-    }
+    return ObjectFile.read(
+        file, content -> requireUse(keyProvider, EncryptionConfiguration.of(content, keyProvider)));
   }
 
   /// Whoever configures a key provider expects it to encrypt something.
-  private static void requireUse(
+  private static EncryptionConfiguration requireUse(
       Optional<String> keyProvider, EncryptionConfiguration configuration) throws SpiException {
     if (keyProvider.isPresent() && !configuration.usesKeyProvider(keyProvider.get())) {
       throw SpiException.misconfigured(
@@ -161,12 +148,7 @@ public final class ConfiguredEncryption {
               + keyProvider.get()
               + "}, or remove its section from the configuration");
     }
-  }
-
-  private static SpiException withName(Path file, SpiException e) {
-    return e.getMessage() != null && e.getMessage().startsWith(file.toString())
-        ? e
-        : SpiException.misconfigured(file + ": " + e.getMessage());
+    return configuration;
   }
 
   /// The keys of built-in resources in the store, which are the same in all Kubernetes versions.
@@ -182,29 +164,17 @@ public final class ConfiguredEncryption {
   }
 
   private Encryption load() throws SpiException {
-    boolean isReload = isLoaded;
-    try {
-      byte[] content = ObjectFile.readBytes(file);
-      EncryptionConfiguration configuration =
-          EncryptionConfiguration.of(ObjectFile.parse(file.toString(), content), keyProvider);
-      if (!isReload) {
-        requireUse(keyProvider, configuration);
-      }
-      Encryption encryption = factory.create(configuration);
-      if (isReload && encryption.keyServiceProblem().isPresent()) {
-        throw SpiException.misconfigured(encryption.keyServiceProblem().get());
-      }
-      metrics.setConfiguration(content);
-      isLoaded = true;
-      if (isReload) {
-        metrics.countReload(/* success= */ true);
-      }
-      return encryption;
-    } catch (SpiException e) {
-      if (isReload) {
-        metrics.countReload(/* success= */ false);
-      }
-      throw withName(file, e);
+    return ObjectFile.load(file, metrics, isLoaded, this::create);
+  }
+
+  private Encryption create(ObjectValue content) throws SpiException {
+    EncryptionConfiguration configuration = EncryptionConfiguration.of(content, keyProvider);
+    Encryption encryption =
+        factory.create(isLoaded ? configuration : requireUse(keyProvider, configuration));
+    if (isLoaded && encryption.keyServiceProblem().isPresent()) {
+      throw SpiException.misconfigured(encryption.keyServiceProblem().get());
     }
+    isLoaded = true;
+    return encryption;
   }
 }

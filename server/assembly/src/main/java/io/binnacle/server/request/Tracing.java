@@ -6,7 +6,6 @@ import io.binnacle.observability.tracing.SpanExporter;
 import io.binnacle.observability.tracing.TracingConfiguration;
 import io.binnacle.options.ObjectFile;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -29,7 +28,7 @@ public final class Tracing {
     if (file.isEmpty()) {
       return RequestTracer.off();
     }
-    TracingConfiguration configuration = read(file.get());
+    TracingConfiguration configuration = ObjectFile.read(file.get(), TracingConfiguration::of);
     SpanExporter exporter = new SpanExporter(configuration.collector(), serverId);
     tasks.start("trace-export", exporter::run);
     return new RequestTracer(configuration.samplingRatePerMillion(), exporter::add, clock, random);
@@ -40,16 +39,7 @@ public final class Tracing {
   /// @throws SpiException naming the file, when it cannot be used
   public static void check(Optional<Path> file) throws SpiException {
     if (file.isPresent()) {
-      var _ = read(file.get());
-    }
-  }
-
-  private static TracingConfiguration read(Path file) throws SpiException {
-    ObjectValue content = ObjectFile.read(file);
-    try {
-      return TracingConfiguration.of(content);
-    } catch (SpiException e) {
-      throw SpiException.misconfigured(file + ": " + e.getMessage());
+      var _ = ObjectFile.read(file.get(), TracingConfiguration::of);
     }
   }
 }
