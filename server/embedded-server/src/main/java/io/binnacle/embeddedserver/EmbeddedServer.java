@@ -78,7 +78,9 @@ final class EmbeddedServer implements EmbeddedControlPlane {
     EmbeddedSettings own = settings.retain();
     boolean started = false;
     try {
-      BinnacleServer server = starter.start(own, instruments.environment());
+      BinnacleServer server =
+          starter.start(
+              own, instruments.environment(/* listensAtStart= */ false, Optional.empty()));
       started = true;
       instruments.started();
       return new EmbeddedServer(settings, server, instruments);

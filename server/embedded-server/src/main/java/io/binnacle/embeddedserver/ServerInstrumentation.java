@@ -5,6 +5,7 @@ import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.server.BinnacleServer;
 import java.time.Clock;
+import java.util.Optional;
 
 /// The instrumentation of an embedded control plane, for a server that the caller starts and stops
 /// itself. Thread-safe.
@@ -22,7 +23,7 @@ public final class ServerInstrumentation {
   /// The environment with which the server must start. The server listens from the start, and an
   /// advance of its time does not expire the client certificates that the caller has issued.
   public ServerEnvironment environment() {
-    return instruments.environment().withListening().withIssuerClock(Clock.systemUTC());
+    return instruments.environment(/* listensAtStart= */ true, Optional.of(Clock.systemUTC()));
   }
 
   /// Returns the server as a control plane, which need not be closed. To be called once, when the

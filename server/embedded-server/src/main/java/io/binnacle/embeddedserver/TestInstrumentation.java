@@ -23,6 +23,7 @@ import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,7 +60,7 @@ final class TestInstrumentation implements RequestInterceptor {
   }
 
   /// The parts of the server that this program replaces.
-  ServerEnvironment environment() {
+  ServerEnvironment environment(boolean listensAtStart, Optional<Clock> issuerClock) {
     return new ServerEnvironment(
         time,
         this,
@@ -68,9 +69,9 @@ final class TestInstrumentation implements RequestInterceptor {
             new WrappedBackend(
                 backend,
                 new ObservedStore(SharedHeap.ofProcess().limitedStore(backend), this::record)),
-        /* listensAtStart= */ false,
+        listensAtStart,
         /* runsNamespaceController= */ true,
-        /* issuerClock= */ Optional.empty());
+        issuerClock);
   }
 
   Instant now() {

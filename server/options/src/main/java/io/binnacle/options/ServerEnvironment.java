@@ -46,18 +46,6 @@ public record ServerEnvironment(
         time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController, issuerClock);
   }
 
-  /// Returns the same environment for a server that opens its port at startup.
-  public ServerEnvironment withListening() {
-    return new ServerEnvironment(
-        time,
-        requests,
-        webhooks,
-        storage,
-        /* listensAtStart= */ true,
-        runsNamespaceController,
-        issuerClock);
-  }
-
   /// Returns the same environment for a server that opens no port at startup.
   public ServerEnvironment withoutListening() {
     return new ServerEnvironment(
@@ -80,17 +68,5 @@ public record ServerEnvironment(
         listensAtStart,
         /* runsNamespaceController= */ false,
         issuerClock);
-  }
-
-  /// Returns the same environment with an [#issuerClock].
-  public ServerEnvironment withIssuerClock(Clock clock) {
-    return new ServerEnvironment(
-        time,
-        requests,
-        webhooks,
-        storage,
-        listensAtStart,
-        runsNamespaceController,
-        Optional.of(clock));
   }
 }

@@ -6,6 +6,7 @@ import io.binnacle.options.EtcdEndpointOptions;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.Topic;
 import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,12 +35,10 @@ public final class EtcdSettings {
           Setting.ETCD_PROGRESS_INTERVAL,
           Setting.CONSUL_PORT);
 
-  /// The other settings that a store-only server may have. All others are refused, so that nobody
-  /// relies on encryption or an audit log that is not there.
+  /// What a store-only server may have, besides the settings of the etcd API and of backups. All
+  /// others are refused, so that nobody relies on encryption or an audit log that is not there.
   private static final Set<Setting<?>> OF_STORE_ONLY =
       Set.of(
-          Setting.STORE_ONLY,
-          Setting.ETCD_PORT,
           Setting.DATA_DIR,
           Setting.BIND_ADDRESS,
           Setting.SECURE_PORT,
@@ -61,13 +60,6 @@ public final class EtcdSettings {
           Setting.PLUGINS_DIR,
           Setting.KUBECONFIG,
           Setting.CONTEXT,
-          Setting.BACKUP_DIR,
-          Setting.BACKUP_INTERVAL,
-          Setting.BACKUP_KEEP,
-          Setting.BACKUP_KEY_FILE,
-          Setting.BACKUP_INCLUDE_KEYS,
-          Setting.BACKUP_HOOK,
-          Setting.BACKUP_HOOK_TIMEOUT,
           Setting.LOG_LEVEL,
           Setting.LOGGING_FORMAT,
           // These have no effect, but are often set for all servers of a shell.
@@ -151,7 +143,8 @@ public final class EtcdSettings {
               + " local user; use --etcd-port instead of --store-only");
       List<Setting<?>> ofApi =
           Setting.values().stream()
-              .filter(setting -> !OF_ENDPOINT.contains(setting) && !OF_STORE_ONLY.contains(setting))
+              .filter(setting -> setting.topic() != Topic.ETCD && setting.topic() != Topic.BACKUPS)
+              .filter(setting -> !OF_STORE_ONLY.contains(setting))
               .toList();
       configuration.rejectChanged(
           ofApi, "cannot be used with --store-only, which serves no Kubernetes API");

@@ -3,6 +3,7 @@ package io.binnacle.embeddedserver.envtest.flags;
 import io.binnacle.embeddedserver.envtest.flags.KnownFlags.KnownFlag;
 import io.binnacle.files.PathParser;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.Topic;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.SpiException;
 import java.net.URI;
@@ -32,26 +33,13 @@ public final class ApiServerFlags {
           Setting.STORE,
           Setting.EPHEMERAL,
           Setting.REAL_NODES,
-          Setting.CLUSTER_CIDR,
-          Setting.CONTROL_PLANE_ENDPOINT,
-          Setting.ADDONS,
-          Setting.IMAGE_REPOSITORY,
           Setting.BACKUP_DIR,
           Setting.KUBECONFIG,
           Setting.CONTEXT,
-          Setting.SECURE_PORT,
-          Setting.ETCD_STORE.servers,
-          Setting.ETCD_STORE.caFile,
-          Setting.ETCD_STORE.certFile,
-          Setting.ETCD_STORE.keyFile,
-          Setting.ETCD_STORE.prefix,
-          Setting.ETCD_PORT,
-          Setting.ETCD_BIND_ADDRESS,
-          Setting.ETCD_INSECURE_PORT,
-          Setting.ETCD_QUOTA,
-          Setting.ETCD_PROGRESS_INTERVAL,
-          Setting.CONSUL_PORT,
-          Setting.STORE_ONLY);
+          Setting.SECURE_PORT);
+
+  private static final Set<Topic> IGNORED_TOPICS =
+      Set.of(Topic.REAL_NODES, Topic.ETCD_STORE, Topic.ETCD);
 
   /// The settings that name a file.
   private static final Set<String> FILES =
@@ -189,7 +177,9 @@ public final class ApiServerFlags {
       String value = variables.get(setting.variable());
       String name = setting.flag().substring(2);
       boolean isPassedOn =
-          !IGNORED_VARIABLES.contains(setting) && !KubernetesSettings.ALL.contains(setting);
+          !IGNORED_VARIABLES.contains(setting)
+              && !IGNORED_TOPICS.contains(setting.topic())
+              && !KubernetesSettings.ALL.contains(setting);
       if (value != null && !isGiven(name) && isPassedOn) {
         add(name, value);
       }

@@ -1,12 +1,6 @@
 package io.binnacle.embeddedserver.envtest.flags;
 
 import io.binnacle.apimachinery.jar.JarResource;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,17 +45,11 @@ public record KnownFlags(Map<String, KnownFlag> byName) {
 
   private static KnownFlags read(String file) {
     Map<String, KnownFlag> flags = new LinkedHashMap<>();
-    InputStream stream = JarResource.open(KnownFlags.class, file);
-    try (BufferedReader lines =
-        new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (!line.startsWith("#")) {
-          String[] columns = line.split(" ", 3);
-          flags.put(columns[0], new KnownFlag(columns[0], FlagType.named(columns[1]), columns[2]));
-        }
+    for (String line : JarResource.text(KnownFlags.class, file).lines().toList()) {
+      if (!line.startsWith("#")) {
+        String[] columns = line.split(" ", 3);
+        flags.put(columns[0], new KnownFlag(columns[0], FlagType.named(columns[1]), columns[2]));
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return new KnownFlags(flags);
   }
