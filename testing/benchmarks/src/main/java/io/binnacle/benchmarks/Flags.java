@@ -108,9 +108,12 @@ public final class Flags {
     return path("--jar").orElse(Path.of("distribution", "target", "binnacle.jar").toAbsolutePath());
   }
 
-  /// The server's store: `--store`, or the default one.
-  public String store() {
-    return text("--store").orElse("raft-mapdb");
+  /// The server: `--jar`, `--store` and `--server-flag`.
+  ///
+  /// @param jvmDefaults come first, so that a user's flags override them
+  public ServerSetup server(String... jvmDefaults) {
+    List<String> allFlags = Stream.concat(Stream.of(jvmDefaults), jvmFlags().stream()).toList();
+    return new ServerSetup(jar(), text("--store").orElse("raft-mapdb"), allFlags);
   }
 
   /// Where data is kept: `--directory`, or the temporary directory.

@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -32,7 +33,7 @@ public final class AdminTlsContext {
   }
 
   static SSLContext ofText(String text) throws IOException, GeneralSecurityException {
-    Certificate authority = certificate(data(text, "certificate-authority-data"));
+
     Certificate certificate = certificate(data(text, "client-certificate-data"));
     KeyStore clientKeys = KeyStore.getInstance("PKCS12");
     clientKeys.load(null, null);
@@ -43,14 +44,24 @@ public final class AdminTlsContext {
         new Certificate[] {certificate});
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(clientKeys, NO_PASSWORD);
+    return trusting(data(text, "certificate-authority-data"), keys.getKeyManagers());
+  }
+
+  /// Returns a context that trusts the certificates in a PEM file.
+  static SSLContext trusting(byte[] pem, KeyManager... clientKeys)
+      throws IOException, GeneralSecurityException {
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);
-    trusted.setCertificateEntry("authority", authority);
+    for (Certificate ca :
+        CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(pem))) {
+      trusted.setCertificateEntry("ca-" + trusted.size(), ca);
+    }
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(trusted);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    context.init(clientKeys, trust.getTrustManagers(), null);
     return context;
   }
 

@@ -74,16 +74,15 @@ final class ApiClient implements AutoCloseable {
   }
 
   private String send(HttpRequest request) {
-    HttpResponse<String> response = await(request, BodyHandlers.ofString());
+    return new String(exchange(request), StandardCharsets.UTF_8);
+  }
+
+  private byte[] exchange(HttpRequest request) {
+    HttpResponse<byte[]> response = await(request, BodyHandlers.ofByteArray());
     if (response.statusCode() >= 300) {
+      String message = new String(response.body(), StandardCharsets.UTF_8);
       throw new IllegalStateException(
-          request.method()
-              + " "
-              + request.uri()
-              + ": "
-              + response.statusCode()
-              + " "
-              + response.body());
+          request.method() + " " + request.uri() + ": " + response.statusCode() + " " + message);
     }
     return response.body();
   }
@@ -97,18 +96,7 @@ final class ApiClient implements AutoCloseable {
             .header("Content-Type", contentType)
             .method(method, BodyPublishers.ofByteArray(body))
             .build();
-    HttpResponse<byte[]> response = await(request, BodyHandlers.ofByteArray());
-    if (response.statusCode() >= 300) {
-      throw new IllegalStateException(
-          method
-              + " "
-              + path
-              + ": "
-              + response.statusCode()
-              + " "
-              + new String(response.body(), StandardCharsets.UTF_8));
-    }
-    return response.body();
+    return exchange(request);
   }
 
   void mergePatch(String path, String patch) {

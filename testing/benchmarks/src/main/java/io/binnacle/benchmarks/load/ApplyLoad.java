@@ -5,33 +5,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Measures server-side apply; each client applies a Deployment of its own.
-final class ApplyLoad {
+record ApplyLoad(ClosedLoop loop, Column costs, List<ApiClient> clients) {
   private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments/";
 
-  /// The distance between the counters of two clients. With a cache line each, the clients do not
-  /// slow each other down.
-  private static final int INTS_PER_CACHE_LINE = 16;
-
-  private final ClosedLoop loop;
-  private final Column costs;
-  private final List<ApiClient> clients;
-
-  ApplyLoad(ClosedLoop loop, Column costs, List<ApiClient> clients) {
-    this.loop = loop;
-    this.costs = costs;
-    this.clients = clients;
-  }
-
   void measureAll() throws InterruptedException {
-    int[] versions = new int[clients.size() * INTS_PER_CACHE_LINE];
+    int[] versions = new int[clients.size()];
     costs.addCost(
         "Server-side apply of a changed Deployment",
-        loop.runClients(
-            clients.size(), client -> apply(client, ++versions[client * INTS_PER_CACHE_LINE])));
+        loop.runClients(clients.size(), client -> apply(client, ++versions[client])));
     costs.addCost(
         "Server-side apply of an unchanged Deployment",
-        loop.runClients(
-            clients.size(), client -> apply(client, versions[client * INTS_PER_CACHE_LINE])));
+        loop.runClients(clients.size(), client -> apply(client, versions[client])));
   }
 
   private void apply(int client, int version) {

@@ -6,12 +6,8 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
 /// Passes on the buffers of a response's body as they arrive, without copying them.
-final class BufferSubscriber implements Flow.Subscriber<List<ByteBuffer>> {
-  private final Consumer<ByteBuffer> consumer;
-
-  BufferSubscriber(Consumer<ByteBuffer> consumer) {
-    this.consumer = consumer;
-  }
+record BufferSubscriber(Consumer<ByteBuffer> consumer)
+    implements Flow.Subscriber<List<ByteBuffer>> {
 
   @Override
   public void onSubscribe(Flow.Subscription subscription) {

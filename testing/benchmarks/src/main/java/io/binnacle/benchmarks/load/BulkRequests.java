@@ -1,12 +1,5 @@
 package io.binnacle.benchmarks.load;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Creates and deletes many objects, by default four at a time, and retries while the server is
@@ -14,37 +7,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 record BulkRequests(ApiClient client, Deadline deadline) {
   private static final int CONCURRENCY = 4;
 
-  interface Task {
-    void run(int number) throws InterruptedException;
-  }
-
   /// Runs the task for the numbers from 0 to `count - 1`.
-  void forEach(int count, Task task) throws InterruptedException {
+  void forEach(int count, Workers.Task task) throws InterruptedException {
     forEach(count, CONCURRENCY, task);
   }
 
-  void forEach(int count, int concurrency, Task task) throws InterruptedException {
+  void forEach(int count, int concurrency, Workers.Task task) throws InterruptedException {
     AtomicInteger next = new AtomicInteger();
-    Callable<Boolean> worker =
-        () -> {
+    Workers.run(
+        Thread.ofVirtual(),
+        concurrency,
+        _ -> {
           for (int i = next.getAndIncrement();
               i < count && !deadline.hasPassed();
               i = next.getAndIncrement()) {
             task.run(i);
           }
-          return true;
-        };
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<Boolean>> workers = new ArrayList<>();
-      for (int i = 0; i < concurrency; i++) {
-        workers.add(threads.submit(worker));
-      }
-      for (Future<Boolean> running : workers) {
-        running.get();
-      }
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e.getCause());
-    }
+        });
   }
 
   void create(String path, String body) throws InterruptedException {

@@ -37,16 +37,14 @@ public final class CapacityBenchmark {
   public static void main(String[] arguments) throws Exception {
     CapacityOptions options =
         Flags.parseOrExit(arguments, CapacityOptions::parse, CapacityOptions.USAGE);
-    ServerProcess.awaitAotCache(options.jar(), options.jvmFlags());
+    ServerProcess.awaitAotCache(options.server());
     System.exit(run(options, System.out::println) ? 0 : 1);
   }
 
   /// Returns false if a phase failed. A load that the server stops accepting has not failed.
   static boolean run(CapacityOptions options, Consumer<String> out) throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool();
-        ServerProcess server =
-            ServerProcess.start(
-                options.jar(), options.store(), options.jvmFlags(), options.serverArguments())) {
+        ServerProcess server = ServerProcess.start(options.server(), options.serverArguments())) {
       return new CapacityBenchmark(options, server, threads, new PhaseTable(out)).runPhases();
     }
   }

@@ -4,26 +4,16 @@ import io.binnacle.benchmarks.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
-import org.jspecify.annotations.Nullable;
 
 /// Runs clients that each send their next request when the previous one is answered, and measures
 /// the server's CPU time per request in several slices of time.
-final class ClosedLoop {
-  private final DoubleSupplier cpuMillis;
-  private final Timing timing;
-  private final Runnable pause;
-
-  /// @param cpuMillis the CPU time that the server has used so far
-  /// @param pause runs after the warm-up and after each slice, while no client does. What the
-  ///   server does meanwhile, such as collecting garbage, counts for that slice
-  ClosedLoop(DoubleSupplier cpuMillis, Timing timing, Runnable pause) {
-    this.cpuMillis = cpuMillis;
-    this.timing = timing;
-    this.pause = pause;
-  }
+///
+/// @param cpuMillis the CPU time that the server has used so far
+/// @param pause runs after the warm-up and after each slice, while no client does. What the server
+///   does meanwhile, such as collecting garbage, counts for that slice
+record ClosedLoop(DoubleSupplier cpuMillis, Timing timing, Runnable pause) {
 
   /// How long an operation is measured.
   ///
@@ -39,18 +29,14 @@ final class ClosedLoop {
     }
   }
 
-  /// One operation of the client with the given number.
-  interface Work {
-    void run(int client);
-  }
-
   /// Operations that take about the same time whenever they run.
   interface Slice {
     /// @return the number of operations
     long run() throws InterruptedException;
   }
 
-  Samples runClients(int clients, Work work) throws InterruptedException {
+  /// @param work one operation of the client with the given number
+  Samples runClients(int clients, Workers.Task work) throws InterruptedException {
     runFor(timing.warmUpSeconds(), clients, work);
     return measure(timing.slices(), () -> runFor(timing.sliceSeconds(), clients, work));
   }
@@ -71,33 +57,19 @@ final class ClosedLoop {
   }
 
   /// Returns the number of operations, of which each client does at least one.
-  private static long runFor(int seconds, int clients, Work work) throws InterruptedException {
+  private static long runFor(int seconds, int clients, Workers.Task work)
+      throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     LongAdder completed = new LongAdder();
-    AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
-    List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < clients; i++) {
-      int client = i;
-      Runnable requests =
-          () -> {
-            try {
-              do {
-                work.run(client);
-                completed.increment();
-              } while (System.nanoTime() - end < 0);
-            } catch (RuntimeException e) {
-              failure.compareAndSet(null, e);
-            }
-          };
-      threads.add(Thread.ofPlatform().name("client-" + client).start(requests));
-    }
-    for (Thread thread : threads) {
-      thread.join();
-    }
-    RuntimeException failed = failure.get();
-    if (failed != null) {
-      throw failed;
-    }
+    Workers.run(
+        Thread.ofPlatform().name("client-", 0),
+        clients,
+        client -> {
+          do {
+            work.run(client);
+            completed.increment();
+          } while (System.nanoTime() - end < 0);
+        });
     return completed.sum();
   }
 }

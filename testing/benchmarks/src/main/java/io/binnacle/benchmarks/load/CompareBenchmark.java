@@ -70,7 +70,7 @@ public final class CompareBenchmark {
     }
     boolean hasPods = Stream.of("pods", "anti-affinity", "delete").anyMatch(this::includes);
     if (hasPods || includes("requests")) {
-      parts.add(() -> ServerProcess.awaitAotCache(options.jar(), options.jvmFlags()));
+      parts.add(() -> ServerProcess.awaitAotCache(options.server()));
     }
     if (includes("requests")) {
       parts.add(() -> LoadBenchmark.measure(options.requests(), threads, table));
@@ -96,12 +96,10 @@ public final class CompareBenchmark {
       }
       if (options.archive().isPresent()) {
         installed.measure(
-            () -> ServerProcess.startFromArchive(options.archive().get(), options.store()));
+            () ->
+                ServerProcess.startFromArchive(options.archive().get(), options.server().store()));
       }
-      ours.measure(
-          () ->
-              ServerProcess.startWithoutAotCache(
-                  options.jar(), options.store(), options.jvmFlags(), List.of()));
+      ours.measure(() -> ServerProcess.startWithoutAotCache(options.server(), List.of()));
     }
     if (options.archive().isPresent()) {
       addStarts("First start from the archive", theirs, installed);
@@ -141,8 +139,7 @@ public final class CompareBenchmark {
 
   private void measureBinnaclePods() throws Exception {
     List<String> arguments = List.of("--nodes=0", "--controllers=" + CONTROLLERS);
-    try (ControlPlane server =
-        ServerProcess.start(options.jar(), options.store(), options.jvmFlags(), arguments)) {
+    try (ControlPlane server = ServerProcess.start(options.server(), arguments)) {
       measurePods(server, table.binnacle());
     }
   }

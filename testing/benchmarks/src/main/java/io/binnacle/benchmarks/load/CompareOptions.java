@@ -1,6 +1,7 @@
 package io.binnacle.benchmarks.load;
 
 import io.binnacle.benchmarks.Flags;
+import io.binnacle.benchmarks.ServerSetup;
 import io.binnacle.benchmarks.load.Workload.Placement;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,9 +11,7 @@ import java.util.Set;
 
 /// The options of `compare`.
 ///
-/// @param jar the server's jar
 /// @param archive the unpacked archive, whose first start is measured too
-/// @param store the server's store
 /// @param upstream the directory of upstream's programs; empty to measure only Binnacle
 /// @param only the parts to run; `anti-affinity` and `delete` also run `pods`
 /// @param starts how often each control plane is started for `start`
@@ -21,19 +20,16 @@ import java.util.Set;
 /// @param pods the number of pods for `pods`, which first creates a sixth as many; `anti-affinity`
 ///   adds a third as many
 /// @param limit the time limit of `pods`, `anti-affinity` and `delete`, each
-/// @param jvmFlags flags for the server's JVM
 record CompareOptions(
-    Path jar,
+    ServerSetup server,
     Optional<Path> archive,
-    String store,
     Optional<Path> upstream,
     Set<String> only,
     int starts,
     ClosedLoop.Timing timing,
     int nodes,
     int pods,
-    Duration limit,
-    List<String> jvmFlags) {
+    Duration limit) {
 
   static final String USAGE =
       """
@@ -47,27 +43,20 @@ record CompareOptions(
   private static final int PODS_PER_NAMESPACE = 3_000;
   private static final int LISTED_PODS = 1_000;
 
-  CompareOptions {
-    only = Set.copyOf(only);
-    jvmFlags = List.copyOf(jvmFlags);
-  }
-
   static CompareOptions parse(String... arguments) {
     return Flags.parse(
         arguments,
         flags ->
             new CompareOptions(
-                flags.jar(),
+                flags.server(),
                 flags.programs("--archive", List.of("bin/binnacle")),
-                flags.store(),
                 flags.programs("--upstream", UpstreamCluster.PROGRAMS),
                 flags.only("start", "requests", "pods", "anti-affinity", "delete"),
                 flags.positive("--starts", 3),
                 ClosedLoop.Timing.of(flags),
                 flags.positive("--nodes", 1_000),
                 flags.positive("--pods", 9_000),
-                Duration.ofSeconds(flags.positive("--limit", 240)),
-                flags.jvmFlags()));
+                Duration.ofSeconds(flags.positive("--limit", 240))));
   }
 
   /// The pods that a control plane creates and binds before it has warmed up.
@@ -95,13 +84,11 @@ record CompareOptions(
 
   LoadOptions requests() {
     return new LoadOptions(
-        jar,
-        store,
+        server,
         upstream,
         Set.of("get", "list", "config-map"),
         Math.min(LISTED_PODS, pods),
         timing,
-        LoadOptions.Watches.DEFAULT,
-        jvmFlags);
+        LoadOptions.Watches.DEFAULT);
   }
 }

@@ -103,8 +103,8 @@ public final class ControlPlanesBenchmark {
   private String usage() throws IOException {
     return format(
         "%s MiB of heap, %s MiB resident, %d threads, %d open files",
-        number(ProcessMemory.heapAfterCollection(host.process())),
-        number(ProcessMemory.residentMebibytes(host.process())),
+        number(ProcessUsage.heapAfterCollection(host.process())),
+        number(ProcessUsage.residentMebibytes(host.process())),
         count("task"),
         count("fd"));
   }
@@ -159,18 +159,18 @@ public final class ControlPlanesBenchmark {
   }
 
   private void measureIdle() throws Exception {
-    double heap = ProcessMemory.heapAfterCollection(host.process());
+    double heap = ProcessUsage.heapAfterCollection(host.process());
     TimeUnit.SECONDS.sleep(options.rest().toSeconds());
-    double resident = ProcessMemory.residentMebibytes(host.process());
+    double resident = ProcessUsage.residentMebibytes(host.process());
     for (int i = 0; i < options.idle(); i++) {
       host.awaitQuiescence(use(host::create).plane());
     }
     double cpu = idleCpu(options, this::cpuMillis);
-    double residentAfter = ProcessMemory.residentMebibytes(host.process());
+    double residentAfter = ProcessUsage.residentMebibytes(host.process());
     results.add(RESIDENT, (residentAfter - resident) / options.idle());
     results.add(
         "Live heap for each further control plane, MiB",
-        (ProcessMemory.heapAfterCollection(host.process()) - heap) / options.idle());
+        (ProcessUsage.heapAfterCollection(host.process()) - heap) / options.idle());
     results.add(IDLE_CPU, cpu / options.idle());
     results.addText(
         format("%,d idle control planes", options.idle()),
@@ -205,6 +205,6 @@ public final class ControlPlanesBenchmark {
   }
 
   private double cpuMillis() {
-    return ProcessorTime.millis(host.process());
+    return ProcessUsage.cpuMillis(host.process());
   }
 }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 
 /// Measures renewals of node Leases in protobuf, as kubelets send them: each request is the
 /// previous response with a new `renewTime`.
-final class LeaseLoad {
+record LeaseLoad(ClosedLoop loop, Column costs, List<ApiClient> clients) {
   private static final String LEASES =
       "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
   private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
@@ -20,23 +20,9 @@ final class LeaseLoad {
   private static final int STEP_NANOS = 1_000;
   private static final int STEPS = 600_000;
 
-  /// The distance between the counters of two clients. With a cache line each, the clients do not
-  /// slow each other down.
-  private static final int INTS_PER_CACHE_LINE = 16;
-
-  private final ClosedLoop loop;
-  private final Column costs;
-  private final List<ApiClient> clients;
-
-  LeaseLoad(ClosedLoop loop, Column costs, List<ApiClient> clients) {
-    this.loop = loop;
-    this.costs = costs;
-    this.clients = clients;
-  }
-
   void measureRenewals() throws InterruptedException {
     Lease[] leases = IntStream.range(0, NODES).mapToObj(this::createLease).toArray(Lease[]::new);
-    int[] renewals = new int[clients.size() * INTS_PER_CACHE_LINE];
+    int[] renewals = new int[clients.size()];
     int leasesPerClient = NODES / clients.size();
     costs.addCost(
         "Renew a node's Lease, protobuf",
@@ -44,10 +30,7 @@ final class LeaseLoad {
             clients.size(),
             client -> {
               // Each client renews its own leases in turn.
-              int index =
-                  client
-                      + clients.size()
-                          * (renewals[client * INTS_PER_CACHE_LINE]++ % leasesPerClient);
+              int index = client + clients.size() * (renewals[client]++ % leasesPerClient);
               leases[index] = renewLease(clients.get(client), leases[index]);
             }));
   }

@@ -3,24 +3,12 @@ package io.binnacle.benchmarks.load;
 import io.binnacle.benchmarks.load.ComparisonTable.Column;
 
 /// Measures lists of all pods in formats other than plain JSON, and streaming lists.
-final class ListLoad {
+record ListLoad(LoadOptions options, ClosedLoop loop, Column costs, ApiClient client) {
   private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
   private static final String TABLE =
       "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
   private static final String METADATA =
       "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json";
-
-  private final LoadOptions options;
-  private final ClosedLoop loop;
-  private final Column costs;
-  private final ApiClient client;
-
-  ListLoad(LoadOptions options, ClosedLoop loop, Column costs, ApiClient client) {
-    this.options = options;
-    this.loop = loop;
-    this.costs = costs;
-    this.client = client;
-  }
 
   void measureAll(String path) throws InterruptedException {
     list("list-protobuf", "protobuf", path, PROTOBUF);

@@ -14,7 +14,7 @@ public final class LoadBenchmark {
 
   public static void main(String[] arguments) throws Exception {
     LoadOptions options = Flags.parseOrExit(arguments, LoadOptions::parse, LoadOptions.USAGE);
-    ServerProcess.awaitAotCache(options.jar(), options.jvmFlags());
+    ServerProcess.awaitAotCache(options.server());
     run(options, System.out::println);
   }
 
@@ -28,8 +28,7 @@ public final class LoadBenchmark {
   static void measure(LoadOptions options, ExecutorService threads, ComparisonTable table)
       throws Exception {
     try (ControlPlane binnacle =
-        ServerProcess.start(
-            options.jar(), options.store(), options.jvmFlags(), ServerProcess.API_SERVER_ONLY)) {
+        ServerProcess.start(options.server(), ServerProcess.API_SERVER_ONLY)) {
       AlternatingLoads.Load<Column> ours = load(options, threads, binnacle, table.binnacle());
       if (options.upstream().isEmpty()) {
         AlternatingLoads.run(threads, List.of(ours));

@@ -1,6 +1,7 @@
 package io.binnacle.benchmarks.load;
 
 import io.binnacle.benchmarks.Flags;
+import io.binnacle.benchmarks.ServerSetup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -8,23 +9,18 @@ import java.util.Set;
 
 /// The options of `load`.
 ///
-/// @param jar the server's jar
-/// @param store the server's store
 /// @param upstream the directory of etcd and kube-apiserver; empty to measure only Binnacle
 /// @param only the rows to measure, by the names in `USAGE`
 /// @param pods how many pods are created
 /// @param timing how long each row is measured
 /// @param watches the load of `fan-out`
-/// @param jvmFlags flags for the server's JVM
 record LoadOptions(
-    Path jar,
-    String store,
+    ServerSetup server,
     Optional<Path> upstream,
     Set<String> only,
     int pods,
     ClosedLoop.Timing timing,
-    Watches watches,
-    List<String> jvmFlags) {
+    Watches watches) {
 
   static final String USAGE =
       """
@@ -42,18 +38,12 @@ record LoadOptions(
     static final Watches DEFAULT = new Watches(1_000, 10, 10);
   }
 
-  LoadOptions {
-    only = Set.copyOf(only);
-    jvmFlags = List.copyOf(jvmFlags);
-  }
-
   static LoadOptions parse(String... arguments) {
     return Flags.parse(
         arguments,
         flags ->
             new LoadOptions(
-                flags.jar(),
-                flags.store(),
+                flags.server(),
                 flags.programs("--upstream", List.of("etcd", "kube-apiserver")),
                 flags.only(
                     "get",
@@ -75,8 +65,7 @@ record LoadOptions(
                 new Watches(
                     flags.positive("--watchers", Watches.DEFAULT.watchers()),
                     flags.positive("--connections", Watches.DEFAULT.connections()),
-                    flags.positive("--updates", Watches.DEFAULT.updatesPerSecond())),
-                flags.jvmFlags()));
+                    flags.positive("--updates", Watches.DEFAULT.updatesPerSecond()))));
   }
 
   boolean includes(String row) {

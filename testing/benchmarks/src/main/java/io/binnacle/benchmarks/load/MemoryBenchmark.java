@@ -52,8 +52,7 @@ public final class MemoryBenchmark {
     List<String> arguments =
         List.of("--controllers=" + options.controllers(), "--scheduler=false", "--nodes=0");
     try (ExecutorService threads = Executors.newCachedThreadPool();
-        ServerProcess server =
-            ServerProcess.start(options.jar(), options.store(), options.jvmFlags(), arguments);
+        ServerProcess server = ServerProcess.start(options.server(), arguments);
         ApiClient client = server.connect(threads)) {
       double empty = server.heapAfterCollection();
       LongAdder bytes = new LongAdder();

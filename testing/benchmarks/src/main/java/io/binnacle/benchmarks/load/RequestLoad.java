@@ -4,9 +4,7 @@ import static io.binnacle.benchmarks.load.Numbers.format;
 
 import io.binnacle.benchmarks.load.ComparisonTable.Column;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -16,10 +14,6 @@ final class RequestLoad implements AutoCloseable {
   private static final String PODS = "/api/v1/namespaces/default/pods";
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final int CLIENTS = 16;
-
-  /// The distance between the counters of two clients. With a cache line each, the clients do not
-  /// slow each other down.
-  private static final int INTS_PER_CACHE_LINE = 16;
 
   private final LoadOptions options;
   private final ControlPlane server;
@@ -81,60 +75,41 @@ final class RequestLoad implements AutoCloseable {
   private void createPods() throws InterruptedException {
     PodManifests manifests =
         PodManifests.withStoredSize(pod -> storedSize(clients.getFirst(), pod));
-    AtomicInteger next = new AtomicInteger();
-    List<Callable<Integer>> creators =
-        clients.stream()
-            .<Callable<Integer>>map(client -> () -> createPods(client, next, manifests))
-            .toList();
+
     costs.addCost(
         format("Create a pod, the first %,d after startup", options.pods()),
-        loop.measure(1, () -> total(creators)));
+        loop.measure(1, () -> createPods(manifests)));
   }
 
-  /// Returns how many pods this client has created.
-  private int createPods(ApiClient client, AtomicInteger next, PodManifests manifests) {
-    int created = 0;
-    for (int i = next.getAndIncrement(); i < options.pods(); i = next.getAndIncrement()) {
-      client.send("POST", PODS, manifests.manifest(i));
-      created++;
-    }
-    return created;
-  }
-
-  private long total(List<Callable<Integer>> tasks) throws InterruptedException {
-    long total = 0;
-    for (Future<Integer> task : threads.invokeAll(tasks)) {
-      if (task.state() == Future.State.FAILED) {
-        throw new IllegalStateException(task.exceptionNow());
-      }
-      total += task.resultNow();
-    }
-    return total;
+  private int createPods(PodManifests manifests) throws InterruptedException {
+    AtomicInteger next = new AtomicInteger();
+    Workers.run(
+        Thread.ofPlatform(),
+        CLIENTS,
+        client -> {
+          for (int i = next.getAndIncrement(); i < options.pods(); i = next.getAndIncrement()) {
+            clients.get(client).send("POST", PODS, manifests.manifest(i));
+          }
+        });
+    return options.pods();
   }
 
   /// Creates a pod, deletes it, and returns its stored size in bytes.
   private static int storedSize(ApiClient client, String pod) {
     int size = client.send("POST", PODS, pod).length();
-    client.send("DELETE", PODS + "/" + nameOf(pod) + "?gracePeriodSeconds=0", "");
+    client.send("DELETE", PODS + "/" + firstString(pod, "name") + "?gracePeriodSeconds=0", "");
     return size;
   }
 
-  private static String nameOf(String pod) {
-    String before = "\"name\":\"";
-    int start = pod.indexOf(before) + before.length();
-    return pod.substring(start, pod.indexOf('"', start));
-  }
-
   private void measureGets() throws InterruptedException {
-    int[] requests = new int[CLIENTS * INTS_PER_CACHE_LINE];
+    int[] requests = new int[CLIENTS];
     costs.addCost(
         "Get a pod, consistent read",
         loop.runClients(
             CLIENTS,
             client -> {
               // The clients take turns, so that each gets pods of its own.
-              int number =
-                  (client + CLIENTS * requests[client * INTS_PER_CACHE_LINE]++) % options.pods();
+              int number = (client + CLIENTS * requests[client]++) % options.pods();
               clients.get(client).drain(PODS + "/" + PodManifests.name(number));
             }));
   }
@@ -174,9 +149,13 @@ final class RequestLoad implements AutoCloseable {
   }
 
   static String revision(String list) {
-    String before = "\"resourceVersion\":\"";
-    int start = list.indexOf(before) + before.length();
-    return list.substring(start, list.indexOf('"', start));
+    return firstString(list, "resourceVersion");
+  }
+
+  private static String firstString(String json, String field) {
+    String before = "\"" + field + "\":\"";
+    int start = json.indexOf(before) + before.length();
+    return json.substring(start, json.indexOf('"', start));
   }
 
   /// Updates pods at the configured rate and waits until all watchers have received the events.
@@ -215,18 +194,13 @@ final class RequestLoad implements AutoCloseable {
         IntStream.range(0, CLIENTS)
             .mapToObj(i -> clients.get(i).send("GET", PODS + "/" + PodManifests.name(i), ""))
             .toArray(String[]::new);
-    costs.addCost(
-        "Update a pod",
-        loop.runClients(
-            CLIENTS,
-            client ->
-                pods[client] =
-                    clients
-                        .get(client)
-                        .send(
-                            "PUT",
-                            PODS + "/" + PodManifests.name(client),
-                            PodManifests.withTick(pods[client], System.nanoTime()))));
+    Workers.Task update =
+        client -> {
+          String changed = PodManifests.withTick(pods[client], System.nanoTime());
+          pods[client] =
+              clients.get(client).send("PUT", PODS + "/" + PodManifests.name(client), changed);
+        };
+    costs.addCost("Update a pod", loop.runClients(CLIENTS, update));
   }
 
   @Override

@@ -45,9 +45,7 @@ public final class ScaleBenchmark {
     List<String> arguments = List.of("--nodes=" + options.nodes());
     Deadline deadline = Deadline.after(options.limit());
     try (ExecutorService threads = Executors.newCachedThreadPool();
-        ServerProcess server =
-            ServerProcess.startWithoutAotCache(
-                options.jar(), options.store(), options.jvmFlags(), arguments);
+        ServerProcess server = ServerProcess.startWithoutAotCache(options.server(), arguments);
         ApiClient client = server.connect(threads)) {
       NodeReadiness nodes = NodeReadiness.await(client, options.nodes(), deadline);
       PhaseTable table = new PhaseTable(out);

@@ -2,6 +2,7 @@ package io.binnacle.benchmarks.load;
 
 import static java.util.function.Predicate.not;
 
+import io.binnacle.benchmarks.ServerSetup;
 import io.binnacle.launcher.ServerJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,8 +33,7 @@ final class ServerProcess implements ControlPlane {
   static final Map<String, String> WITHOUT_USER_CACHE = Map.of("XDG_CACHE_HOME", "/dev/null");
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
-  private static final long TRAINING_MINUTES = 3;
-  private static final long POLL_MILLIS = 200;
+  private static final Duration TRAINING_LIMIT = Duration.ofMinutes(3);
   private static final Pattern READY = Pattern.compile("binnacle is ready at (\\S+) .*");
   private static final Pattern STORE_BYTES =
       Pattern.compile("^binnacle_storage_used_bytes\\S* (\\S+)", Pattern.MULTILINE);
@@ -53,18 +53,16 @@ final class ServerProcess implements ControlPlane {
   /// Starts `dev` and waits for its ready line. Its log goes to this process's error stream.
   ///
   /// @param serverArguments additional arguments of the server
-  static ServerProcess start(
-      Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
-      throws IOException {
-    return start(java(jar, jvmFlags), store, serverArguments, Map.of());
+  static ServerProcess start(ServerSetup setup, List<String> serverArguments) throws IOException {
+    return start(java(setup.jar(), setup.jvmFlags()), setup.store(), serverArguments, Map.of());
   }
 
   /// Starts the server as on its first start, but without the process that would create an AOT
   /// cache during the measurement.
-  static ServerProcess startWithoutAotCache(
-      Path jar, String store, List<String> jvmFlags, List<String> serverArguments)
+  static ServerProcess startWithoutAotCache(ServerSetup setup, List<String> serverArguments)
       throws IOException {
-    return start(java(jar, jvmFlags), store, serverArguments, WITHOUT_USER_CACHE);
+    return start(
+        java(setup.jar(), setup.jvmFlags()), setup.store(), serverArguments, WITHOUT_USER_CACHE);
   }
 
   /// Starts the server as on its first start from an unpacked archive.
@@ -105,18 +103,15 @@ final class ServerProcess implements ControlPlane {
 
   /// Has a first server make the JVM's AOT cache if there is none, and waits for it. Otherwise the
   /// process that makes it would run beside the measurement.
-  static void awaitAotCache(Path jar, List<String> jvmFlags)
-      throws IOException, InterruptedException {
-    try (ServerProcess first = start(jar, "memory", jvmFlags, API_SERVER_ONLY)) {
+  static void awaitAotCache(ServerSetup setup) throws IOException, InterruptedException {
+    ServerSetup inMemory = new ServerSetup(setup.jar(), "memory", setup.jvmFlags());
+    try (ServerProcess first = start(inMemory, API_SERVER_ONLY)) {
       Optional<Path> cache =
           first
               .option("-D" + ServerJvm.CACHE_PROPERTY + "=")
               .filter(not(String::isEmpty))
               .map(Path::of);
-      long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(TRAINING_MINUTES);
-      while (cache.filter(Files::notExists).isPresent() && System.nanoTime() - end < 0) {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      }
+      Deadline.after(TRAINING_LIMIT).await(() -> cache.filter(Files::notExists).isEmpty());
       if (first.option("-XX:AOTCache=").isEmpty() && cache.filter(Files::exists).isEmpty()) {
         System.err.println("# Binnacle runs without an AOT cache");
       }
@@ -178,17 +173,17 @@ final class ServerProcess implements ControlPlane {
 
   @Override
   public double cpuMillis() {
-    return ProcessorTime.millis(running.process());
+    return ProcessUsage.cpuMillis(running.process());
   }
 
   @Override
   public double residentMebibytes() throws IOException {
-    return ProcessMemory.residentMebibytes(running.process());
+    return ProcessUsage.residentMebibytes(running.process());
   }
 
   /// The heap in use right after a full collection, in MiB.
   double heapAfterCollection() throws IOException {
-    return ProcessMemory.heapAfterCollection(running.process());
+    return ProcessUsage.heapAfterCollection(running.process());
   }
 
   DiskUsage diskUsage() throws IOException {
@@ -206,7 +201,7 @@ final class ServerProcess implements ControlPlane {
 
   /// Returns a tool of the JDK that runs this process, so that the jar's launcher need not start
   /// another Java.
-  private static String tool(String name) {
+  static String tool(String name) {
     return Path.of(System.getProperty("java.home", ""), "bin", name).toString();
   }
 

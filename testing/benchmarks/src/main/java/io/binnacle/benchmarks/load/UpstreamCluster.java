@@ -1,7 +1,6 @@
 package io.binnacle.benchmarks.load;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -9,9 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -23,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// Runs upstream Kubernetes on the loopback interface: etcd, which syncs to disk, kube-apiserver
 /// and, if requested, kube-controller-manager and kube-scheduler. Used by one thread, except for
@@ -211,18 +206,9 @@ final class UpstreamCluster implements ControlPlane {
 
   @Override
   public ApiClient connect(ExecutorService threads) {
-    try (InputStream pem = Files.newInputStream(directory.resolve("apiserver.crt"))) {
-      KeyStore trusted = KeyStore.getInstance("PKCS12");
-      trusted.load(null, null);
-      for (Certificate certificate :
-          CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        trusted.setCertificateEntry("ca-" + trusted.size(), certificate);
-      }
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(trusted);
-      SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, trust.getTrustManagers(), null);
+    try {
+      SSLContext tls =
+          AdminTlsContext.trusting(Files.readAllBytes(directory.resolve("apiserver.crt")));
       return new ApiClient(tls, address(), threads, Optional.of(token));
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException("cannot read kube-apiserver's certificate", e);
@@ -231,14 +217,14 @@ final class UpstreamCluster implements ControlPlane {
 
   @Override
   public double cpuMillis() {
-    return processes.values().stream().mapToDouble(ProcessorTime::millis).sum();
+    return processes.values().stream().mapToDouble(ProcessUsage::cpuMillis).sum();
   }
 
   @Override
   public double residentMebibytes() throws IOException {
     double sum = 0;
     for (Process process : processes.values()) {
-      sum += ProcessMemory.residentMebibytes(process);
+      sum += ProcessUsage.residentMebibytes(process);
     }
     return sum;
   }

@@ -4,15 +4,24 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Measures the memory of another process.
-final class ProcessMemory {
+/// Measures the CPU time and memory of another process.
+final class ProcessUsage {
   /// Matches once for G1, and once for each generation of the serial collector.
   private static final Pattern USED = Pattern.compile(", used (\\d+)K");
 
-  private ProcessMemory() {}
+  private ProcessUsage() {}
+
+  /// Returns the user and system CPU time of a process since its start, in milliseconds.
+  static double cpuMillis(Process process) {
+    Optional<Duration> used = process.info().totalCpuDuration();
+    return (double)
+        used.orElseThrow(() -> new IllegalStateException("the server has ended")).toMillis();
+  }
 
   /// Returns the memory that a process has in use, in MiB, as Linux reports it.
   static double residentMebibytes(Process process) throws IOException {
@@ -36,9 +45,9 @@ final class ProcessMemory {
   }
 
   private static String jcmd(Process process, String command) throws IOException {
-    String program = Path.of(System.getProperty("java.home", ""), "bin", "jcmd").toString();
+
     Process jcmd =
-        new ProcessBuilder(program, Long.toString(process.pid()), command)
+        new ProcessBuilder(ServerProcess.tool("jcmd"), Long.toString(process.pid()), command)
             .redirectErrorStream(true)
             .start();
     return new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
