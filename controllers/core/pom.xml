@@ -86,5 +86,10 @@
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>options</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

@@ -99,5 +99,10 @@
       <artifactId>controllers</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>options</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

@@ -84,5 +84,10 @@
       <artifactId>hollow-nodes</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>options</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>

@@ -63,6 +63,11 @@
       <artifactId>apimachinery</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>options</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -3,7 +3,6 @@ package io.binnacle.distribution.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apis.token.TokenSettings;
-import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -13,10 +12,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.CertificateOptions;
 import io.binnacle.options.ControllerOptions;
-import io.binnacle.options.EncryptionOptions;
-import io.binnacle.options.FlowControlOptions;
-import io.binnacle.options.KubeletOptions;
-import io.binnacle.options.ServerOptions;
+import io.binnacle.options.TestServerOptions;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.tls.ClientTls;
 import java.io.InputStream;
@@ -45,28 +41,16 @@ class ForgedNodeTest {
 
   private BinnacleServer start(PluginRegistry plugins) throws Exception {
     return BinnacleServer.start(
-        new ServerOptions(
+        TestServerOptions.of(
             data,
-            true,
-            "127.0.0.1",
-            0,
-            "",
-            List.of(),
-            Optional.empty(),
-            "10.96.0.0/16",
             new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
             CertificateOptions.none(),
-            KubeletOptions.defaults(),
             ExtensionChoice.of(ExtensionPoint.STORAGE, "memory", "test"),
             List.of(
                 ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, "client-certificate", "test")),
             List.of(ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
-            Optional.empty(),
             List.of(),
-            ControllerOptions.none(),
-            FlowControlOptions.defaults(),
-            MaintenanceOptions.none(),
-            EncryptionOptions.NONE),
+            ControllerOptions.none()),
         plugins);
   }
 

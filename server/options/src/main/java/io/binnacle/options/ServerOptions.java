@@ -94,60 +94,6 @@ public record ServerOptions(
     admission = List.copyOf(admission);
   }
 
-  /// The options of a server without an audit log, traces and the etcd endpoint.
-  public ServerOptions(
-      Path dataDirectory,
-      boolean ephemeral,
-      String bindAddress,
-      int securePort,
-      String advertisedHost,
-      List<String> certificateNames,
-      Optional<PeerSettings> peers,
-      String serviceClusterIpRange,
-      TokenSettings tokens,
-      CertificateOptions certificates,
-      KubeletOptions kubelets,
-      ExtensionChoice storage,
-      List<ExtensionChoice> authenticators,
-      List<ExtensionChoice> authorizers,
-      Optional<Path> authorizationFile,
-      List<ExtensionChoice> admission,
-      ControllerOptions controllers,
-      FlowControlOptions flowControl,
-      MaintenanceOptions maintenance,
-      EncryptionOptions encryption) {
-    this(
-        dataDirectory,
-        ephemeral,
-        bindAddress,
-        securePort,
-        advertisedHost,
-        certificateNames,
-        peers,
-        serviceClusterIpRange,
-        tokens,
-        certificates,
-        kubelets,
-        storage,
-        authenticators,
-        authorizers,
-        authorizationFile,
-        admission,
-        controllers,
-        flowControl,
-        maintenance,
-        encryption,
-        AuditOptions.NONE,
-        Optional.empty(),
-        Optional.empty(),
-        NodeAuthorizationOptions.NONE,
-        StartupManifests.NONE,
-        ResourceOptions.DEFAULTS,
-        TlsPolicy.DEFAULT,
-        KubernetesSelection.DEFAULTS,
-        BuiltInApis.of(KubernetesRelease.DEFAULT.defaults()));
-  }
-
   /// Returns these options for another Kubernetes version or other features.
   public ServerOptions withKubernetes(KubernetesApi other) {
     return with(

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.token.TokenSettings;
-import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -15,11 +14,8 @@ import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.options.CertificateOptions;
 import io.binnacle.options.ControllerOptions;
-import io.binnacle.options.EncryptionOptions;
-import io.binnacle.options.FlowControlOptions;
-import io.binnacle.options.KubeletOptions;
 import io.binnacle.options.ServerEnvironment;
-import io.binnacle.options.ServerOptions;
+import io.binnacle.options.TestServerOptions;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
@@ -80,27 +76,15 @@ public final class TestCluster implements AutoCloseable {
             ServiceProviders.adding(Plugin.class, added, directory), Optional.empty());
     server =
         BinnacleServer.start(
-            new ServerOptions(
+            TestServerOptions.of(
                     directory,
-                    true,
-                    "127.0.0.1",
-                    0,
-                    "",
-                    List.of(),
-                    Optional.empty(),
-                    "10.96.0.0/16",
                     new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
                     CertificateOptions.none(),
-                    KubeletOptions.defaults(),
                     choice(ExtensionPoint.STORAGE, "memory"),
                     List.of(choice(ExtensionPoint.AUTHENTICATION, Administrators.NAME)),
                     List.of(choice(ExtensionPoint.AUTHORIZATION, "rbac")),
-                    Optional.empty(),
                     ADMISSION.stream().map(name -> choice(ExtensionPoint.ADMISSION, name)).toList(),
-                    new ControllerOptions(controllers, List.of(), List.of()),
-                    FlowControlOptions.defaults(),
-                    MaintenanceOptions.none(),
-                    EncryptionOptions.NONE)
+                    new ControllerOptions(controllers, List.of(), List.of()))
                 .withKubernetes(BuiltInApis.of(features)),
             plugins,
             new ServerEnvironment(

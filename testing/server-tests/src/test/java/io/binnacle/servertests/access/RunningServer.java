@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apis.token.TokenSettings;
-import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -12,10 +11,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.CertificateOptions;
 import io.binnacle.options.ControllerOptions;
-import io.binnacle.options.EncryptionOptions;
-import io.binnacle.options.FlowControlOptions;
-import io.binnacle.options.KubeletOptions;
-import io.binnacle.options.ServerOptions;
+import io.binnacle.options.TestServerOptions;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.ClientTls;
@@ -49,29 +45,17 @@ final class RunningServer implements AutoCloseable {
     plugins = PluginRegistry.load(RunningServer.class.getClassLoader(), Optional.empty());
     server =
         BinnacleServer.start(
-            new ServerOptions(
+            TestServerOptions.of(
                 data,
-                true,
-                "127.0.0.1",
-                0,
-                "",
-                List.of(),
-                Optional.empty(),
-                "10.96.0.0/16",
                 new TokenSettings(List.of(ISSUER), List.of(ISSUER), 0),
                 certificates,
-                KubeletOptions.defaults(),
                 ExtensionChoice.of(ExtensionPoint.STORAGE, "memory", "test"),
                 Stream.of("client-certificate", "service-account", "anonymous")
                     .map(name -> ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, name, "test"))
                     .toList(),
                 List.of(ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
-                Optional.empty(),
                 List.of(),
-                ControllerOptions.none(),
-                FlowControlOptions.defaults(),
-                MaintenanceOptions.none(),
-                EncryptionOptions.NONE),
+                ControllerOptions.none()),
             plugins);
     administrator = client(data.resolve("pki"), "admin");
     anybody = client(Optional.empty());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apis.token.TokenSettings;
-import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.files.PemFile;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -17,10 +16,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.CertificateOptions;
 import io.binnacle.options.ControllerOptions;
-import io.binnacle.options.EncryptionOptions;
-import io.binnacle.options.FlowControlOptions;
-import io.binnacle.options.KubeletOptions;
-import io.binnacle.options.ServerOptions;
+import io.binnacle.options.TestServerOptions;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -77,18 +73,10 @@ class AuthenticatorsTest {
     plugins = PluginRegistry.load(AuthenticatorsTest.class.getClassLoader(), Optional.empty());
     server =
         BinnacleServer.start(
-            new ServerOptions(
+            TestServerOptions.of(
                 directory.resolve("data"),
-                true,
-                "127.0.0.1",
-                0,
-                "",
-                List.of(),
-                Optional.empty(),
-                "10.96.0.0/16",
                 new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
                 CertificateOptions.none(),
-                KubeletOptions.defaults(),
                 ExtensionChoice.of(ExtensionPoint.STORAGE, "memory", "test"),
                 List.of(
                     authenticator(
@@ -101,12 +89,8 @@ class AuthenticatorsTest {
                     authenticator("token-webhook", "{config-file: webhook.kubeconfig}"),
                     authenticator("anonymous", "{config-file: authentication.yaml}")),
                 List.of(ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "always-allow", "test")),
-                Optional.empty(),
                 List.of(),
-                ControllerOptions.none(),
-                FlowControlOptions.defaults(),
-                MaintenanceOptions.none(),
-                EncryptionOptions.NONE),
+                ControllerOptions.none()),
             plugins);
   }
 

@@ -2,7 +2,6 @@ package io.binnacle.servertests.fuzz;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apis.token.TokenSettings;
-import io.binnacle.cluster.maintenance.MaintenanceOptions;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -10,10 +9,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.CertificateOptions;
 import io.binnacle.options.ControllerOptions;
-import io.binnacle.options.EncryptionOptions;
-import io.binnacle.options.FlowControlOptions;
-import io.binnacle.options.KubeletOptions;
-import io.binnacle.options.ServerOptions;
+import io.binnacle.options.TestServerOptions;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
@@ -57,31 +53,19 @@ public final class FuzzedServer implements AutoCloseable {
     plugins = PluginRegistry.load(FuzzPlugin.loader(directory), Optional.empty());
     server =
         BinnacleServer.start(
-            new ServerOptions(
+            TestServerOptions.of(
                 directory,
-                true,
-                "127.0.0.1",
-                0,
-                "",
-                List.of(),
-                Optional.empty(),
-                "10.96.0.0/16",
                 new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
                 CertificateOptions.none(),
-                KubeletOptions.defaults(),
                 ExtensionChoice.of(ExtensionPoint.STORAGE, FuzzPlugin.NAME, "test"),
                 List.of(ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, FuzzPlugin.NAME, "test")),
                 List.of(
                     ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, FuzzPlugin.NAME, "test"),
                     ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
-                Optional.empty(),
                 Stream.concat(ADMISSION.stream(), Stream.of(morePlugins))
                     .map(name -> ExtensionChoice.of(ExtensionPoint.ADMISSION, name, "test"))
                     .toList(),
-                ControllerOptions.none(),
-                FlowControlOptions.defaults(),
-                MaintenanceOptions.none(),
-                EncryptionOptions.NONE),
+                ControllerOptions.none()),
             plugins);
   }
 
