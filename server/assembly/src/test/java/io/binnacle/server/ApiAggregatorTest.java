@@ -231,7 +231,7 @@ class ApiAggregatorTest {
   }
 
   @Test
-  void whatTheServerSaysOfItselfBecomesAPartOfDiscoveryAndOpenApi() {
+  void theBackendsDocumentsAreMergedIntoDiscoveryAndOpenApi() {
     assertThat(groups()).doesNotContain("toys.example.com");
     registerAndAwait();
     eventually("the resources are known", () -> aggregated().contains("\"resource\":\"toys\""));
@@ -348,7 +348,7 @@ class ApiAggregatorTest {
   }
 
   @Test
-  void theConditionTellsWhatIsMissing() {
+  void theConditionReportsWhatIsMissing() {
     register("\"caBundle\":\"" + toyServer.caBundle() + "\",");
     eventually("there is no Service", () -> reason().equals("ServiceNotFound"));
     assertThat(condition("v1.toys.example.com").text("message"))
@@ -375,7 +375,7 @@ class ApiAggregatorTest {
   }
 
   @Test
-  void aServerWithAnotherCertificateIsNotTrustedUnlessTheApiServiceSaysSo() throws Exception {
+  void anotherCertificateIsTrustedOnlyIfTheApiServiceAllowsIt() throws Exception {
     createService();
     try (TestApiServer other =
         TestApiServer.start("other", (_, client) -> client.writeJson("{}"))) {

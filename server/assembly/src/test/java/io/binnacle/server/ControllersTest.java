@@ -153,7 +153,7 @@ class ControllersTest {
   }
 
   @Test
-  void anotherProgramGetsTheLeaseThatItAsksFor() throws Exception {
+  void anotherProgramGetsTheLeaseThatItRequests() throws Exception {
     start("a", "b");
     eventually("the controllers run", () -> holder().startsWith("binnacle_a_"));
     readAs("kubectl/v1.36.3");

@@ -375,7 +375,7 @@ class EncryptionOnServerTest {
   }
 
   @Test
-  void aFileThatLeavesOutTheKeyProviderIsRefused() throws Exception {
+  void aFileThatLeavesOutTheKeyProviderIsRejected() throws Exception {
     var _ = configure(NEW);
     assertThatThrownBy(() -> ConfiguredEncryption.check(withFile(KEY_PROVIDER)))
         .hasMessage(

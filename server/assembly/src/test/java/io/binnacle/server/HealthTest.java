@@ -90,7 +90,7 @@ class HealthTest {
   }
 
   @Test
-  void whatWaitsForAQuorumIsNotFinishedAndNoReasonToRestart() throws Exception {
+  void waitingForAQuorumFailsReadinessButNotLiveness() throws Exception {
     StoreMember member = store.member("a");
     member.cutOff = true;
     try (MemberServer server = new MemberServer(member, scratch)) {

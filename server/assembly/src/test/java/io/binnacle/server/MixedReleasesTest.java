@@ -45,7 +45,7 @@ class MixedReleasesTest {
   }
 
   @Test
-  void aRefusedEncryptionLeavesNoKeyThatWouldTurnItOn() throws Exception {
+  void rejectedEncryptionLeavesNoKeyThatWouldEnableIt() throws Exception {
     otherMemberRuns(Optional.of(Release.FIRST));
     EncryptionOptions encryption =
         new EncryptionOptions(
@@ -89,7 +89,7 @@ class MixedReleasesTest {
   }
 
   @Test
-  void aFeatureOfALaterReleaseRefusesTheStart() throws Exception {
+  void aFeatureOfALaterReleaseFailsStartup() throws Exception {
     Change record = new Change.Put(Bytes.utf8("/binnacle/features/sails"), Bytes.utf8("9"), 0);
     var _ = store.state.commit(new Commit(List.of(), List.of(record), Deadline.usual()));
     try (MemberServer server = new MemberServer(store.member("a"), directory)) {

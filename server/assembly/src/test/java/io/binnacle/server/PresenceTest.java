@@ -99,7 +99,7 @@ class PresenceTest {
   }
 
   @Test
-  void componentStatusesTellOfTheStore() throws Exception {
+  void componentStatusesReportTheStore() throws Exception {
     try (MemberServer a = new MemberServer("a", store, scratch).ready()) {
       String statuses = "/api/v1/componentstatuses?fieldSelector=metadata.name%3D";
       assertThat(a.get(statuses + "etcd-0").text()).contains("\"name\":\"etcd-0\"");

@@ -67,7 +67,7 @@ class SeveralServersTest {
   }
 
   @Test
-  void whatOneServerAcknowledgedEveryOtherShows() throws Exception {
+  void anAcknowledgedWriteIsVisibleOnEveryServer() throws Exception {
     start("a", "b");
     for (int i = 0; i < 50; i++) {
       MemberServer writer = servers.get(i % 2);

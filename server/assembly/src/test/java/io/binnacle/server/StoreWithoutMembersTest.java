@@ -81,7 +81,7 @@ class StoreWithoutMembersTest {
   }
 
   @Test
-  void anotherAuthorityIsRefusedUnlessItsServerLeads() throws Exception {
+  void anotherCaIsRejectedUnlessItsServerLeads() throws Exception {
     MemberServer a = start("a");
 
     assertThatThrownBy(() -> start("b"))

@@ -83,13 +83,13 @@ class StoredServerKeysTest {
   }
 
   @Test
-  void theLeaderWritesItsNameAndTheHashOfItsAuthorityAsLines() throws Exception {
+  void theLeaderWritesItsNameAndTheHashOfItsCaAsLines() throws Exception {
     enforceAuthority("a");
     assertThat(read(AUTHORITY)).isEqualTo("a\n" + OWN_HASH);
   }
 
   @Test
-  void anyOfTheLeadersAuthoritiesWillDo() throws Exception {
+  void anyOfTheLeadersCasIsAccepted() throws Exception {
     String stored = "a\n" + OTHER_HASH + "\n" + OWN_HASH;
     write(AUTHORITY, stored);
     enforceAuthority("b");
@@ -97,7 +97,7 @@ class StoredServerKeysTest {
   }
 
   @Test
-  void anotherAuthorityIsRefused() throws Exception {
+  void anotherCaIsRejected() throws Exception {
     write(AUTHORITY, "a\n" + OTHER_HASH);
     assertThatThrownBy(() -> enforceAuthority("b"))
         .hasMessageContaining("the server \"a\" uses this store");

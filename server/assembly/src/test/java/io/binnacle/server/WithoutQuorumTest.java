@@ -142,7 +142,7 @@ class WithoutQuorumTest {
   }
 
   @Test
-  void anUnknownOutcomeIsToldAndNotToBeRepeated() throws Exception {
+  void anUnknownOutcomeIsReportedAsNotRetryable() throws Exception {
     try (MemberServer server = new MemberServer("a", store, scratch).ready()) {
       server.member.answersLost = Optional.of("/configmaps/");
       Answer answer = server.send("POST " + MAPS, map("m"));

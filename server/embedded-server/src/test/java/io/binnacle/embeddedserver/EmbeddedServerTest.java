@@ -120,7 +120,7 @@ class EmbeddedServerTest {
   }
 
   @Test
-  void forksCustomResourcesWithTheirDefinitions() throws Exception {
+  void forksCustomResourcesWithTheirCrds() throws Exception {
     String definition =
         """
         {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
@@ -209,7 +209,7 @@ class EmbeddedServerTest {
         "--store=h2 | --store: cannot be set here",
         "--data-dir=/somewhere | --data-dir: cannot be set here",
       })
-  void refusesAWrongFlag(String flag, String message) {
+  void rejectsAWrongFlag(String flag, String message) {
     assertThatThrownBy(() -> PROVIDER.start(List.of(flag)))
         .isInstanceOf(ControlPlaneException.class)
         .hasMessageStartingWith(message);

@@ -15,7 +15,7 @@ class AdvertisedAddressTest {
     "127.0.0.1, 127.0.0.1",
     "::ffff:10.0.0.1, 10.0.0.1",
   })
-  void anAddressIsToldInTheFormThatEndpointsMustHave(String given, String told) {
+  void anAddressIsReportedInTheFormThatEndpointsMustHave(String given, String told) {
     assertThat(AdvertisedAddress.of(given, "", IpFamily.IPV4).endpointAddress()).isEqualTo(told);
   }
 }

@@ -78,7 +78,7 @@ class AuthenticatorSettingsTest {
           --oidc-client-id=c --oidc-issuer-url=https://i --authentication-config=f | --oidc-issuer-url: cannot be set together with --authentication-config
           --oidc-client-id=c --oidc-issuer-url=https://i --oidc-required-claim=a | --oidc-required-claim: "a" is not CLAIM=VALUE
           """)
-  void refusesFlagsThatContradictEachOther(String flags, String message) {
+  void rejectsFlagsThatContradictEachOther(String flags, String message) {
     assertThatThrownBy(() -> Setting.AUTHENTICATION.read(configuration(flags)))
         .isInstanceOf(ConfigurationException.class)
         .hasMessage(message);

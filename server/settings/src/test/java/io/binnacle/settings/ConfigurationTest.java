@@ -37,7 +37,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void defaultsHoldWhereNobodySaysOtherwise() throws Exception {
+  void defaultsApplyToUnsetSettings() throws Exception {
     Configuration configuration = Configuration.of(Map.of(), Map.of(), Optional.empty());
     assertThat(configuration.number(Setting.SECURE_PORT)).isEqualTo(6443);
     assertThat(configuration.path(Setting.PLUGINS_DIR)).isEmpty();
@@ -120,7 +120,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void anEmptyFileSaysNothing() throws Exception {
+  void anEmptyFileSetsNothing() throws Exception {
     assertThat(fromFile("# nothing\n").isSet(Setting.STORE)).isFalse();
   }
 
@@ -165,7 +165,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void whatWouldBePassedOverIsRefused() throws Exception {
+  void inputThatWouldBeIgnoredIsRejected() throws Exception {
     Path file = Files.writeString(folder.resolve("two.yaml"), "store: memory\n---\nstore: h2\n");
     assertThatThrownBy(() -> ConfigurationFile.read(file))
         .hasMessageContaining("two.yaml")

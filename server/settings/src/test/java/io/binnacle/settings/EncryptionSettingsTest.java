@@ -14,12 +14,12 @@ class EncryptionSettingsTest {
   }
 
   @Test
-  void nothingIsEncryptedUnlessAskedFor() throws Exception {
+  void nothingIsEncryptedByDefault() throws Exception {
     assertThat(options(Map.of())).isEqualTo(EncryptionOptions.NONE);
   }
 
   @Test
-  void twoAnswersToTheSameQuestionAreRefused() {
+  void conflictingSettingsAreRejected() {
     assertThatThrownBy(
             () ->
                 options(

@@ -55,7 +55,7 @@ class BinnacleTestIT {
   @Test
   @Manifests("manifests/settings.json")
   @BinnacleTest(controllers = "garbage-collector-controller")
-  void aControllerRunsWhereItIsAskedFor(KubernetesClient client) {
+  void aControllerRunsWhereItIsEnabled(KubernetesClient client) {
     ConfigMap owner = client.resource(configMap("owner")).create();
     ConfigMap dependent = configMap("dependent");
     dependent

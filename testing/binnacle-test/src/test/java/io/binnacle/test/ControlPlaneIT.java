@@ -39,7 +39,7 @@ class ControlPlaneIT {
   }
 
   @Test
-  void objectsCanBeLoadedWithTheirDefinitionsInAnyOrder() throws Exception {
+  void objectsCanBeLoadedWithTheirCrdsInAnyOrder() throws Exception {
     controlPlane.load("manifests");
     assertThat(get("/apis/example.com/v1/namespaces/default/widgets/first"))
         .contains("\"size\":3", "\"ready\":true");
@@ -78,7 +78,7 @@ class ControlPlaneIT {
   }
 
   @Test
-  void rulesThatCouldMeetNothingAreRefused() {
+  void rulesThatCannotMatchAreRejected() {
     assertThatThrownBy(() -> controlPlane.when("update", "pods").dropAfterEvents(1))
         .hasMessageContaining("must be watch");
     assertThatThrownBy(() -> controlPlane.when("update", "pods").refuse(200))

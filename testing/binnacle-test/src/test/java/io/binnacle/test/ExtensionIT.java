@@ -167,7 +167,7 @@ class ExtensionIT {
   }
 
   @Test
-  void manifestsOfOneTestAreRefusedWhereAllShareAControlPlane() {
+  void manifestsOfOneTestAreRejectedWhereAllShareAControlPlane() {
     assertThat(JUnitRun.of(Map.of(), SharingWithManifestsOfATest.class).getFailures())
         .singleElement()
         .satisfies(

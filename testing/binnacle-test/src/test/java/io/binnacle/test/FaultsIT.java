@@ -138,7 +138,7 @@ class FaultsIT {
   }
 
   @Test
-  void nobodyWaitsForTheDelayedEventsOfAClosedInformer() {
+  void delayedEventsOfAClosedInformerAreNotAwaited() {
     try (FaultHandle fault =
         controlPlane.when("watch", "configmaps").delayEvents(Duration.ofHours(1))) {
       try (SharedIndexInformer<ConfigMap> informer = inform()) {
@@ -165,7 +165,7 @@ class FaultsIT {
   }
 
   @Test
-  void refusalsAreThoseOfKubernetes() {
+  void errorsMatchThoseOfKubernetes() {
     create("refused");
     for (int status : List.of(409, 429, 500, 503)) {
       try (FaultHandle fault =
@@ -258,7 +258,7 @@ class FaultsIT {
   }
 
   @Test
-  void theHistoryTellsWhoChangedWhat() {
+  void theHistoryReportsWhoChangedWhat() {
     create("history");
     client
         .configMaps()

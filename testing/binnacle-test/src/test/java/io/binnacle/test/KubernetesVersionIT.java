@@ -45,7 +45,7 @@ class KubernetesVersionIT {
   }
 
   @Test
-  void aGateThatCannotBeHonoredFailsTheStart() {
+  void aGateThatCannotBeHonoredFailsStartup() {
     assertThatThrownBy(() -> ControlPlane.start("--feature-gates=CBORServingAndStorage=true"))
         .isInstanceOf(ControlPlaneException.class)
         .hasMessageContaining("cannot set feature gate CBORServingAndStorage");

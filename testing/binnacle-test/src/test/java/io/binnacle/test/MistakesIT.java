@@ -62,7 +62,7 @@ class MistakesIT {
 
   @Test
   @BinnacleTest
-  void aRuleMayPrecedeItsDefinition(ControlPlane plane) throws Exception {
+  void aRuleMayPrecedeItsCrd(ControlPlane plane) throws Exception {
     plane.when("list", "widgets.example.com").refuse(409);
     assertThat(plane.unmatchedRules()).singleElement().asString().contains("is its CRD installed?");
     plane.load(WITH_WIDGETS);

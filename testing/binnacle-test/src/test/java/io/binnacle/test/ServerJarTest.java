@@ -38,7 +38,7 @@ class ServerJarTest {
   }
 
   @Test
-  void eachContentHasOneCopyHoweverManyAskAtOnce() throws Exception {
+  void concurrentCallersShareOneCopyOfEachContent() throws Exception {
     extract("warm");
     String content = "x".repeat(1_000_000);
     extract(content + "y");

@@ -60,7 +60,7 @@ class PluginPagesIT {
   }
 
   @Test
-  void theGuideLeadsFromAnEmptyFolderToAPolicy(@TempDir Path empty) throws Exception {
+  void theGuideLeadsFromAnEmptyDirectoryToAPolicy(@TempDir Path empty) throws Exception {
     try (Walkthrough reader = new Walkthrough(empty)) {
       reader.follow(Files.readString(Checkout.resolve("docs/getting-started/plugin.md")));
       reader.run(KUBECTL + "get deployment web -o jsonpath='{.spec.replicas}'", "3");
@@ -100,7 +100,7 @@ class PluginPagesIT {
   }
 
   @Test
-  void thePolicyAsksTheCalendarAndFailsWithoutIt() throws Exception {
+  void thePolicyQueriesTheCalendarAndFailsWithoutIt() throws Exception {
     try (Walkthrough reader = inCopyOf("change-freeze")) {
       reader.follow(pageOf("change-freeze").replace("8099", "" + ReservedPorts.next()));
       assertTested("change-freeze", "ChangeFreezeTest");

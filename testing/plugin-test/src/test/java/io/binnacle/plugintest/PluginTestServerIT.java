@@ -58,7 +58,7 @@ class PluginTestServerIT {
   }
 
   @Test
-  void anInvalidConfigurationFailsTheStart() {
+  void anInvalidConfigurationFailsStartup() {
     assertThatThrownBy(
             () ->
                 PluginTestServer.start(

@@ -37,7 +37,7 @@ class HealthReporterTest {
   }
 
   @Test
-  void whatIsWellSaysOkOrTellsAllWhenAsked() {
+  void aHealthyEndpointReturnsOkOrListsItsChecksIfVerbose() {
     assertThat(answer(READYZ, "", "")).isEqualTo("200 ok");
     assertThat(answer(READYZ, "", "verbose"))
         .isEqualTo("200 [+]ping ok\n[+]storage ok\nreadyz check passed\n");
@@ -45,7 +45,7 @@ class HealthReporterTest {
   }
 
   @Test
-  void aFailureTellsWhatFailedButNotWhy() {
+  void aFailureReportsWhatFailedButNotWhy() {
     storage = Optional.of("a secret path");
     assertThat(answer(READYZ, "", ""))
         .isEqualTo("500 [+]ping ok\n[-]storage failed: reason withheld\nreadyz check failed\n");
@@ -79,7 +79,7 @@ class HealthReporterTest {
   }
 
   @Test
-  void whatTheChecksOfAnEndpointFoundIsCounted() {
+  void theResultsOfAnEndpointsChecksAreCounted() {
     answer(READYZ, "", "");
     answer(READYZ, "storage", "");
     answer(LIVEZ, "", "");
@@ -100,7 +100,7 @@ class HealthReporterTest {
   }
 
   @Test
-  void aSingleCheckTellsWhyItFails() {
+  void aSingleCheckReportsWhyItFails() {
     assertThat(answer(READYZ, "storage", "verbose")).isEqualTo("200 ok");
     storage = Optional.of("it is down");
     assertThat(answer(READYZ, "storage", "")).isEqualTo("500 internal server error: it is down\n");

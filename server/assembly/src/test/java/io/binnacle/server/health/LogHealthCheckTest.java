@@ -10,7 +10,7 @@ class LogHealthCheckTest {
   private final AtomicLong now = new AtomicLong();
 
   @Test
-  void aLogThatNobodyTakesIsToldAfterTwoMinutes() {
+  void aBlockedLogIsReportedAfterTwoMinutes() {
     LogHealthCheck check = new LogHealthCheck(() -> {}, now::get);
     now.addAndGet(Duration.ofSeconds(119).toNanos());
     assertThat(check.failure()).isEmpty();

@@ -47,7 +47,7 @@ class ServerLifecycleTest {
   }
 
   @Test
-  void anErrorFailsTheStart() {
+  void anErrorFailsStartup() {
     add(ShutdownStage.EXTENSIONS, "store");
 
     lifecycle.finishInBackground(

@@ -1,14 +1,14 @@
 package io.binnacle.server.request;
 
-import io.binnacle.kernel.exchange.RequestBody;
-import io.binnacle.kernel.audit.AuditTrail;
-import io.binnacle.kernel.exchange.RawRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.Verb;
@@ -72,7 +72,7 @@ class MemoryAwareDispatcherTest {
     "admin, LIST, configmaps, '', 0, true",
     "self, CREATE, configmaps, '', 100, true",
   })
-  void refusesWhatAddsData(
+  void rejectsRequestsThatAddData(
       String user, Verb verb, String resource, String subresource, int length, boolean served) {
     assertThat(dispatch(user, verb, resource, subresource, length, false)).isSameAs(DONE);
     if (served) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RecentAnswerTest {
   @Test
-  void theLifeOfAnAnswerBeginsWhenItHasCome() {
+  void theLifetimeStartsWhenTheResultArrives() {
     AtomicLong now = new AtomicLong();
     RecentAnswer<Long> slow =
         new RecentAnswer<>(() -> now.addAndGet(50), Duration.ofNanos(10), now::get);

@@ -105,7 +105,7 @@ class AuthorizationConfigurationTest {
         "k8s.io/v1 | k8s.io/v2 | no kind \"AuthorizationConfiguration\" is registered for version"
             + " \"apiserver.config.k8s.io/v2\"",
       })
-  void mistakesAreToldInTheWordsOfKubernetes(String before, String after, String message) {
+  void errorsHaveTheMessagesOfKubernetes(String before, String after, String message) {
     String changed = file.replace(before, after == null ? "" : after.replace("; ", "\n"));
     assertThat(changed).isNotEqualTo(file);
     assertThat(catchThrowableOfType(SpiException.class, () -> read(changed)))

@@ -41,7 +41,7 @@ class AdmissionControlFileTest {
   }
 
   @Test
-  void aPluginIsConfiguredHereOrInAFileBeside() throws Exception {
+  void aPluginIsConfiguredInlineOrInASeparateFile() throws Exception {
     String configuration = "{%s, exemptions: {runtimeClasses: [a]}}".formatted(POD_SECURITY);
     Files.writeString(folder.resolve("other.yaml"), configuration);
     for (String place : new String[] {"configuration: " + configuration, "path: other.yaml"}) {
@@ -73,7 +73,7 @@ class AdmissionControlFileTest {
   }
 
   @Test
-  void whatIsConfiguredForAPluginThatIsOffHasNoEffect() throws Exception {
+  void theConfigurationOfADisabledPluginHasNoEffect() throws Exception {
     try (PluginRegistry registry =
         PluginRegistry.load(AdmissionControlFileTest.class.getClassLoader(), Optional.empty())) {
       extensions(HEADER.formatted("{name: AlwaysPullImages, configuration: {any: thing}}"))

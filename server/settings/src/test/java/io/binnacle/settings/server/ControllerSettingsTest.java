@@ -143,7 +143,7 @@ class ControllerSettingsTest {
   }
 
   @Test
-  void anEphemeralServerRunsWhatIsAskedForAlone() throws Exception {
+  void anEphemeralServerRunsOnlySelectedControllers() throws Exception {
     assertThat(select(Map.of(Setting.EPHEMERAL, "true"))).isEqualTo(ControllerOptions.none());
     ControllerOptions selected =
         select(Map.of(Setting.EPHEMERAL, "true", Setting.CONTROLLERS, "replicaset"));

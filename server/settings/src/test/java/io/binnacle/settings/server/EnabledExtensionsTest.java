@@ -51,7 +51,7 @@ class EnabledExtensionsTest {
   }
 
   @Test
-  void whatIsOnByDefaultIsThere() throws Exception {
+  void theDefaultPluginsExist() throws Exception {
     try (PluginRegistry plugins =
         PluginRegistry.load(EnabledExtensionsTest.class.getClassLoader(), Optional.empty())) {
       choices(Map.of()).check(plugins);

@@ -51,7 +51,7 @@ class ApiServerFlagsTest {
           --tls-sni-cert-key=x | invalid argument "x" for "--tls-sni-cert-key" flag: expected comma separated certificate and key file paths
           --bind-address=host | invalid argument "host" for "--bind-address" flag: failed to parse IP: "host"
           """)
-  void aWrongFlagIsRefusedWithTheWordsOfKubeApiserver(String argument, String complaint) {
+  void aWrongFlagIsRejectedWithTheMessageOfKubeApiserver(String argument, String complaint) {
     assertThatThrownBy(() -> translate(argument))
         .isInstanceOf(SpiException.class)
         .hasMessage(complaint);
@@ -117,8 +117,7 @@ class ApiServerFlagsTest {
           --feature-gates=CBORServingAndStorage=true | cannot set feature gate CBORServingAndStorage
           --runtime-config=coordination.k8s.io/v1alpha2=true | cannot enable coordination.k8s.io/v1alpha2
           """)
-  void whatCannotBeHonoredIsAWarningOrOnRequestAnError(String flag, String why)
-      throws SpiException {
+  void anUnsupportedValueIsAWarningOrOnRequestAnError(String flag, String why) throws SpiException {
     Translation translation = translate(flag);
 
     assertThat(translation.warnings())

@@ -20,7 +20,7 @@ class EtcdFlagsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "https://a:1", "http://a", "http://a b:1"})
-  void otherAddressesAreRefused(String url) {
+  void otherAddressesAreRejected(String url) {
     assertThatThrownBy(() -> EtcdFlags.parse(List.of("--listen-client-urls=" + url)))
         .isInstanceOf(SpiException.class)
         .hasMessageStartingWith("--listen-client-urls: \"" + url + "\" is not http://HOST:PORT");
