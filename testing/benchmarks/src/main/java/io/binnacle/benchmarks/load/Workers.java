@@ -2,12 +2,12 @@ package io.binnacle.benchmarks.load;
 
 import java.util.ArrayList;
 import java.util.List;
-/// Runs the clients of a load at the same time.
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+/// Runs the clients of a load at the same time.
 final class Workers {
   private Workers() {}
 
