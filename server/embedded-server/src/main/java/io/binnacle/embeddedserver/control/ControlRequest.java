@@ -54,14 +54,18 @@ final class ControlRequest {
 
   /// Reads the body. An empty one counts as an object without fields.
   <T extends Record> T json(Class<T> type) {
+    return bind(object(), type);
+  }
+
+  static <T extends Record> T bind(ObjectValue body, Class<T> type) {
     try {
-      return Json.readStrictly(object(), type);
+      return Json.readStrictly(body, type);
     } catch (MalformedException e) {
       throw ControlErrors.badRequest(String.valueOf(e.getMessage()));
     }
   }
 
-  private ObjectValue object() {
+  ObjectValue object() {
     byte[] body = body();
     if (body.length == 0) {
       return ObjectValue.empty();

@@ -248,7 +248,7 @@ final class ControlRoutes {
   }
 
   private static ControlResponse inject(HostedControlPlane hosted, ControlRequest request) {
-    String id = hosted.inject(request.json(FaultRequest.class).toFault());
+    String id = hosted.inject(FaultRequest.read(request.object()));
     return ControlResponse.json(201, new ControlResponse.NewFault(id));
   }
 

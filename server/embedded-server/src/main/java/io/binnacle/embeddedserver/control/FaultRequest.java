@@ -7,7 +7,7 @@ import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.RequestMatch;
-import io.binnacle.json.Json;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.List;
@@ -24,11 +24,17 @@ record FaultRequest(
     Optional<EffectFields> effect) {
   private static final Duration MAX_DELAY = Duration.ofDays(1);
 
-  Fault toFault() {
+  static Fault read(ObjectValue body) {
+    ObjectValue effect = body.object("effect").orElse(ObjectValue.empty());
+    return ControlRequest.bind(body, FaultRequest.class).toFault(effect.names());
+  }
+
+  /// @param effectFields includes those that are null, which binding treats as missing
+  private Fault toFault(List<String> effectFields) {
     return new Fault(
         new RequestMatch(
             required("verb", verb), required("resource", resource), namespace, name, user),
-        required("effect", effect).toEffect(),
+        required("effect", effect).toEffect(effectFields),
         times.isPresent() ? integer("times", times, 1, Integer.MAX_VALUE) : Integer.MAX_VALUE);
   }
 
@@ -38,14 +44,14 @@ record FaultRequest(
       Optional<Value> status,
       Optional<Value> seconds,
       Optional<Value> afterEvents) {
-    Effect toEffect() {
+    Effect toEffect(List<String> fields) {
       return switch (required("effect.type", type)) {
-        case "Refuse" -> new Effect.Refuse(code());
-        case "FailAfterCommit" -> new Effect.FailAfterCommit(code());
-        case "Delay" -> new Effect.Delay(delay());
-        case "DelayEvents" -> new Effect.DelayEvents(delay());
-        case "DropWatch" -> new Effect.DropWatch(events());
-        case "ExpireWatch" -> new Effect.ExpireWatch(events());
+        case "Refuse" -> new Effect.Refuse(code(fields));
+        case "FailAfterCommit" -> new Effect.FailAfterCommit(code(fields));
+        case "Delay" -> new Effect.Delay(delay(fields));
+        case "DelayEvents" -> new Effect.DelayEvents(delay(fields));
+        case "DropWatch" -> new Effect.DropWatch(events(fields));
+        case "ExpireWatch" -> new Effect.ExpireWatch(events(fields));
         default ->
             throw ControlErrors.badRequest(
                 "effect.type: must be Refuse, FailAfterCommit, Delay, DelayEvents, DropWatch or"
@@ -53,24 +59,24 @@ record FaultRequest(
       };
     }
 
-    private int code() {
-      allowOnly("status");
+    private int code(List<String> fields) {
+      allowOnly("status", fields);
       return integer("effect.status", status, 400, 599);
     }
 
-    private Duration delay() {
-      allowOnly("seconds");
+    private Duration delay(List<String> fields) {
+      allowOnly("seconds", fields);
       return RequestBodies.seconds("effect.seconds", seconds, MAX_DELAY);
     }
 
-    private int events() {
-      allowOnly("afterEvents");
+    private int events(List<String> fields) {
+      allowOnly("afterEvents", fields);
       return integer("effect.afterEvents", afterEvents, 0, Integer.MAX_VALUE);
     }
 
-    private void allowOnly(String field) {
+    private static void allowOnly(String field, List<String> fields) {
       List<String> known = List.of("type", field);
-      for (String given : Json.tree(this).names()) {
+      for (String given : fields) {
         if (!known.contains(given)) {
           throw ControlErrors.badRequest(
               "effect." + given + ": unknown field" + Suggestion.of(given, known));

@@ -217,6 +217,7 @@ class ControlRoutesTest {
           /forks | {'flags': []} | 400 | flags: unknown field
           /webhook-redirects | {'port': 4294967297} | 400 | port: must be an integer from 1 to 65535
           /webhook-redirects | {'port': 1.5} | 400 | port: must be an integer
+          /faults | {'verb': 'get', 'resource': 'pods', 'effect': {'type': 'Refuse', 'status': 500, 'seconds': null}} | 400 | effect.seconds: unknown field
           /manifests | {} | 400 | manifests: is required
           /manifests | {'manifests': [null]} | 400 | manifests[0]: is required
           /manifests | {'manifests': [{'text': ''}, {}]} | 400 | manifests[1].text: is required
