@@ -21,15 +21,22 @@ import java.util.regex.Pattern;
 /// The certificates, TLS versions and cipher suites of the API port.
 public final class TlsSettings {
   /// The suites that kube-apiserver knows. Hardening guides list some that are never offered here.
-  private static final String SUITE =
-      """
+  /// In a class of its own, so that only a server with the flag compiles the pattern.
+  private static final class KnownSuites {
+    static final Pattern PATTERN =
+        Pattern.compile(
+            """
           TLS_(AES_128_GCM_SHA256 | AES_256_GCM_SHA384 | CHACHA20_POLY1305_SHA256)
           | TLS_(ECDHE_ECDSA | ECDHE_RSA | RSA)_WITH_
             (AES_128_GCM_SHA256 | AES_256_GCM_SHA384 | AES_128_CBC_SHA256 | AES_(128|256)_CBC_SHA
               | RC4_128_SHA)
           | TLS_ECDHE_(ECDSA | RSA)_WITH_CHACHA20_POLY1305(_SHA256)?
           | TLS_(ECDHE_RSA | RSA)_WITH_3DES_EDE_CBC_SHA
-          """;
+          """,
+            Pattern.COMMENTS);
+
+    private KnownSuites() {}
+  }
 
   public final Setting<Path> certFile =
       flag(Topic.TLS, "tls-cert-file", FILE)
@@ -61,7 +68,7 @@ public final class TlsSettings {
     String version = configuration.get(minVersion);
     Set<String> suites = new HashSet<>();
     for (String suite : configuration.list(cipherSuites)) {
-      if (!Pattern.compile(SUITE, Pattern.COMMENTS).matcher(suite).matches()) {
+      if (!KnownSuites.PATTERN.matcher(suite).matches()) {
         throw configuration.error(
             cipherSuites,
             "\""

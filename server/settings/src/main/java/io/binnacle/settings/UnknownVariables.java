@@ -37,7 +37,8 @@ public final class UnknownVariables {
     List<String> warnings = new ArrayList<>();
     for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
       String name = variable.getKey();
-      if (name.startsWith(PREFIX) && !variable.getValue().contains("://")) {
+      boolean isServiceUrl = variable.getValue().contains("://");
+      if (name.startsWith(PREFIX) && !isServiceUrl) {
         meant(name.substring(PREFIX.length()))
             .map(meant -> name + ": unknown variable; did you mean \"" + PREFIX + meant + "\"?")
             .ifPresent(warnings::add);
@@ -47,13 +48,14 @@ public final class UnknownVariables {
   }
 
   private static Optional<String> meant(String name) {
+    if (name.isEmpty() || SERVICE_LINK.matcher(name).matches()) {
+      return Optional.empty();
+    }
     List<String> known = new ArrayList<>();
     for (Setting<?> setting : Setting.values()) {
       known.add(setting.variable().substring(PREFIX.length()));
     }
     known.addAll(OTHERS);
-    return name.isEmpty() || known.contains(name) || SERVICE_LINK.matcher(name).matches()
-        ? Optional.empty()
-        : Suggestion.nearest(name, known);
+    return known.contains(name) ? Optional.empty() : Suggestion.nearest(name, known);
   }
 }
