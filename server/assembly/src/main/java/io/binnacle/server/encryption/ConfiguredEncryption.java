@@ -136,11 +136,16 @@ public final class ConfiguredEncryption {
 
   static EncryptionConfiguration read(Path file, Optional<String> keyProvider) throws SpiException {
     return ObjectFile.read(
-        file, content -> requireUse(keyProvider, EncryptionConfiguration.of(content, keyProvider)));
+        file,
+        content -> {
+          EncryptionConfiguration configuration = EncryptionConfiguration.of(content, keyProvider);
+          requireUse(keyProvider, configuration);
+          return configuration;
+        });
   }
 
   /// Whoever configures a key provider expects it to encrypt something.
-  private static EncryptionConfiguration requireUse(
+  private static void requireUse(
       Optional<String> keyProvider, EncryptionConfiguration configuration) throws SpiException {
     if (keyProvider.isPresent() && !configuration.usesKeyProvider(keyProvider.get())) {
       throw SpiException.misconfigured(
@@ -148,7 +153,6 @@ public final class ConfiguredEncryption {
               + keyProvider.get()
               + "}, or remove its section from the configuration");
     }
-    return configuration;
   }
 
   /// The keys of built-in resources in the store, which are the same in all Kubernetes versions.
@@ -164,14 +168,17 @@ public final class ConfiguredEncryption {
   }
 
   private Encryption load() throws SpiException {
-    return ObjectFile.load(file, metrics, isLoaded, this::create);
+    return ObjectFile.load(file, metrics, /* isReload= */ isLoaded, this::create);
   }
 
   private Encryption create(ObjectValue content) throws SpiException {
     EncryptionConfiguration configuration = EncryptionConfiguration.of(content, keyProvider);
-    Encryption encryption =
-        factory.create(isLoaded ? configuration : requireUse(keyProvider, configuration));
-    if (isLoaded && encryption.keyServiceProblem().isPresent()) {
+    boolean isReload = isLoaded;
+    if (!isReload) {
+      requireUse(keyProvider, configuration);
+    }
+    Encryption encryption = factory.create(configuration);
+    if (isReload && encryption.keyServiceProblem().isPresent()) {
       throw SpiException.misconfigured(encryption.keyServiceProblem().get());
     }
     isLoaded = true;

@@ -66,7 +66,6 @@ public final class StoreMaintenance {
             server.maintenance().quota(),
             store.etcd().map(EtcdEndpointLifecycle::quota),
             () -> ServerResources.measure(OfflineStore.directory(server.dataDirectory())));
-
     this.identity = store.leadership().identity();
     this.historyPurge = new HistoryPurge(storage, identity.name());
     this.encryption = store.encryption();
