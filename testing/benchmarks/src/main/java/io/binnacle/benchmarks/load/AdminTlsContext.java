@@ -33,7 +33,6 @@ public final class AdminTlsContext {
   }
 
   static SSLContext ofText(String text) throws IOException, GeneralSecurityException {
-
     Certificate certificate = certificate(data(text, "client-certificate-data"));
     KeyStore clientKeys = KeyStore.getInstance("PKCS12");
     clientKeys.load(null, null);

@@ -28,6 +28,11 @@ record CapacityOptions(
                [--server-flag JVM-FLAG]... [--dev-flag FLAG]...
       """;
 
+  CapacityOptions {
+    only = Set.copyOf(only);
+    serverArguments = List.copyOf(serverArguments);
+  }
+
   static CapacityOptions parse(String... arguments) {
     return Flags.parse(
         arguments,

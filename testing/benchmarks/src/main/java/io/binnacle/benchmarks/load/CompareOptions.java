@@ -43,6 +43,10 @@ record CompareOptions(
   private static final int PODS_PER_NAMESPACE = 3_000;
   private static final int LISTED_PODS = 1_000;
 
+  CompareOptions {
+    only = Set.copyOf(only);
+  }
+
   static CompareOptions parse(String... arguments) {
     return Flags.parse(
         arguments,

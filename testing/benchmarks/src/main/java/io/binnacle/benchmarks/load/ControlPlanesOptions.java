@@ -32,6 +32,11 @@ record ControlPlanesOptions(
                      [--samples N] [--cycles N] [--idle N] [--rest SECONDS] [--server-flag JVM-FLAG]...
       """;
 
+  ControlPlanesOptions {
+    only = Set.copyOf(only);
+    jvmFlags = List.copyOf(jvmFlags);
+  }
+
   static ControlPlanesOptions parse(String... arguments) {
     return Flags.parse(
         arguments,

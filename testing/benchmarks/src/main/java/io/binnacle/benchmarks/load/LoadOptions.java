@@ -38,6 +38,10 @@ record LoadOptions(
     static final Watches DEFAULT = new Watches(1_000, 10, 10);
   }
 
+  LoadOptions {
+    only = Set.copyOf(only);
+  }
+
   static LoadOptions parse(String... arguments) {
     return Flags.parse(
         arguments,

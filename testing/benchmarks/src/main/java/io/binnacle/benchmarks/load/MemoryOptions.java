@@ -19,6 +19,10 @@ record MemoryOptions(
              [--controllers LIST] [--server-flag JVM-FLAG]...
       """;
 
+  MemoryOptions {
+    only = Set.copyOf(only);
+  }
+
   static MemoryOptions parse(String... arguments) {
     return Flags.parse(
         arguments,

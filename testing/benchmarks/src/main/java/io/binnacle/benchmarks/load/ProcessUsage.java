@@ -45,7 +45,6 @@ final class ProcessUsage {
   }
 
   private static String jcmd(Process process, String command) throws IOException {
-
     Process jcmd =
         new ProcessBuilder(ServerProcess.tool("jcmd"), Long.toString(process.pid()), command)
             .redirectErrorStream(true)

@@ -32,6 +32,10 @@ record ScaleOptions(
             [--rest SECONDS] [--churn SECONDS] [--churn-rate PODS] [--server-flag JVM-FLAG]...
       """;
 
+  ScaleOptions {
+    only = Set.copyOf(only);
+  }
+
   static ScaleOptions parse(String... arguments) {
     return Flags.parse(
         arguments,
