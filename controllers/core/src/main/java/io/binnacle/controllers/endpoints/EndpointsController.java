@@ -61,6 +61,11 @@ public final class EndpointsController extends QueueingController {
   }
 
   @Override
+  protected List<ObjectKey> initialKeys() {
+    return List.of(LEFTOVERS);
+  }
+
+  @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.self(Service.TYPE),
