@@ -22,7 +22,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 
 /// An encoded discovery document with its ETag. Immutable.
 final class CachedDocument {
@@ -63,67 +62,50 @@ final class CachedDocument {
     }
   }
 
-  /// Returns the document in JSON.
-  Response asJson() {
-    return new Response.Content(200, "application/json", bytes).withAuditObject(AuditObject.BODY);
+  Response.Content as(DocumentFormat format, SchemaSet schemas) {
+    return new Response.Content(200, mediaType(format), encode(format, schemas))
+        .withAuditObject(format == DocumentFormat.JSON ? AuditObject.BODY : jsonForAudit());
   }
 
   /// Returns the document of aggregated discovery, which caches may keep, or 304 Not Modified.
   Response asAggregated(RawRequest request, DocumentFormat format, SchemaSet schemas) {
-    String type =
-        switch (format) {
-          case JSON, INDENTED -> "application/json";
-          case YAML -> "application/yaml";
-          case PROTOBUF -> PROTOBUF;
-        };
-    Supplier<byte[]> body =
-        () ->
-            switch (format) {
-              case JSON -> bytes;
-              case INDENTED -> JsonWriter.pretty(JsonReader.readStored(bytes));
-              case YAML -> YamlWriter.write(JsonReader.readStored(bytes));
-              case PROTOBUF -> protobuf(schemas.get(DISCOVERY_LIST));
-            };
     Response.Content answer =
-        tag.answer(request, type + AGGREGATED, () -> List.of(body.get()))
+        tag.answer(request, mediaType(format) + AGGREGATED, () -> List.of(encode(format, schemas)))
             .withHeaders(List.of(new Header("Cache-Control", "public")));
     return answer.status() == 200 ? answer.withAuditObject(jsonForAudit()) : answer;
-  }
-
-  /// Returns the document indented, for `?pretty=true`.
-  Response.Content asIndentedJson() {
-    return new Response.Content(
-            200, "application/json", JsonWriter.pretty(JsonReader.readStored(bytes)))
-        .withAuditObject(jsonForAudit());
-  }
-
-  /// Returns the document encoded as protobuf.
-  Response asProtobuf(SchemaSet schemas) {
-    String kind = JsonReader.readStored(bytes).text("kind").orElseThrow();
-    return new Response.Content(200, PROTOBUF, protobuf(schemas.get(META + kind)))
-        .withAuditObject(jsonForAudit());
   }
 
   private AuditObject jsonForAudit() {
     return new AuditObject.Json(() -> new ContentBody.Chunks(List.of(bytes)));
   }
 
-  private byte[] protobuf(StructSchema schema) {
-    ObjectValue value = JsonReader.readStored(bytes);
+  private static String mediaType(DocumentFormat format) {
+    return switch (format) {
+      case JSON, INDENTED -> "application/json";
+      case YAML -> "application/yaml";
+      case PROTOBUF -> PROTOBUF;
+    };
+  }
+
+  private byte[] encode(DocumentFormat format, SchemaSet schemas) {
+    return switch (format) {
+      case JSON -> bytes;
+      case INDENTED -> JsonWriter.pretty(JsonReader.readStored(bytes));
+      case YAML -> YamlWriter.write(JsonReader.readStored(bytes));
+      case PROTOBUF -> protobuf(JsonReader.readStored(bytes), schemas);
+    };
+  }
+
+  private static byte[] protobuf(ObjectValue value, SchemaSet schemas) {
+    String kind = value.text("kind").orElseThrow();
+    StructSchema schema =
+        schemas.get(kind.equals("APIGroupDiscoveryList") ? DISCOVERY_LIST : META + kind);
     byte[] message = ProtobufWriter.message(value, schema);
     ByteArrayOutputStream envelope = new ByteArrayOutputStream();
     envelope.writeBytes(
-        ProtobufWriter.envelopeHead(
-            value.text("apiVersion").orElse(""), value.text("kind").orElseThrow(), message.length));
+        ProtobufWriter.envelopeHead(value.text("apiVersion").orElse(""), kind, message.length));
     envelope.writeBytes(message);
     envelope.writeBytes(ProtobufWriter.envelopeTail());
     return envelope.toByteArray();
-  }
-
-  /// Returns the document in YAML.
-  Response asYaml() {
-    return new Response.Content(
-            200, "application/yaml", YamlWriter.write(JsonReader.readStored(bytes)))
-        .withAuditObject(jsonForAudit());
   }
 }

@@ -101,13 +101,8 @@ final class CustomOpenApiDocuments {
 
   private Map<String, List<ApiOperation>> paths(
       ServedResource resource, CustomResourceOpenApi published) {
-    return new CustomResourcePaths(
-            resource.definition(),
-            options,
-            subresourceSchemas,
-            published.name(),
-            published.listName())
-        .byPath();
+    return new ResourcePaths(resource, published.name(), published.listName(), options)
+        .byPath(subresourceSchemas);
   }
 
   private CustomResourceOpenApi openApiOf(ServedResource resource) {

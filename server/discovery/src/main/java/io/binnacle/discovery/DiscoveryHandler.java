@@ -112,19 +112,12 @@ public final class DiscoveryHandler implements PathHandler {
       return Optional.of(
           current
               .get(normalizedPath, document.get())
-              .asIndentedJson()
+              .as(DocumentFormat.INDENTED, served.schemas())
               .withAuditObject(AuditObject.NONE));
     }
     DocumentFormat format =
         DocumentNegotiation.discovery(request.headers(), request.query(), goRestful);
-    CachedDocument cachedDocument = current.get(normalizedPath, document.get());
-    return Optional.of(
-        switch (format) {
-          case JSON -> cachedDocument.asJson();
-          case INDENTED -> cachedDocument.asIndentedJson();
-          case YAML -> cachedDocument.asYaml();
-          case PROTOBUF -> cachedDocument.asProtobuf(served.schemas());
-        });
+    return Optional.of(current.get(normalizedPath, document.get()).as(format, served.schemas()));
   }
 
   private static ObjectValue aggregatedDocument(Documents current, boolean core) {

@@ -3,7 +3,6 @@ package io.binnacle.discovery;
 import io.binnacle.discovery.ApiOperation.OperationResponse;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
-import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,15 +20,23 @@ import java.util.TreeSet;
 final class OpenApiDocuments {
   private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
-  /// The resources whose objects are deleted only after a controller has removed a finalizer.
-  private static final Set<String> WITH_FINALIZERS =
-      Set.of("namespaces", "customresourcedefinitions.apiextensions.k8s.io");
-
   private static final GroupVersionKind CORE = new GroupVersionKind("", "v1", "");
 
-  /// The paths with which others verify service account tokens, without the leading slash.
-  private static final Map<String, ApiOperation> ISSUER_OPERATIONS =
+  /// The paths that belong to no API group, without the leading slash.
+  private static final Map<String, ApiOperation> ROOT_OPERATIONS =
       Map.of(
+          "version",
+          discoveryOperation(
+              "getCodeVersion",
+              "get the version information for this server",
+              "version",
+              "io.k8s.apimachinery.pkg.version.Info"),
+          "api",
+          discoveryOperation(
+              "getCoreAPIVersions", "get available API versions", "core", META + "APIVersions"),
+          "apis",
+          discoveryOperation(
+              "getAPIVersions", "get available API versions", "apis", META + "APIGroupList"),
           ".well-known/openid-configuration",
           issuerOperation(
               "getServiceAccountIssuerOpenIDConfiguration",
@@ -54,17 +60,19 @@ final class OpenApiDocuments {
   /// Returns the names of the OpenAPI 3 documents: the API paths that they describe, without the
   /// leading slash, e.g. `apis/apps/v1`.
   SortedSet<String> names() {
-    SortedSet<String> names = new TreeSet<>(List.of("api", "apis", "version"));
-    names.addAll(ISSUER_OPERATIONS.keySet());
+    SortedSet<String> names = new TreeSet<>(ROOT_OPERATIONS.keySet());
     catalog
         .groups()
         .forEach(
             (group, versions) -> {
-              String root = group.isEmpty() ? "api" : "apis/" + group;
-              names.add(root);
-              versions.forEach(version -> names.add(root + "/" + version));
+              names.add(root(group));
+              versions.forEach(version -> names.add(root(group) + "/" + version));
             });
     return names;
+  }
+
+  private static String root(String group) {
+    return group.isEmpty() ? "api" : "apis/" + group;
   }
 
   /// Returns the OpenAPI 3 document of a name that [#names] returns.
@@ -82,8 +90,7 @@ final class OpenApiDocuments {
       if (!core) {
         groups.add(groupVersion);
       }
-      addGroupVersionPaths(
-          groupVersion, catalog.of(group, groupVersion.version()), descriptions, paths);
+      addGroupVersionPaths(groupVersion, descriptions, paths);
     } else {
       addDiscoveryPaths(name, paths);
     }
@@ -99,11 +106,7 @@ final class OpenApiDocuments {
     }
     List<GroupVersionKind> groups = groupVersions(catalog);
     for (GroupVersionKind groupVersion : groups) {
-      addGroupVersionPaths(
-          groupVersion,
-          catalog.of(groupVersion.group(), groupVersion.version()),
-          descriptions,
-          paths);
+      addGroupVersionPaths(groupVersion, descriptions, paths);
     }
     return document(paths, descriptions, Format.V2, groups);
   }
@@ -123,82 +126,41 @@ final class OpenApiDocuments {
 
   private void addGroupVersionPaths(
       GroupVersionKind groupVersion,
-      List<ServedResource> resources,
       SchemaDescriptions descriptions,
       Map<String, List<ApiOperation>> paths) {
     OptionParameters options = new OptionParameters(catalog.schemas(), descriptions);
     SubresourceSchemas subresourceSchemas = new SubresourceSchemas(catalog.schemas());
-    String root = groupVersion.group().isEmpty() ? "/api/" : "/apis/" + groupVersion.group() + "/";
+    String group = groupVersion.group();
+    String version = groupVersion.version();
     paths.put(
-        root + groupVersion.version() + "/",
+        "/" + root(group) + "/" + version + "/",
         List.of(
             discoveryOperation(
-                "get"
-                    + OperationNames.groupName(groupVersion.group(), groupVersion.version())
-                    + "APIResources",
+                "get" + OperationNames.groupName(group, version) + "APIResources",
                 "get available resources",
-                OperationNames.tag(groupVersion.group(), groupVersion.version()),
+                OperationNames.tag(group, version),
                 META + "APIResourceList")));
-    for (ServedResource resource : resources) {
+    for (ServedResource resource : catalog.of(group, version)) {
+      String schema = resource.definition().schema().name();
       paths.putAll(
-          new ResourcePaths(
-                  resource.definition(),
-                  options,
-                  subresourceSchemas,
-                  documentsDeletedObject(resource))
-              .byPath());
+          new ResourcePaths(resource, schema, schema + "List", options).byPath(subresourceSchemas));
     }
-  }
-
-  /// Returns whether a DELETE is documented to respond with the object. For kinds with finalizers
-  /// upstream documents a Status, although the response is the object.
-  private static boolean documentsDeletedObject(ServedResource resource) {
-    return resource.strategy().traits().has(StrategyOption.RETURNS_DELETED)
-        && !WITH_FINALIZERS.contains(resource.definition().address().qualifiedResource());
   }
 
   /// Adds the path of a discovery document, of `/version` or of the token issuer.
   private static void addDiscoveryPaths(String name, Map<String, List<ApiOperation>> paths) {
     String[] parts = name.split("/", -1);
-    Optional<ApiOperation> operation =
-        switch (parts[0]) {
-          case "version" ->
-              Optional.of(
-                  discoveryOperation(
-                      "getCodeVersion",
-                      "get the version information for this server",
-                      "version",
-                      "io.k8s.apimachinery.pkg.version.Info"));
-          case "api" ->
-              parts.length > 1
-                  ? Optional.empty()
-                  : Optional.of(
-                      discoveryOperation(
-                          "getCoreAPIVersions",
-                          "get available API versions",
-                          "core",
-                          META + "APIVersions"));
-          case "apis" ->
-              switch (parts.length) {
-                case 1 ->
-                    Optional.of(
-                        discoveryOperation(
-                            "getAPIVersions",
-                            "get available API versions",
-                            "apis",
-                            META + "APIGroupList"));
-                case 2 ->
-                    Optional.of(
-                        discoveryOperation(
-                            "get" + OperationNames.groupName(parts[1]) + "APIGroup",
-                            "get information of a group",
-                            OperationNames.tag(parts[1]),
-                            META + "APIGroup"));
-                default -> Optional.empty();
-              };
-          default -> Optional.ofNullable(ISSUER_OPERATIONS.get(name));
-        };
-    operation.ifPresent(found -> paths.put("/" + name + "/", List.of(found)));
+    ApiOperation operation =
+        parts.length == 2 && parts[0].equals("apis")
+            ? discoveryOperation(
+                "get" + OperationNames.groupName(parts[1]) + "APIGroup",
+                "get information of a group",
+                OperationNames.tag(parts[1]),
+                META + "APIGroup")
+            : ROOT_OPERATIONS.get(name);
+    if (operation != null) {
+      paths.put("/" + name + "/", List.of(operation));
+    }
   }
 
   private static ApiOperation discoveryOperation(

@@ -80,7 +80,7 @@ final class OpenApiSchemas {
     if (!schemas.containsKey(name)) {
       ObjectValue.Builder schema = ObjectValue.builder();
       describe(schema, name);
-      copy(SpecialTypes.schema(name, isOpenApi3), schema);
+      schema.putAll(SpecialTypes.schema(name, isOpenApi3));
       schemas.put(name, schema.build());
     }
   }
@@ -272,12 +272,6 @@ final class OpenApiSchemas {
       into.put("allOf", ListValue.of(ObjectValue.of("$ref", Value.of(referencePrefix + name))));
     } else {
       into.put("$ref", referencePrefix + name);
-    }
-  }
-
-  private static void copy(ObjectValue from, ObjectValue.Builder into) {
-    for (String name : from.names()) {
-      from.get(name).ifPresent(value -> into.put(name, value));
     }
   }
 

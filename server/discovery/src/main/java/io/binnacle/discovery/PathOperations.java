@@ -44,11 +44,9 @@ final class PathOperations {
 
   /// A path of the resource with placeholders, relative to its API group and version.
   ///
-  /// @param idSuffix the end of its operationIds; may be empty
-  record PathTemplate(String path, String idSuffix) {
-    PathTemplate(String path) {
-      this(path, "");
-    }
+  /// @param idNoun the end of its operationIds, such as `Pod` or `PodStatus`
+  /// @param kind the kind that its operations read or write
+  record PathTemplate(String path, String idNoun, GroupVersionKind kind) {
 
     boolean hasNamespace() {
       return path.contains("{namespace}");
@@ -58,39 +56,26 @@ final class PathOperations {
       return path.contains("{name}");
     }
 
-    /// Returns a path below this one.
-    PathTemplate below(String subpath, String idPart) {
-      return new PathTemplate(path + "/" + subpath, idSuffix + idPart);
+    PathTemplate withProxyPath() {
+      return new PathTemplate(path + "/{path}", idNoun + "WithPath", kind);
     }
   }
 
   /// An operation before it is added to a path.
   ///
   /// @param idPrefix the beginning of its operationId, such as `read` or `deleteCollection`
-  /// @param idNoun what its operationId names, such as `Pod` or `PodStatus`
   /// @param kubernetesAction the value of `x-kubernetes-action`
-  /// @param namedKind the kind in the description of the path parameter `name`
-  /// @param pathSuffix what follows the subresource in the path: `/{path}` for proxies; else empty
   record Draft(
       String method,
       String idPrefix,
-      String idNoun,
       String description,
       String kubernetesAction,
-      GroupVersionKind kind,
-      String namedKind,
       List<Parameter> parameters,
       Optional<Body> body,
       List<OperationResponse> responses,
-      List<String> produces,
-      String pathSuffix) {
+      List<String> produces) {
     boolean connects() {
       return kubernetesAction.equals("connect");
-    }
-
-    /// Returns what `pathSuffix` adds to the operationId.
-    String idPartOfPathSuffix() {
-      return pathSuffix.isEmpty() ? "" : "WithPath";
     }
   }
 
@@ -110,12 +95,12 @@ final class PathOperations {
       parameters.add(PRETTY);
     }
     if (template.hasName()) {
-      parameters.add(Parameter.ofPath("name", "name of the " + draft.namedKind()));
+      parameters.add(Parameter.ofPath("name", "name of the " + template.kind().kind()));
     }
     if (template.hasNamespace()) {
       parameters.add(NAMESPACE);
     }
-    if (!draft.pathSuffix().isEmpty()) {
+    if (template.path().endsWith("{path}")) {
       parameters.add(Parameter.ofPath("path", "path to the resource"));
     }
     parameters.sort(Comparator.comparing(Parameter::name).thenComparing(p -> !p.inPath()));
@@ -128,8 +113,7 @@ final class PathOperations {
             + OperationNames.identifier(
                 prefix.substring(cut)
                     + (template.hasNamespace() ? "Namespaced" : "")
-                    + draft.idNoun()
-                    + template.idSuffix,
+                    + template.idNoun(),
                 /* capitalized= */ true);
     paths
         .computeIfAbsent(root + template.path, path -> new ArrayList<>())
@@ -140,7 +124,7 @@ final class PathOperations {
                 draft.description(),
                 OperationNames.tag(group, version),
                 draft.kubernetesAction(),
-                Optional.of(draft.kind()),
+                Optional.of(template.kind()),
                 parameters,
                 draft.body(),
                 draft.responses(),

@@ -36,31 +36,13 @@ final class SchemaDescriptions {
         int tab = line.indexOf('\t');
         String name = line.substring(0, tab);
         if (nameFilter.test(name)) {
-          texts.put(name, unescaped(line.substring(tab + 1)));
+          texts.put(name, line.substring(tab + 1).translateEscapes());
         }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return new SchemaDescriptions(texts);
-  }
-
-  private static String unescaped(String text) {
-    if (text.indexOf('\\') < 0) {
-      return text;
-    }
-    StringBuilder plain = new StringBuilder(text.length());
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '\\' && i + 1 < text.length()) {
-        i++;
-        char escaped = text.charAt(i);
-        plain.append(escaped == 'n' ? '\n' : escaped == 't' ? '\t' : escaped);
-      } else {
-        plain.append(c);
-      }
-    }
-    return plain.toString();
   }
 
   Optional<String> find(String name) {

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -89,10 +90,7 @@ final class SharedParameters {
     for (byte b : JsonWriter.text(ordered.build()).getBytes(StandardCharsets.UTF_8)) {
       hash = hash * FNV_PRIME ^ (b & 0xff);
     }
-    byte[] bytes = new byte[Long.BYTES];
-    for (int i = 0; i < Long.BYTES; i++) {
-      bytes[i] = (byte) (hash >>> (Long.SIZE - Byte.SIZE * (i + 1)));
-    }
+    byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(hash).array();
     return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(bytes, HASH_BYTES));
   }
 }
