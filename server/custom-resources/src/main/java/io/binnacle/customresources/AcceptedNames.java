@@ -2,10 +2,11 @@ package io.binnacle.customresources;
 
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.customresources.CrdConditions.Condition;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.meta.v1.Condition;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -17,14 +18,15 @@ import java.util.Set;
 /// @param names the names for `status.acceptedNames`
 /// @param condition the condition `NamesAccepted`
 record AcceptedNames(ObjectValue names, Condition condition) {
+  static final String CONDITION = "NamesAccepted";
+
   /// The fields of `names`, in groups whose names must not collide. If several fields have a
   /// conflict, the condition reports the last one.
   private static final List<List<String>> NAMESPACES =
       List.of(List.of("plural", "singular", "shortNames"), List.of("kind", "listKind"));
 
   private static final Condition NO_CONFLICTS =
-      new Condition(
-          CrdConditions.NAMES_ACCEPTED, CrdConditions.TRUE, "NoConflicts", "no conflicts found");
+      Conditions.of(CONDITION, Conditions.TRUE, "NoConflicts", "no conflicts found");
 
   /// Decides which names of one CRD are accepted.
   ///
@@ -70,9 +72,9 @@ record AcceptedNames(ObjectValue names, Condition condition) {
   private AcceptedNames refuse(String field, Set<String> clashes) {
     return new AcceptedNames(
         names,
-        new Condition(
-            CrdConditions.NAMES_ACCEPTED,
-            CrdConditions.FALSE,
+        Conditions.of(
+            CONDITION,
+            Conditions.FALSE,
             Character.toUpperCase(field.charAt(0)) + field.substring(1) + "Conflict",
             AggregateError.message(
                 clashes.stream()

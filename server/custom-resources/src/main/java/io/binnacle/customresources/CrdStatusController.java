@@ -3,24 +3,26 @@ package io.binnacle.customresources;
 import io.binnacle.apis.apiextensions.CrdAssessment;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.controllermanager.client.LoopbackClient;
-import io.binnacle.customresources.CrdConditions.Condition;
 import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.AnyObject;
+import io.binnacle.views.meta.v1.Condition;
 import io.binnacle.x509.CaBundleCheck;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,6 +39,10 @@ import org.slf4j.LoggerFactory;
 /// Sets the accepted names and the conditions of CustomResourceDefinitions, as upstream's naming,
 /// establishing, non-structural schema and API approval controllers do.
 public final class CrdStatusController implements ServerController {
+  static final String ESTABLISHED = "Established";
+  private static final String NON_STRUCTURAL_SCHEMA = "NonStructuralSchema";
+  private static final String API_APPROVAL = "KubernetesAPIApprovalPolicyConformant";
+
   private static final Logger LOG = LoggerFactory.getLogger(CrdStatusController.class);
 
   /// The time between the assessments of two established CRDs.
@@ -180,8 +186,8 @@ public final class CrdStatusController implements ServerController {
   }
 
   private static boolean isEstablished(ObjectValue crd) {
-    return CrdConditions.isTrue(crd, CrdConditions.NAMES_ACCEPTED)
-        && CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED);
+    return Conditions.isTrue(AnyObject.of(crd), AcceptedNames.CONDITION)
+        && Conditions.isTrue(AnyObject.of(crd), ESTABLISHED);
   }
 
   private void updateStatus(ObjectVersion version, KnownCrd before) {
@@ -192,13 +198,13 @@ public final class CrdStatusController implements ServerController {
     ObjectValue crd = version.value();
     SchemaAssessment assessment = assess(version, crd, before.assessment());
     Optional<ObjectValue> resumed = withServedStatus(crd);
-    ObjectValue updated = withStatus(version, resumed.orElse(crd), assessment);
+    ObjectValue updated = withStatus(version, resumed.orElse(crd), assessment).json();
     if (resumed.isPresent() && !isServed(version, updated)) {
       return;
     }
     OptionalLong written = updated.equals(crd) ? OptionalLong.empty() : update(updated);
     boolean isCurrent = written.isPresent() || updated.equals(crd);
-    if (!isCurrent && CrdConditions.isTrue(updated, CrdConditions.ESTABLISHED)) {
+    if (!isCurrent && Conditions.isTrue(AnyObject.of(updated), ESTABLISHED)) {
       servedAhead.put(version.key().name(), before.withStatusOf(updated));
     } else {
       servedAhead.remove(version.key().name());
@@ -233,14 +239,13 @@ public final class CrdStatusController implements ServerController {
   /// Returns a CRD with the names and conditions under which it was served before a client's change
   /// overtook its first status; empty if that did not happen.
   private Optional<ObjectValue> withServedStatus(ObjectValue crd) {
-    if (CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
-        || crd.text("metadata", "deletionTimestamp").isPresent()) {
+    if (Conditions.isTrue(AnyObject.of(crd), ESTABLISHED) || Metadata.isBeingDeleted(crd)) {
       return Optional.empty();
     }
-    String uid = CrdStatusWriter.uid(crd);
+    String uid = Metadata.uid(crd);
     return crd.text("metadata", "name")
         .map(servedAhead::get)
-        .filter(earlier -> CrdStatusWriter.uid(earlier).equals(uid))
+        .filter(earlier -> Metadata.uid(earlier).equals(uid))
         .flatMap(earlier -> earlier.object("status"))
         .map(
             status ->
@@ -248,16 +253,16 @@ public final class CrdStatusController implements ServerController {
                     .withAt(status.get("conditions").orElseThrow(), "status", "conditions"));
   }
 
-  private ObjectValue withStatus(
+  private AnyObject withStatus(
       ObjectVersion version, ObjectValue crd, SchemaAssessment assessment) {
-    Instant now = time.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    ObjectValue checked = withSchemaConditions(crd, assessment, now);
+    Instant now = time.clock().instant();
+    AnyObject checked = withSchemaConditions(AnyObject.of(crd), assessment, now);
     boolean sameNames = crd.object("spec", "names").equals(crd.object("status", "acceptedNames"));
-    ObjectValue result = sameNames ? checked : withNames(checked, now);
-    return CrdConditions.isTrue(result, CrdConditions.NAMES_ACCEPTED)
-            && !CrdConditions.isTrue(result, CrdConditions.ESTABLISHED)
-        ? establishedCondition(version, result)
-            .map(condition -> CrdConditions.with(result, condition, now))
+    AnyObject result = sameNames ? checked : withNames(checked, now);
+    return Conditions.isTrue(result, AcceptedNames.CONDITION)
+            && !Conditions.isTrue(result, ESTABLISHED)
+        ? establishedCondition(version, result.json())
+            .map(condition -> Conditions.with(result, condition, now))
             .orElse(result)
         : result;
   }
@@ -271,17 +276,17 @@ public final class CrdStatusController implements ServerController {
     Optional<String> bundle = crd.text("spec", "conversion", "webhook", "clientConfig", "caBundle");
     if (bundle.flatMap(CaBundleCheck::error).isPresent()) {
       return Optional.of(
-          new Condition(
-              CrdConditions.ESTABLISHED,
-              CrdConditions.FALSE,
+          Conditions.of(
+              ESTABLISHED,
+              Conditions.FALSE,
               "InvalidCABundle",
               "The conversion webhook CABundle is invalid"));
     }
     return isServed(version, crd)
         ? Optional.of(
-            new Condition(
-                CrdConditions.ESTABLISHED,
-                CrdConditions.TRUE,
+            Conditions.of(
+                ESTABLISHED,
+                Conditions.TRUE,
                 "InitialNamesAccepted",
                 "the initial names have been accepted"))
         : Optional.empty();
@@ -301,47 +306,44 @@ public final class CrdStatusController implements ServerController {
 
   /// Returns the CRD with its accepted names, the condition `NamesAccepted`, and `Established` as
   /// false until it is established.
-  private ObjectValue withNames(ObjectValue crd, Instant now) {
-    AcceptedNames accepted = AcceptedNames.of(crd, crdsOf(crd.text("spec", "group").orElse("")));
-    if (crd.object("status", "acceptedNames").equals(Optional.of(accepted.names()))
-        && accepted.condition().isSetOn(crd)) {
+  private AnyObject withNames(AnyObject crd, Instant now) {
+    ObjectValue json = crd.json();
+    AcceptedNames accepted = AcceptedNames.of(json, crdsOf(json.text("spec", "group").orElse("")));
+    if (json.object("status", "acceptedNames").equals(Optional.of(accepted.names()))
+        && Conditions.has(crd, accepted.condition())) {
       return crd;
     }
-    ObjectValue named =
-        CrdConditions.with(
-            crd.withAt(accepted.names(), "status", "acceptedNames"), accepted.condition(), now);
-    if (CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)) {
+    AnyObject renamed = AnyObject.of(json.withAt(accepted.names(), "status", "acceptedNames"));
+    AnyObject named = Conditions.with(renamed, accepted.condition(), now);
+    if (Conditions.isTrue(crd, ESTABLISHED)) {
       return named;
     }
-    boolean allAccepted = accepted.condition().status().equals(CrdConditions.TRUE);
-    if (!allAccepted && CrdConditions.has(crd, CrdConditions.ESTABLISHED)) {
+    boolean allAccepted = accepted.condition().status().equals(Conditions.TRUE);
+    if (!allAccepted && Conditions.find(crd, ESTABLISHED).isPresent()) {
       return named;
     }
-    return CrdConditions.with(
+    return Conditions.with(
         named,
-        new Condition(
-            CrdConditions.ESTABLISHED,
-            CrdConditions.FALSE,
+        Conditions.of(
+            ESTABLISHED,
+            Conditions.FALSE,
             allAccepted ? "Installing" : "NotAccepted",
             allAccepted ? "the initial names have been accepted" : "not all names are accepted"),
         now);
   }
 
-  private static ObjectValue withSchemaConditions(
-      ObjectValue crd, SchemaAssessment assessment, Instant now) {
-    ObjectValue result = crd;
-    for (Condition approval : approvalConditions(crd)) {
-      if (!approval.isSetOn(result)) {
-        result = CrdConditions.with(result, approval, now);
-      }
-    }
-    Optional<Condition> nonStructural = assessment.nonStructural();
-    if (nonStructural.isPresent()) {
-      return nonStructural.get().isSetOn(result)
-          ? result
-          : CrdConditions.with(result, nonStructural.get(), now);
-    }
-    return CrdConditions.without(result, CrdConditions.NON_STRUCTURAL_SCHEMA);
+  private static AnyObject withSchemaConditions(
+      AnyObject crd, SchemaAssessment assessment, Instant now) {
+    AnyObject approved =
+        approvalCondition(crd).map(condition -> withUnlessSet(crd, condition, now)).orElse(crd);
+    return assessment
+        .nonStructural()
+        .map(condition -> withUnlessSet(approved, condition, now))
+        .orElseGet(() -> Conditions.without(approved, NON_STRUCTURAL_SCHEMA));
+  }
+
+  private static AnyObject withUnlessSet(AnyObject crd, Condition condition, Instant now) {
+    return Conditions.has(crd, condition) ? crd : Conditions.with(crd, condition, now);
   }
 
   /// Returns the known CRDs of a group. Their names end with the name of the group.
@@ -357,22 +359,15 @@ public final class CrdStatusController implements ServerController {
     return found;
   }
 
-  private static List<Condition> approvalConditions(ObjectValue crd) {
-    return CrdAssessment.apiApproval(crd).stream()
-        .map(
-            found ->
-                new Condition(
-                    CrdConditions.API_APPROVAL,
-                    found.holds() ? CrdConditions.TRUE : CrdConditions.FALSE,
-                    found.reason(),
-                    found.message()))
-        .toList();
+  private static Optional<Condition> approvalCondition(AnyObject crd) {
+    return CrdAssessment.apiApproval(crd.json())
+        .map(found -> Conditions.of(API_APPROVAL, found.holds(), found.reason(), found.message()));
   }
 
   /// Assesses the schemas of a CRD, unless that was done for its generation.
   private static SchemaAssessment assess(
       ObjectVersion version, ObjectValue crd, Optional<SchemaAssessment> before) {
-    String uid = CrdStatusWriter.uid(crd);
+    String uid = Metadata.uid(crd);
     long generation = crd.integer("metadata", "generation").orElse(0L);
     return before
         .filter(last -> last.uid().equals(uid) && last.generation() == generation)
@@ -389,9 +384,9 @@ public final class CrdStatusController implements ServerController {
     return CrdAssessment.nonStructural(crd)
         .map(
             found ->
-                new Condition(
-                    CrdConditions.NON_STRUCTURAL_SCHEMA,
-                    found.holds() ? CrdConditions.TRUE : CrdConditions.UNKNOWN,
+                Conditions.of(
+                    NON_STRUCTURAL_SCHEMA,
+                    found.holds() ? Conditions.TRUE : Conditions.UNKNOWN,
                     found.reason(),
                     found.message()));
   }

@@ -7,9 +7,6 @@ import java.util.OptionalLong;
 
 /// Updates the status of CustomResourceDefinitions in the server's own name.
 record CrdStatusWriter(LoopbackClient client) {
-  static String uid(ObjectValue crd) {
-    return crd.text("metadata", "uid").orElse("");
-  }
 
   /// Updates a CRD through `/status`.
   ///

@@ -16,8 +16,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import io.binnacle.structural.StructuralSchema;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +92,7 @@ final class CrdVersions {
   }
 
   private static ObjectValue openApiSchema(ObjectValue crd, String version) {
-    return versions(crd.object("spec").orElse(ObjectValue.empty())).stream()
+    return crd.objects("spec", "versions").stream()
         .filter(item -> item.text("name").orElse("").equals(version))
         .findFirst()
         .flatMap(item -> item.object("schema", "openAPIV3Schema"))
@@ -135,17 +133,7 @@ final class CrdVersions {
 
   /// Returns the items of `spec.versions`, without their schemas.
   List<ObjectValue> all() {
-    return versions(spec);
-  }
-
-  private static List<ObjectValue> versions(ObjectValue spec) {
-    List<ObjectValue> versions = new ArrayList<>();
-    for (Value version : spec.items("versions")) {
-      if (version instanceof ObjectValue object) {
-        versions.add(object);
-      }
-    }
-    return versions;
+    return spec.objects("versions");
   }
 
   /// Returns the items of `spec.versions` that are served.
@@ -212,8 +200,8 @@ final class CrdVersions {
         names.text("singular").orElse(""),
         spec.text("scope").orElse("").equals("Namespaced"),
         VERBS,
-        texts("shortNames"),
-        texts("categories"),
+        names.texts("shortNames"),
+        names.texts("categories"),
         subresources,
         ANY_OBJECT,
         group() + "/" + plural,
@@ -232,10 +220,6 @@ final class CrdVersions {
   private static SubresourceDefinition subresource(
       String name, GroupVersionKind type, GroupVersionKind parent) {
     return new SubresourceDefinition(name, type, !type.equals(parent), SUBRESOURCE_VERBS);
-  }
-
-  private List<String> texts(String member) {
-    return names.items(member).stream().map(name -> ((TextValue) name).text()).toList();
   }
 
   /// Returns the warning for requests to a version; empty if it is not deprecated.

@@ -20,6 +20,7 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.catalog.StoredCrd;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -55,7 +56,6 @@ final class CustomResource implements ServedResource {
   private final Lazy<TablePrinter> tablePrinter;
   private final Lazy<TablePrinter> scalePrinter;
   private final Lazy<FieldManagers> fieldManagers;
-  private final boolean terminating;
   private final CustomWriteStrategy strategy;
 
   /// @param versions the versions of the CustomResourceDefinition
@@ -86,9 +86,14 @@ final class CustomResource implements ServedResource {
                     definition.kind(),
                     emptyObject(definition.kind()),
                     subresource -> resetFields(subresource, hasStatus, versions)));
-    this.terminating = false;
+    KindTraits traits = KindTraits.plain().withResourceVersionRequired();
     this.strategy =
-        new CustomWriteStrategy(resourceStrategy, selectableFields, hasStatus, definition);
+        new CustomWriteStrategy(
+            resourceStrategy,
+            selectableFields,
+            hasStatus ? traits.withStatus() : traits,
+            definition,
+            /* terminating= */ false);
   }
 
   /// Makes the same resource for a CustomResourceDefinition that is being deleted.
@@ -104,14 +109,13 @@ final class CustomResource implements ServedResource {
     this.tablePrinter = other.tablePrinter;
     this.scalePrinter = other.scalePrinter;
     this.fieldManagers = other.fieldManagers;
-    this.terminating = true;
     this.strategy = other.strategy.asTerminating();
   }
 
   /// Returns the same resource for a CustomResourceDefinition that is being deleted. It shares the
   /// storage conversion, so that running watches continue.
   CustomResource asTerminating() {
-    return terminating ? this : new CustomResource(this);
+    return strategy.terminating() ? this : new CustomResource(this);
   }
 
   private static ObjectValue emptyObject(GroupVersionKind kind) {
@@ -147,7 +151,7 @@ final class CustomResource implements ServedResource {
 
   @Override
   public List<String> discoveryVerbs() {
-    return terminating ? VERBS_WHILE_TERMINATING : VERBS;
+    return strategy.terminating() ? VERBS_WHILE_TERMINATING : VERBS;
   }
 
   @Override

@@ -16,45 +16,19 @@ import java.util.function.Supplier;
 /// Adapts the [CustomResourceStrategy] of one version of a custom resource to [Strategy], which the
 /// write operations use. Refuses new objects while the CustomResourceDefinition is being deleted.
 /// Immutable and thread-safe.
-final class CustomWriteStrategy implements Strategy {
-  private final Supplier<CustomResourceStrategy> resourceStrategy;
-  private final Supplier<SelectableFields> selectableFields;
-  private final KindTraits traits;
-  private final boolean terminating;
-  private final ResourceDefinition definition;
-
-  /// @param hasStatus whether the version has the subresource `status`
-  CustomWriteStrategy(
-      Supplier<CustomResourceStrategy> resourceStrategy,
-      Supplier<SelectableFields> selectableFields,
-      boolean hasStatus,
-      ResourceDefinition definition) {
-    this.resourceStrategy = resourceStrategy;
-    this.selectableFields = selectableFields;
-    KindTraits plain = KindTraits.plain().withResourceVersionRequired();
-    this.traits = hasStatus ? plain.withStatus() : plain;
-    this.terminating = false;
-    this.definition = definition;
-  }
-
-  /// Makes the same strategy for a CustomResourceDefinition that is being deleted.
-  private CustomWriteStrategy(CustomWriteStrategy other) {
-    this.resourceStrategy = other.resourceStrategy;
-    this.selectableFields = other.selectableFields;
-    this.traits = other.traits;
-    this.terminating = true;
-    this.definition = other.definition;
-  }
+record CustomWriteStrategy(
+    Supplier<CustomResourceStrategy> resourceStrategy,
+    Supplier<SelectableFields> selectableFields,
+    KindTraits traits,
+    ResourceDefinition definition,
+    boolean terminating)
+    implements Strategy {
 
   /// Returns the same strategy for a CustomResourceDefinition that is being deleted: it refuses new
   /// objects.
   CustomWriteStrategy asTerminating() {
-    return new CustomWriteStrategy(this);
-  }
-
-  @Override
-  public KindTraits traits() {
-    return traits;
+    return new CustomWriteStrategy(
+        resourceStrategy, selectableFields, traits, definition, /* terminating= */ true);
   }
 
   @Override

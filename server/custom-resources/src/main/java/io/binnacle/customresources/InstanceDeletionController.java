@@ -5,9 +5,9 @@ import io.binnacle.apis.core.namespace.ParallelDeleter;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.time.TaskScope;
-import io.binnacle.customresources.CrdConditions.Condition;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
@@ -15,15 +15,15 @@ import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -110,13 +110,13 @@ public final class InstanceDeletionController implements ServerController {
     Optional<ObjectValue> crd =
         served.find(key.name()).filter(InstanceDeletionController::isTerminating);
     if (crd.isPresent() && isLeader.getAsBoolean()) {
-      new Deletion(key.name(), CrdStatusWriter.uid(crd.get())).run();
+      new Deletion(key.name(), Metadata.uid(crd.get())).run();
     }
     return Outcome.DONE;
   }
 
   private static boolean isTerminating(ObjectValue crd) {
-    return crd.text("metadata", "deletionTimestamp").isPresent()
+    return Metadata.isBeingDeleted(crd)
         && crd.items("metadata", "finalizers").contains(Value.of(FINALIZER));
   }
 
@@ -133,10 +133,7 @@ public final class InstanceDeletionController implements ServerController {
 
     void run() throws ApiFailure, InterruptedException {
       Optional<ObjectValue> crd =
-          report(
-              CrdConditions.TRUE,
-              "InstanceDeletionInProgress",
-              "CustomResource deletion is in progress");
+          report("InstanceDeletionInProgress", "CustomResource deletion is in progress");
       if (crd.isEmpty()) {
         return;
       }
@@ -185,9 +182,7 @@ public final class InstanceDeletionController implements ServerController {
         awaitEmpty(resource);
       } catch (ApiException unreadable) {
         report(
-            CrdConditions.TRUE,
-            "InstanceDeletionFailed",
-            "could not list instances: " + unreadable.status().message());
+            "InstanceDeletionFailed", "could not list instances: " + unreadable.status().message());
         time.pause(PAUSE_AFTER_FAILURE);
       }
       return false;
@@ -199,7 +194,7 @@ public final class InstanceDeletionController implements ServerController {
       return store
           .get(crdResource, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
           .map(ObjectVersion::value)
-          .filter(crd -> isTerminating(crd) && CrdStatusWriter.uid(crd).equals(uid));
+          .filter(crd -> isTerminating(crd) && Metadata.uid(crd).equals(uid));
     }
 
     private boolean isEmpty(ResourceDefinition resource, ListVersion version) {
@@ -227,10 +222,7 @@ public final class InstanceDeletionController implements ServerController {
       }
       String failure = deleter.delete(servedVersion.get().address(), objects);
       if (!failure.isEmpty()) {
-        report(
-            CrdConditions.TRUE,
-            "InstanceDeletionFailed",
-            "could not issue all deletes: " + failure);
+        report("InstanceDeletionFailed", "could not issue all deletes: " + failure);
       }
     }
 
@@ -252,9 +244,7 @@ public final class InstanceDeletionController implements ServerController {
       var _ =
           store.update(
               resource,
-              new ObjectKey(
-                  object.text("metadata", "namespace").orElse(""),
-                  object.text("metadata", "name").orElse("")),
+              AnyObject.of(object).key(),
               stored ->
                   stored
                       .map(ObjectVersion::value)
@@ -271,51 +261,39 @@ public final class InstanceDeletionController implements ServerController {
       }
       if (System.nanoTime() - startNanos > REPORT_DELAY.toNanos()) {
         report(
-            CrdConditions.TRUE,
             "InstanceDeletionCheck",
             "could not confirm zero CustomResources remaining: context deadline exceeded");
       }
     }
 
-    private Optional<ObjectValue> report(String status, String reason, String message)
-        throws ApiFailure {
-      return update(crd -> withTerminating(crd, status, reason, message));
+    private Optional<ObjectValue> report(String reason, String message) throws ApiFailure {
+      return update(crd -> withTerminating(crd, Conditions.TRUE, reason, message));
     }
 
-    private ObjectValue withTerminating(
-        ObjectValue crd, String status, String reason, String message) {
-      return CrdConditions.with(
-          crd,
-          new Condition(CrdConditions.TERMINATING, status, reason, message),
-          time.clock().instant().truncatedTo(ChronoUnit.SECONDS));
+    private AnyObject withTerminating(AnyObject crd, String status, String reason, String message) {
+      return Conditions.with(
+          crd, Conditions.of("Terminating", status, reason, message), time.clock().instant());
     }
 
     /// Removes the finalizer, which deletes the CRD unless it has other finalizers.
     private void removeFinalizer(String reason, String message) throws ApiFailure {
       var _ =
           update(
-              crd -> {
-                ObjectValue updated = withTerminating(crd, CrdConditions.FALSE, reason, message);
-                List<Value> remaining =
-                    updated.items("metadata", "finalizers").stream()
-                        .filter(finalizer -> !finalizer.equals(Value.of(FINALIZER)))
-                        .toList();
-                return remaining.isEmpty()
-                    ? updated.withoutAt("metadata", "finalizers")
-                    : updated.withAt(new ListValue(remaining), "metadata", "finalizers");
-              });
+              crd ->
+                  withTerminating(crd, Conditions.FALSE, reason, message)
+                      .withoutFinalizer(FINALIZER));
     }
 
     /// Updates the CRD unless it is gone. Tries again if it was changed meanwhile.
     ///
     /// @return the CRD as it was written; empty if it is gone
-    private Optional<ObjectValue> update(UnaryOperator<ObjectValue> change) throws ApiFailure {
+    private Optional<ObjectValue> update(UnaryOperator<AnyObject> change) throws ApiFailure {
       while (true) {
         Optional<ObjectValue> before = currentCrd();
         if (before.isEmpty()) {
           return before;
         }
-        ObjectValue changed = change.apply(before.get());
+        ObjectValue changed = change.apply(AnyObject.of(before.get())).json();
         if (changed.equals(before.get()) || writer.update(changed).isPresent()) {
           return Optional.of(changed);
         }

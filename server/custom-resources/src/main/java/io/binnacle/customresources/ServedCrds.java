@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.catalog.LiveCatalog;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -17,6 +18,7 @@ import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ShutdownLogging;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
@@ -24,6 +26,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.AnyObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -140,7 +143,7 @@ public final class ServedCrds {
     }
 
     boolean isTerminating() {
-      return withoutSchemas.text("metadata", "deletionTimestamp").isPresent();
+      return Metadata.isBeingDeleted(withoutSchemas);
     }
 
     boolean hasResources() {
@@ -182,14 +185,14 @@ public final class ServedCrds {
   /// Returns whether the names of a CRD are accepted, so that it is served. An established CRD
   /// keeps its accepted names even if new ones are refused.
   static boolean hasAcceptedNames(ObjectValue crd) {
-    return CrdConditions.isTrue(crd, CrdConditions.NAMES_ACCEPTED)
-        || CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED);
+    return Conditions.isTrue(AnyObject.of(crd), AcceptedNames.CONDITION)
+        || Conditions.isTrue(AnyObject.of(crd), CrdStatusController.ESTABLISHED);
   }
 
   /// Returns whether the names of a CRD have been accepted or refused. Accepted names count even
   /// without their condition, which somebody may have removed.
   static boolean areNamesDecided(ObjectValue crd) {
-    return CrdConditions.has(crd, CrdConditions.NAMES_ACCEPTED)
+    return Conditions.find(AnyObject.of(crd), AcceptedNames.CONDITION).isPresent()
         || crd.object("spec", "names").equals(crd.object("status", "acceptedNames"));
   }
 
@@ -480,7 +483,7 @@ public final class ServedCrds {
     ServedCrd current = served.get(name);
     return current != null
         && current.isTerminating()
-        && CrdStatusWriter.uid(current.withoutSchemas()).equals(uid);
+        && Metadata.uid(current.withoutSchemas()).equals(uid);
   }
 
   /// Returns the version through which all objects of a CRD that is being deleted can be deleted;

@@ -2,10 +2,10 @@ package io.binnacle.customresources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.customresources.CrdConditions.Condition;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.meta.v1.Condition;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Set;
@@ -22,8 +21,8 @@ public final class CustomResourceConverterFactory {
   public CustomResourceConverter create(ObjectValue crd) {
     String group = crd.text("spec", "group").orElse("");
     Set<String> versions =
-        crd.items("spec", "versions").stream()
-            .map(version -> group + "/" + ((ObjectValue) version).text("name").orElse(""))
+        crd.objects("spec", "versions").stream()
+            .map(version -> group + "/" + version.text("name").orElse(""))
             .collect(HashTables.toSet());
     CustomResourceConverter converter =
         crd.text("spec", "conversion", "strategy").orElse("None").equals("Webhook")
@@ -31,9 +30,7 @@ public final class CustomResourceConverterFactory {
                 webhooks,
                 crd.object("spec", "conversion", "webhook", "clientConfig")
                     .orElse(ObjectValue.empty()),
-                crd.items("spec", "conversion", "webhook", "conversionReviewVersions").stream()
-                    .map(version -> ((TextValue) version).text())
-                    .toList())
+                crd.texts("spec", "conversion", "webhook", "conversionReviewVersions"))
             : (objects, apiVersion, _) ->
                 objects.stream().map(object -> withVersion(object, apiVersion)).toList();
     return (objects, apiVersion, deadline) -> {
