@@ -8,6 +8,8 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +37,27 @@ class WriteExpectationsTest {
   }
 
   /// The Job controller counted such a pod twice.
+  @Test
+  void creationsAreAwaitedBeforeChanges() throws InterruptedException {
+    GroupVersionResource created = GroupVersionResource.core("secrets");
+    GroupVersionResource changed = GroupVersionResource.core("configmaps");
+    List<GroupVersionResource> lookups = new ArrayList<>();
+    WriteExpectations ordered =
+        new WriteExpectations(
+            resource -> {
+              lookups.add(resource);
+              return Optional.of(new SharedInformer(resource, () -> {}));
+            });
+    for (int i = 0; i < 100; i++) {
+      ordered.addChange(changed, new ObjectKey("default", "object-" + i), ObjectValue.empty());
+    }
+    ordered.addCreation(created, ObjectValue.empty());
+    lookups.clear();
+
+    assertThat(ordered.awaitReceived()).isTrue();
+    assertThat(lookups).startsWith(created);
+  }
+
   @Test
   void removingTheLastFinalizerWaitsForTheDeletion() throws Exception {
     expectations.addChange(PODS, KEY, terminating("5"));
