@@ -89,10 +89,15 @@ final class EventSeriesWriter {
             .put("count", series.count())
             .put("lastObservedTime", Times.microTime(series.observed()))
             .build();
+    return patch(client, EVENTS, series.key(), ObjectValue.of("series", value));
+  }
+
+  /// Patches an Event of either API, and returns false if it no longer exists.
+  static boolean patch(
+      ControllerClient client, GroupVersionResource api, ObjectKey key, ObjectValue change)
+      throws ApiFailure {
     try {
-      var _ =
-          client.patch(
-              EVENTS, series.key(), "", Patch.strategicMerge(ObjectValue.of("series", value)));
+      var _ = client.patch(api, key, "", Patch.strategicMerge(change));
       return true;
     } catch (ApiFailure e) {
       if (e.status().code() == 404) {
@@ -123,7 +128,7 @@ final class EventSeriesWriter {
     return object.build();
   }
 
-  private static ObjectValue reference(ObjectValue object) {
+  static ObjectValue reference(ObjectValue object) {
     ObjectValue.Builder reference = ObjectValue.builder();
     for (String field : List.of("kind", "apiVersion")) {
       object.text(field).ifPresent(text -> reference.put(field, text));

@@ -1,14 +1,15 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.schema.Times;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.controllermanager.EventRecorder.Occurrence;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
-import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -255,8 +256,8 @@ final class EventWriter {
         new EventSubject(
             event.component(),
             regarding.text("kind").orElse(""),
-            new ObjectKey(metadata(regarding, "namespace"), metadata(regarding, "name")),
-            metadata(regarding, "uid"));
+            new ObjectKey(Metadata.text(regarding, "namespace"), Metadata.text(regarding, "name")),
+            Metadata.text(regarding, "uid"));
     if (!takeFromBudget(new BudgetKey(subject, event.occurrence().type()), event.time())) {
       return;
     }
@@ -283,11 +284,7 @@ final class EventWriter {
     }
     ObjectValue created =
         repeats.first().client().create(EVENTS, eventNamespace(subject), eventOf(repeats, subject));
-    written.put(repetition, new WrittenEvent(metadata(created, "name"), repeats.count()));
-  }
-
-  private static String metadata(ObjectValue object, String field) {
-    return object.text("metadata", field).orElse("");
+    written.put(repetition, new WrittenEvent(Metadata.text(created, "name"), repeats.count()));
   }
 
   /// Events about cluster-scoped objects are in the namespace `default`.
@@ -327,45 +324,18 @@ final class EventWriter {
         ObjectValue.builder()
             .put("message", repeats.message())
             .put("count", before.count() + repeats.count())
-            .put("lastTimestamp", seconds(repeats.lastTime()))
+            .put("lastTimestamp", Times.time(repeats.lastTime()))
             .build();
-    try {
-      repeats
-          .first()
-          .client()
-          .patch(
-              EVENTS,
-              new ObjectKey(eventNamespace(subject), before.name()),
-              "",
-              Patch.strategicMerge(change));
-      return true;
-    } catch (ControllerClient.ApiFailure e) {
-      if (e.status().code() == 404) {
-        return false;
-      }
-      throw e;
-    }
-  }
-
-  private static String seconds(Instant time) {
-    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    ObjectKey key = new ObjectKey(eventNamespace(subject), before.name());
+    return EventSeriesWriter.patch(repeats.first().client(), EVENTS, key, change);
   }
 
   private ObjectValue eventOf(Repeats repeats, EventSubject subject) {
     CoreEvent event = repeats.first();
     Occurrence occurrence = event.occurrence();
-    ObjectValue regarding = occurrence.regarding();
-    ObjectValue.Builder reference = ObjectValue.builder().put("kind", subject.kind());
-    Optional.of(subject.key().namespace())
-        .filter(namespace -> !namespace.isEmpty())
-        .ifPresent(namespace -> reference.put("namespace", namespace));
-    reference
-        .put("name", subject.key().name())
-        .put("uid", subject.uid())
-        .put("apiVersion", regarding.text("apiVersion").orElse(""))
-        .put("resourceVersion", metadata(regarding, "resourceVersion"));
+    ObjectValue reference = EventSeriesWriter.reference(occurrence.regarding());
     if (!occurrence.fieldPath().isEmpty()) {
-      reference.put("fieldPath", occurrence.fieldPath());
+      reference = reference.with("fieldPath", Value.of(occurrence.fieldPath()));
     }
     return ObjectValue.builder()
         .put("kind", "Event")
@@ -376,12 +346,12 @@ final class EventWriter {
                 .put("name", names.next(subject.key().name(), event.time()))
                 .put("namespace", eventNamespace(subject))
                 .build())
-        .put("involvedObject", reference.build())
+        .put("involvedObject", reference)
         .put("reason", occurrence.reason())
         .put("message", repeats.message())
         .put("source", ObjectValue.of("component", Value.of(event.component())))
-        .put("firstTimestamp", seconds(event.time()))
-        .put("lastTimestamp", seconds(repeats.lastTime()))
+        .put("firstTimestamp", Times.time(event.time()))
+        .put("lastTimestamp", Times.time(repeats.lastTime()))
         .put("count", repeats.count())
         .put("type", occurrence.type().text())
         .put("reportingComponent", event.component())

@@ -3,7 +3,6 @@ package io.binnacle.controllermanager.client;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +21,7 @@ final class StatusDecoder {
 
   private static Status.Details details(ObjectValue details) {
     List<Status.Cause> causes =
-        details.items("causes").stream().flatMap(cause -> cause(cause).stream()).toList();
+        details.objects("causes").stream().map(StatusDecoder::cause).toList();
     return new Status.Details(
         details.text("name").orElse(""),
         details.text("group").orElse(""),
@@ -32,14 +31,11 @@ final class StatusDecoder {
         details.integer("retryAfterSeconds").orElse(0L).intValue());
   }
 
-  private static Optional<Status.Cause> cause(Value value) {
-    return value instanceof ObjectValue cause
-        ? Optional.of(
-            new Status.Cause(
-                cause.text("reason").orElse(""),
-                cause.text("message").orElse(""),
-                cause.text("field").orElse("")))
-        : Optional.empty();
+  private static Status.Cause cause(ObjectValue cause) {
+    return new Status.Cause(
+        cause.text("reason").orElse(""),
+        cause.text("message").orElse(""),
+        cause.text("field").orElse(""));
   }
 
   /// Returns the kind of error, by which plugins decide whether to retry.
