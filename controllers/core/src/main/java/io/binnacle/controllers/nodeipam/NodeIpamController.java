@@ -2,6 +2,7 @@ package io.binnacle.controllers.nodeipam;
 
 import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
 
+import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
@@ -44,7 +45,7 @@ public final class NodeIpamController implements TypedController {
   /// otherwise a failing webhook would exhaust the pools.
   private final Map<ObjectKey, Reservation> reservations = new ConcurrentHashMap<>();
 
-  private record Reservation(String nodeUid, List<Subnet> ranges) {}
+  private record Reservation(String nodeUid, List<Cidr> ranges) {}
 
   public NodeIpamController(NodeIpamSettings settings, PluginContext context) {
     this(settings, TypedInformer.of(context, Node.TYPE));
@@ -79,7 +80,7 @@ public final class NodeIpamController implements TypedController {
 
   private void mark(Node node, boolean isUsed) {
     for (String text : ranges(node)) {
-      Optional<Subnet> range = Subnet.parse(text);
+      Optional<Cidr> range = Cidr.parse(text);
       boolean isInPool = false;
       for (SubnetPool pool : pools) {
         isInPool |= range.filter(cidr -> pool.mark(cidr, isUsed)).isPresent();
@@ -105,18 +106,18 @@ public final class NodeIpamController implements TypedController {
     Optional<Reservation> reservation = Optional.ofNullable(reservations.remove(key));
     if (node.isPresent()) {
       String uid = node.get().uid();
-      Optional<List<Subnet>> reserved =
+      Optional<List<Cidr>> reserved =
           reservation.filter(found -> found.nodeUid().equals(uid)).map(Reservation::ranges);
-      List<Subnet> ranges = reserved.isPresent() ? reserved.get() : take(node.get(), client);
+      List<Cidr> ranges = reserved.isPresent() ? reserved.get() : take(node.get(), client);
       assign(node.get(), ranges, reserved.isPresent(), client);
     }
     return new Result.Done();
   }
 
-  private List<Subnet> take(Node node, TypedClient client) throws SpiException {
-    List<Subnet> taken = new ArrayList<>();
+  private List<Cidr> take(Node node, TypedClient client) throws SpiException {
+    List<Cidr> taken = new ArrayList<>();
     for (SubnetPool pool : pools) {
-      Optional<Subnet> range = pool.take();
+      Optional<Cidr> range = pool.take();
       if (range.isEmpty()) {
         giveBack(taken);
         record(node, "CIDRNotAvailable", client);
@@ -128,15 +129,15 @@ public final class NodeIpamController implements TypedController {
     return taken;
   }
 
-  private void giveBack(List<Subnet> ranges) {
+  private void giveBack(List<Cidr> ranges) {
     for (int i = 0; i < ranges.size(); i++) {
       pools.get(i).mark(ranges.get(i), /* isUsed= */ false);
     }
   }
 
-  private void assign(Node node, List<Subnet> ranges, boolean wasReserved, TypedClient client)
+  private void assign(Node node, List<Cidr> ranges, boolean wasReserved, TypedClient client)
       throws SpiException {
-    List<String> texts = ranges.stream().map(Subnet::toString).toList();
+    List<String> texts = ranges.stream().map(Cidr::toString).toList();
     Node change =
         Node.of(ObjectValue.empty())
             .withSpec(spec -> spec.withPodCIDR(texts.getFirst()).withPodCIDRs(texts));

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.nodeipam;
 
+import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.spi.Default;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +36,12 @@ public record NodeIpamSettings(
     }
   }
 
-  private static List<Subnet> parse(String ranges) {
-    List<Subnet> parsed = new ArrayList<>();
+  private static List<Cidr> parse(String ranges) {
+    List<Cidr> parsed = new ArrayList<>();
     for (String range : ranges.split(",", -1)) {
       if (!range.isBlank()) {
         parsed.add(
-            Subnet.parse(range.strip())
+            Cidr.parse(range.strip())
                 .orElseThrow(
                     () -> new IllegalArgumentException("\"" + range + "\" is not a CIDR")));
       }
@@ -49,15 +50,13 @@ public record NodeIpamSettings(
   }
 
   private static void check(
-      List<Subnet> networks,
-      Optional<Integer> size,
-      Optional<Integer> ipv4,
-      Optional<Integer> ipv6) {
+      List<Cidr> networks, Optional<Integer> size, Optional<Integer> ipv4, Optional<Integer> ipv6) {
     if (networks.isEmpty()) {
       throw new IllegalArgumentException("cluster-cidr is required with allocate-node-cidrs");
     }
     if (networks.size() > 2
-        || (networks.size() == 2 && networks.get(0).isIpv6() == networks.get(1).isIpv6())) {
+        || (networks.size() == 2
+            && networks.get(0).address().isIpv4() == networks.get(1).address().isIpv4())) {
       throw new IllegalArgumentException(
           "cluster-cidr must be a single CIDR, or one IPv4 and one IPv6 CIDR");
     }
@@ -66,11 +65,11 @@ public record NodeIpamSettings(
           "node-cidr-mask-size is only for single-stack clusters and cannot be used with"
               + " node-cidr-mask-size-ipv4 and node-cidr-mask-size-ipv6");
     }
-    for (Subnet network : networks) {
+    for (Cidr network : networks) {
       int prefix = prefix(network, size, ipv4, ipv6);
-      if (prefix < network.prefix()
-          || prefix > network.bits()
-          || prefix - network.prefix() > MAX_SUBNET_BITS) {
+      if (prefix < network.prefixLength()
+          || prefix > network.address().bitLength()
+          || prefix - network.prefixLength() > MAX_SUBNET_BITS) {
         throw new IllegalArgumentException(
             "the network "
                 + network
@@ -85,16 +84,16 @@ public record NodeIpamSettings(
   }
 
   private static int prefix(
-      Subnet network, Optional<Integer> size, Optional<Integer> ipv4, Optional<Integer> ipv6) {
-    return size.or(() -> network.isIpv6() ? ipv6 : ipv4)
-        .orElse(network.isIpv6() ? DEFAULT_IPV6 : DEFAULT_IPV4);
+      Cidr network, Optional<Integer> size, Optional<Integer> ipv4, Optional<Integer> ipv6) {
+    boolean isIpv4 = network.address().isIpv4();
+    return size.or(() -> isIpv4 ? ipv4 : ipv6).orElse(isIpv4 ? DEFAULT_IPV4 : DEFAULT_IPV6);
   }
 
   /// Returns the free ranges of each network.
   List<SubnetPool> pools() {
-    List<Subnet> services = parse(serviceClusterIpRange);
+    List<Cidr> services = parse(serviceClusterIpRange);
     List<SubnetPool> pools = new ArrayList<>();
-    for (Subnet network : parse(clusterCidr)) {
+    for (Cidr network : parse(clusterCidr)) {
       SubnetPool pool =
           new SubnetPool(
               network,

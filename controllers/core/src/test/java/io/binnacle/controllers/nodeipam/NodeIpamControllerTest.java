@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllers.cluster.TestCluster;
@@ -55,7 +56,7 @@ class NodeIpamControllerTest {
           fd00:1::/56    | ""             |     | fd00:1::/64
           """)
   void theFirstFreeRangeIsTaken(String network, String services, Integer size, String first) {
-    assertThat(settings(network, services, size).pools().getFirst().take().map(Subnet::toString))
+    assertThat(settings(network, services, size).pools().getFirst().take().map(Cidr::toString))
         .isEqualTo(Optional.ofNullable(first));
   }
 
@@ -65,11 +66,11 @@ class NodeIpamControllerTest {
     for (int i = 0; i < 3; i++) {
       assertThat(pool.take()).isPresent();
     }
-    assertThat(pool.mark(Subnet.parse("10.0.1.0/24").orElseThrow(), false)).isTrue();
-    assertThat(pool.take().map(Subnet::toString)).contains("10.0.3.0/24");
-    assertThat(pool.take().map(Subnet::toString)).contains("10.0.1.0/24");
+    assertThat(pool.mark(Cidr.parse("10.0.1.0/24").orElseThrow(), false)).isTrue();
+    assertThat(pool.take().map(Cidr::toString)).contains("10.0.3.0/24");
+    assertThat(pool.take().map(Cidr::toString)).contains("10.0.1.0/24");
     assertThat(pool.take()).isEmpty();
-    assertThat(pool.mark(Subnet.parse("10.1.0.0/24").orElseThrow(), false)).isFalse();
+    assertThat(pool.mark(Cidr.parse("10.1.0.0/24").orElseThrow(), false)).isFalse();
   }
 
   @ParameterizedTest
