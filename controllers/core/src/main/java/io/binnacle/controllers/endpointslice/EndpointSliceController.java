@@ -7,6 +7,7 @@ import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.controllers.common.service.ManagedSlices;
 import io.binnacle.controllers.common.service.ServicePods;
+import io.binnacle.controllers.common.service.SliceChanges;
 import io.binnacle.controllers.common.service.TriggerTimes;
 import io.binnacle.controllers.endpointslice.DesiredEndpoints.Candidate;
 import io.binnacle.spi.PluginContext;
@@ -100,7 +101,9 @@ public final class EndpointSliceController extends QueueingController {
     Optional<Instant> triggerTime = triggerTimes.next(service, pods);
     SliceChanges changes = plan(service, candidates(service, pods, client), client);
     try {
-      write(service, changes, triggerTime, client);
+      changes
+          .map(slice -> TriggerTimes.annotate(slice, triggerTime))
+          .write(service.isBeingDeleted(), client);
     } catch (SpiException e) {
       reportFailure(service, String.valueOf(e.getMessage()), client);
       throw e;
@@ -155,20 +158,5 @@ public final class EndpointSliceController extends QueueingController {
       changes = changes.plus(new SlicePlan(service, type, capacity).changes(current, desired));
     }
     return changes;
-  }
-
-  private static void write(
-      Service service, SliceChanges changes, Optional<Instant> triggerTime, TypedClient client)
-      throws SpiException, InterruptedException {
-    if (!service.isBeingDeleted()) {
-      ManagedSlices.create(annotated(changes.created(), triggerTime), client);
-    }
-    ManagedSlices.update(annotated(changes.updated(), triggerTime), client);
-    ManagedSlices.delete(changes.deleted(), client);
-  }
-
-  private static List<EndpointSlice> annotated(
-      List<EndpointSlice> slices, Optional<Instant> triggerTime) {
-    return slices.stream().map(slice -> TriggerTimes.annotate(slice, triggerTime)).toList();
   }
 }

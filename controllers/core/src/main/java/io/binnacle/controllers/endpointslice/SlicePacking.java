@@ -1,5 +1,6 @@
 package io.binnacle.controllers.endpointslice;
 
+import io.binnacle.controllers.common.service.SliceChanges;
 import io.binnacle.views.discovery.v1.Endpoint;
 import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.ArrayList;

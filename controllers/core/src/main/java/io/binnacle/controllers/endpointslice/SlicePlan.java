@@ -1,6 +1,7 @@
 package io.binnacle.controllers.endpointslice;
 
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.controllers.common.service.SliceChanges;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.discovery.v1.EndpointPort;
 import io.binnacle.views.discovery.v1.EndpointSlice;

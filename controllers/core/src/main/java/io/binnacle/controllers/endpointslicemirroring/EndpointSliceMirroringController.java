@@ -1,6 +1,7 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
 import io.binnacle.controllers.common.service.ManagedSlices;
+import io.binnacle.controllers.common.service.SliceChanges;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
@@ -75,12 +76,8 @@ public final class EndpointSliceMirroringController implements TypedController {
             .filter(EndpointSliceMirroringController::isMirrored);
     List<EndpointSlice> desired =
         mirrored.map(found -> desiredSlices(found, client)).orElse(List.of());
-    SliceReplacement replacement = new SliceReplacement(slices.of(key), desired);
-    if (mirrored.filter(found -> !found.isBeingDeleted()).isPresent()) {
-      ManagedSlices.create(replacement.created(), client);
-    }
-    ManagedSlices.update(replacement.updated(), client);
-    ManagedSlices.delete(replacement.deleted(), client);
+    SliceChanges changes = SliceReplacement.plan(slices.of(key), desired);
+    changes.write(mirrored.map(Endpoints::isBeingDeleted).orElse(true), client);
     return new Result.Done();
   }
 

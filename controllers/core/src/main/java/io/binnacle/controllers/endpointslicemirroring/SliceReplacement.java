@@ -1,6 +1,7 @@
 package io.binnacle.controllers.endpointslicemirroring;
 
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.controllers.common.service.SliceChanges;
 import io.binnacle.views.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,16 @@ final class SliceReplacement {
   private final List<EndpointSlice> existing;
   private final List<EndpointSlice> desired;
 
-  SliceReplacement(List<EndpointSlice> existing, List<EndpointSlice> desired) {
+  private SliceReplacement(List<EndpointSlice> existing, List<EndpointSlice> desired) {
     this.existing = new ArrayList<>(existing);
     this.desired = new ArrayList<>(desired);
-    pair(SliceReplacement::haveSamePorts);
-    pair((_, _) -> true);
+  }
+
+  static SliceChanges plan(List<EndpointSlice> existing, List<EndpointSlice> desired) {
+    SliceReplacement replacement = new SliceReplacement(existing, desired);
+    replacement.pair(SliceReplacement::haveSamePorts);
+    replacement.pair((_, _) -> true);
+    return new SliceChanges(replacement.desired, replacement.updated, replacement.existing);
   }
 
   private void pair(BiPredicate<EndpointSlice, EndpointSlice> matches) {
@@ -59,20 +65,5 @@ final class SliceReplacement {
       EndpointSlice changed, EndpointSlice old, EndpointSlice slice) {
     String prefix = haveSamePorts(old, slice) ? "" : slice.metadata().generateName();
     return changed.withMetadata(metadata -> metadata.withGenerateName(prefix));
-  }
-
-  /// Returns the new slices.
-  List<EndpointSlice> created() {
-    return List.copyOf(desired);
-  }
-
-  /// Returns the existing slices whose contents change.
-  List<EndpointSlice> updated() {
-    return List.copyOf(updated);
-  }
-
-  /// Returns the existing slices that are not needed any more.
-  List<EndpointSlice> deleted() {
-    return List.copyOf(existing);
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.controllers.endpointslice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.common.service.SliceChanges;
 import io.binnacle.views.discovery.v1.Endpoint;
 import io.binnacle.views.discovery.v1.EndpointConditions;
 import io.binnacle.views.discovery.v1.EndpointSlice;

@@ -1,17 +1,10 @@
 package io.binnacle.controllers.common.service;
 
-import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
-import static io.binnacle.controllers.common.ExpectedFailure.attempt;
-
-import io.binnacle.controllers.common.ConcurrentCalls;
-import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.MapView;
 import io.binnacle.views.client.Indexer;
-import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.discovery.v1.EndpointSlice;
-import io.binnacle.views.meta.v1.DeleteOptions;
 import java.util.List;
 
 /// The EndpointSlices that one controller manages. Other controllers have other names in the label
@@ -69,27 +62,5 @@ public final class ManagedSlices {
   /// Returns `labels` and the two by which the slices of a Service are found.
   public static MapView<String> label(MapView<String> labels, String manager, String service) {
     return labels.with(SERVICE_NAME, service).with(MANAGED_BY, manager);
-  }
-
-  /// Creates slices, unless the namespace is being deleted.
-  public static void create(List<EndpointSlice> slices, TypedClient client)
-      throws SpiException, InterruptedException {
-    ConcurrentCalls.forEach(slices, slice -> create(slice, client)).check();
-  }
-
-  private static void create(EndpointSlice slice, TypedClient client) throws SpiException {
-    attempt(() -> client.create(slice), NAMESPACE_TERMINATING);
-  }
-
-  public static void update(List<EndpointSlice> slices, TypedClient client)
-      throws SpiException, InterruptedException {
-    ConcurrentCalls.forEach(slices, client::update).check();
-  }
-
-  public static void delete(List<EndpointSlice> slices, TypedClient client)
-      throws SpiException, InterruptedException {
-    ConcurrentCalls.forEach(
-            slices, slice -> client.delete(EndpointSlice.TYPE, slice.key(), new DeleteOptions()))
-        .check();
   }
 }
