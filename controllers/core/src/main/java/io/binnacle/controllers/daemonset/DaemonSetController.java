@@ -3,6 +3,7 @@ package io.binnacle.controllers.daemonset;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.PodControl;
 import io.binnacle.controllers.common.workload.WorkloadController;
@@ -22,7 +23,6 @@ import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +41,6 @@ public final class DaemonSetController extends WorkloadController {
   private final ControllerRefManager<DaemonSet, Pod> refManager;
   private final RevisionHistory<DaemonSet> history;
   private final FailedPodBackoff backoff = new FailedPodBackoff();
-  private final Clock clock;
 
   public DaemonSetController(PluginContext context) {
     super(context.clock());
@@ -55,7 +54,6 @@ public final class DaemonSetController extends WorkloadController {
             DaemonPod.HASH,
             set -> set.spec().template(),
             set -> set.status().collisionCount().orElse(0));
-    this.clock = context.clock();
   }
 
   @Override
@@ -138,14 +136,15 @@ public final class DaemonSetController extends WorkloadController {
     if (failure.isEmpty()) {
       deleteOldRevisions(daemonSet, current.revision(), revisions, pods, client);
     }
-    NodeCounts counts = new NodeCounts(state);
-    DaemonSet updated = counts.update(current.collisions());
+    DaemonSet updated = new NodeCounts(state).update(current.collisions());
     if (!updated.equals(daemonSet)) {
       client.updateStatus(updated);
     }
+    Stream<Pod> placed = state.podsByNode().values().stream().flatMap(List::stream);
+    Optional<Duration> untilAvailable =
+        Pods.untilNextAvailable(placed, state.minReadySeconds(), state.now());
     Optional<Duration> delay =
-        Stream.concat(planner.delay().stream(), counts.nextAvailability().stream())
-            .min(Duration::compareTo);
+        Stream.concat(planner.delay().stream(), untilAvailable.stream()).min(Duration::compareTo);
     if (failure.isPresent()) {
       delay.ifPresent(limit -> retryWithin(key, limit));
       throw failure.get();

@@ -4,11 +4,9 @@ import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.views.apps.v1.DaemonSet;
 import io.binnacle.views.apps.v1.DaemonSetStatus;
 import io.binnacle.views.core.v1.Pod;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// Computes the `status` of a DaemonSet.
 record NodeCounts(DaemonState state) {
@@ -51,15 +49,5 @@ record NodeCounts(DaemonState state) {
         .filter(entry -> entry.getValue() != Placement.MUST_RUN)
         .filter(entry -> !state.podsOn(entry.getKey()).isEmpty())
         .count();
-  }
-
-  /// Returns the time until the next ready pod becomes available; empty if all are available.
-  Optional<Duration> nextAvailability() {
-    return state.podsByNode().values().stream()
-        .flatMap(List::stream)
-        .filter(pod -> !state.isAvailable(pod))
-        .flatMap(pod -> Pods.readySince(pod).stream())
-        .map(since -> Duration.between(state.now(), since.plusSeconds(state.minReadySeconds())))
-        .min(Duration::compareTo);
   }
 }

@@ -21,7 +21,6 @@ import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +33,6 @@ public final class DeploymentController extends WorkloadController {
   private final ControllerRefManager<Deployment, ReplicaSet> refManager;
   private final ControllerRefManager<ReplicaSet, Pod> podRefManager;
   private final KubernetesFeatures features;
-  private final Clock clock;
 
   public DeploymentController(PluginContext context) {
     super(context.clock());
@@ -44,7 +42,6 @@ public final class DeploymentController extends WorkloadController {
     this.podRefManager =
         new ControllerRefManager<>(replicaSets, TypedInformer.of(context, Pod.TYPE));
     this.features = context.kubernetesFeatures();
-    this.clock = context.clock();
   }
 
   @Override

@@ -18,7 +18,6 @@ import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +37,6 @@ public final class JobController extends WorkloadController {
   private final TypedInformer.Index<Pod> trackedPods;
   private final ControllerRefManager<Job, Pod> refManager;
   private final KubernetesFeatures features;
-  private final Clock clock;
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
 
   /// The backoff of the Job with a uid. A new Job with the same name starts without a backoff.
@@ -49,9 +47,8 @@ public final class JobController extends WorkloadController {
     TypedInformer<Pod> pods = TypedInformer.of(context, Pod.TYPE);
     this.jobs = TypedInformer.of(context, Job.TYPE);
     this.trackedPods = pods.index(TRACKING_JOB);
-    this.refManager = new ControllerRefManager<>(jobs, pods).withFinalizer(TrackingFinalizer.NAME);
+    this.refManager = new ControllerRefManager<>(jobs, pods, Optional.of(TrackingFinalizer.NAME));
     this.features = context.kubernetesFeatures();
-    this.clock = context.clock();
   }
 
   @Override

@@ -25,7 +25,6 @@ import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.ReplicationController;
 import io.binnacle.views.meta.v1.OwnerReference;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +48,6 @@ public final class ReplicaSetController<O extends ResourceObject<O>> extends Wor
   private final ControllerRefManager<O, Pod> refManager;
   private final ReplicaCounter counter;
   private final boolean reportsTerminating;
-  private final Clock clock;
 
   public static TypedController ofReplicaSets(PluginContext context) {
     return new ReplicaSetController<>(
@@ -72,7 +70,6 @@ public final class ReplicaSetController<O extends ResourceObject<O>> extends Wor
         type.equals(ReplicaSet.TYPE)
             && FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS.isEnabledIn(
                 context.kubernetesFeatures());
-    this.clock = context.clock();
   }
 
   @Override
@@ -136,7 +133,9 @@ public final class ReplicaSetController<O extends ResourceObject<O>> extends Wor
     if (!reported.equals(set)) {
       client.updateStatus(owners.type().view(reported.json()));
     }
-    Optional<Duration> delay = status.nextAvailability().map(time -> Duration.between(now, time));
+    Optional<Duration> delay =
+        Pods.untilNextAvailable(
+            status.notYetAvailable().stream(), set.spec().minReadySeconds(), now);
     if (failure.isPresent()) {
       delay.ifPresent(limit -> retryWithin(key, limit));
       throw failure.get();

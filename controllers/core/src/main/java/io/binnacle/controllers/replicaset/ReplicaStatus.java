@@ -1,6 +1,5 @@
 package io.binnacle.controllers.replicaset;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.SpiException;
@@ -56,13 +55,5 @@ record ReplicaStatus(
     String reason = lacksPods ? "FailedCreate" : "FailedDelete";
     String message = (lacksPods ? "" : "unable to delete pods: ") + failure.get().getMessage();
     return Conditions.with(updated, Conditions.of(FAILURE, Conditions.TRUE, reason, message), now);
-  }
-
-  /// Returns when the next ready pod becomes available; empty if all are.
-  Optional<Instant> nextAvailability() {
-    return notYetAvailable.stream()
-        .flatMap(pod -> Pods.readySince(pod).stream())
-        .map(since -> since.plusSeconds(owner.spec().minReadySeconds()))
-        .min(Instant::compareTo);
   }
 }

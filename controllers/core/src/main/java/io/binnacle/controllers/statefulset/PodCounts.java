@@ -11,7 +11,6 @@ import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Computes the `status` of a StatefulSet, by which `kubectl rollout status` follows a rolling
@@ -67,20 +66,11 @@ record PodCounts(
     return count(pod -> PodIdentity.revisionOf(pod).equals(revision) && !pod.isBeingDeleted());
   }
 
-  private static boolean isReady(Pod pod) {
+  static boolean isReady(Pod pod) {
     return pod.status().phase().equals("Running") && Pods.isReady(pod);
   }
 
   private boolean isAvailable(Pod pod) {
     return isReady(pod) && Pods.isAvailable(pod, rules.minReadySeconds(), now);
-  }
-
-  /// Returns when the next ready pod becomes available; empty if all are.
-  Optional<Instant> nextAvailability() {
-    return pods.stream()
-        .filter(pod -> isReady(pod) && !isAvailable(pod))
-        .flatMap(pod -> Pods.readySince(pod).stream())
-        .map(since -> since.plusSeconds(rules.minReadySeconds()))
-        .min(Instant::compareTo);
   }
 }

@@ -4,6 +4,7 @@ import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATI
 
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.controllers.history.Revision;
@@ -22,7 +23,6 @@ import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Creates, replaces and deletes the pods of StatefulSets, each of which has an ordinal and volumes
 /// of its own.
@@ -43,7 +44,6 @@ public final class StatefulSetController extends WorkloadController {
   private final ControllerRefManager<StatefulSet, Pod> refManager;
   private final RevisionHistory<StatefulSet> history;
   private final KubernetesFeatures features;
-  private final Clock clock;
 
   public StatefulSetController(PluginContext context) {
     super(context.clock());
@@ -58,7 +58,6 @@ public final class StatefulSetController extends WorkloadController {
             set -> set.spec().template(),
             set -> set.status().collisionCount().orElse(0));
     this.features = context.kubernetesFeatures();
-    this.clock = context.clock();
   }
 
   @Override
@@ -135,7 +134,8 @@ public final class StatefulSetController extends WorkloadController {
     StatefulSet updated = counts.update(current, update);
     StatefulSet written = updated.equals(set) ? set : client.updateStatus(updated);
     deleteUnused(rules, revisions, List.of(current, update.revision()), pods, client);
-    Optional<Duration> delay = counts.nextAvailability().map(time -> Duration.between(now, time));
+    Stream<Pod> ready = pods.values().stream().filter(PodCounts::isReady);
+    Optional<Duration> delay = Pods.untilNextAvailable(ready, rules.minReadySeconds(), now);
     // In case the changes below fail.
     delay.ifPresent(limit -> retryWithin(set.key(), limit));
     if (!set.isBeingDeleted()) {

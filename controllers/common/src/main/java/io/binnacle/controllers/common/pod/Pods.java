@@ -10,10 +10,12 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodStatus;
 import io.binnacle.views.meta.v1.Condition;
 import io.binnacle.views.meta.v1.ObjectMeta;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads the state of pods, with upstream's definitions.
 public final class Pods {
@@ -61,6 +63,15 @@ public final class Pods {
         : readySince(pod)
             .filter(since -> !since.plusSeconds(minReadySeconds).isAfter(now))
             .isPresent();
+  }
+
+  /// Returns the time until the next ready pod becomes available; empty if all are available.
+  public static Optional<Duration> untilNextAvailable(
+      Stream<Pod> pods, long minReadySeconds, Instant now) {
+    return pods.filter(pod -> !isAvailable(pod, minReadySeconds, now))
+        .flatMap(pod -> readySince(pod).stream())
+        .map(since -> Duration.between(now, since.plusSeconds(minReadySeconds)))
+        .min(Duration::compareTo);
   }
 
   /// Changes the status of a pod; fails if another pod has its name now.

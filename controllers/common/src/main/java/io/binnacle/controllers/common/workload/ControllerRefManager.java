@@ -44,24 +44,16 @@ public final class ControllerRefManager<O extends ResourceObject<O>, T extends R
   private final Optional<String> finalizer;
 
   public ControllerRefManager(TypedInformer<O> owners, TypedInformer<T> objects) {
-    this(owners, objects.type(), objects.untyped().index(CONTROLLER), Optional.empty());
+    this(owners, objects, Optional.empty());
   }
 
-  private ControllerRefManager(
-      TypedInformer<O> owners,
-      ResourceType<T> type,
-      Informer.Index byController,
-      Optional<String> finalizer) {
+  /// @param finalizer is added to the objects that are adopted, and removed from those released
+  public ControllerRefManager(
+      TypedInformer<O> owners, TypedInformer<T> objects, Optional<String> finalizer) {
     this.owners = owners;
-    this.type = type;
-    this.byController = byController;
+    this.type = objects.type();
+    this.byController = objects.untyped().index(CONTROLLER);
     this.finalizer = finalizer;
-  }
-
-  /// Returns a manager that also adds a finalizer to the objects that it adopts, and removes it
-  /// from those that it releases.
-  public ControllerRefManager<O, T> withFinalizer(String name) {
-    return new ControllerRefManager<>(owners, type, byController, Optional.of(name));
   }
 
   private static List<String> indexValues(ObjectValue json) {

@@ -25,11 +25,13 @@ public abstract class WorkloadController extends QueueingController {
   /// As many as kube-controller-manager has workers for a kind.
   private static final int TURNS = 5;
 
+  protected final Clock clock;
   private final ControllerStartup startup = new ControllerStartup();
   private final ReconcileLimiter limiter = new ReconcileLimiter(TURNS, queue);
   private final BatchPeriod batches;
 
   protected WorkloadController(Clock clock) {
+    this.clock = clock;
     this.batches = new BatchPeriod(Duration.ZERO, clock, queue);
   }
 
