@@ -12,7 +12,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.autoscaling.v1.Scale;
 import io.binnacle.views.autoscaling.v2.CrossVersionObjectReference;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -51,11 +50,7 @@ record ScaleTarget(GroupVersionResource resource, Scale scale) {
   /// The server's message distinguishes a missing object from a kind that has no scale.
   private static Scale fetch(GroupVersionResource resource, ObjectKey key, ControllerClient client)
       throws SpiException {
-    List<String> path =
-        new ArrayList<>(
-            resource.group().isEmpty() ? List.of("api") : List.of("apis", resource.group()));
-    path.addAll(List.of(resource.version(), "namespaces", key.namespace()));
-    path.addAll(List.of(resource.resource(), key.name(), "scale"));
+    List<String> path = Discovery.pathOf(resource, key.namespace(), key.name(), "scale");
     return Scale.of(client.fetchPath(path, Map.of()));
   }
 

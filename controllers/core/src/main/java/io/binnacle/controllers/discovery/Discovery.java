@@ -89,7 +89,24 @@ public record Discovery(ControllerClient client) {
   }
 
   private List<ObjectValue> entriesOf(String group, String version) throws ApiFailure {
-    List<String> path = group.isEmpty() ? List.of("api", version) : List.of("apis", group, version);
-    return client.fetchPath(path, Map.of()).objects("resources");
+    return client.fetchPath(pathOf(group, version), Map.of()).objects("resources");
+  }
+
+  /// Returns the path segments of a resource, or of something below it.
+  ///
+  /// @param namespace empty for all namespaces
+  public static List<String> pathOf(
+      GroupVersionResource resource, String namespace, String... below) {
+    List<String> path = new ArrayList<>(pathOf(resource.group(), resource.version()));
+    if (!namespace.isEmpty()) {
+      path.addAll(List.of("namespaces", namespace));
+    }
+    path.add(resource.resource());
+    path.addAll(List.of(below));
+    return path;
+  }
+
+  private static List<String> pathOf(String group, String version) {
+    return group.isEmpty() ? List.of("api", version) : List.of("apis", group, version);
   }
 }

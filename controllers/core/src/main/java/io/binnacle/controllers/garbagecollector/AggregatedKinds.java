@@ -131,8 +131,7 @@ final class AggregatedKinds {
   }
 
   private void list(Kind kind, ControllerClient client) throws ApiFailure {
-    GroupVersionResource resource = kind.resource();
-    List<String> path = List.of("apis", resource.group(), resource.version(), resource.resource());
+    List<String> path = Discovery.pathOf(kind.resource(), /* namespace= */ "");
     Set<ObjectKey> existing = new HashSet<>();
     Set<String> tokens = new HashSet<>();
     String token = "";

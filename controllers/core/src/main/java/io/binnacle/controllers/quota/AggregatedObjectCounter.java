@@ -50,14 +50,7 @@ record AggregatedObjectCounter(ControllerClient client) {
   }
 
   private long count(GroupVersionResource resource, String namespace) throws ApiFailure {
-    List<String> path =
-        List.of(
-            "apis",
-            resource.group(),
-            resource.version(),
-            "namespaces",
-            namespace,
-            resource.resource());
+    List<String> path = Discovery.pathOf(resource, namespace);
     long count = 0;
     String next = "";
     for (int pages = 0; pages < MAX_PAGES; pages++) {

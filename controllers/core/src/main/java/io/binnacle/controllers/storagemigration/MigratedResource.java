@@ -147,11 +147,7 @@ record MigratedResource(ApiResource resource, ControllerClient client) {
   }
 
   private ObjectValue page(int limit, String token) throws ApiFailure {
-    GroupVersionResource address = resource.address();
-    List<String> path =
-        address.group().isEmpty()
-            ? List.of("api", address.version(), address.resource())
-            : List.of("apis", address.group(), address.version(), address.resource());
+    List<String> path = Discovery.pathOf(resource.address(), /* namespace= */ "");
     return client.fetchPath(path, Map.of("limit", Integer.toString(limit), "continue", token));
   }
 
