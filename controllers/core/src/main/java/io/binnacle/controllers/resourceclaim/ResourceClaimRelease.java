@@ -18,13 +18,7 @@ import java.util.Optional;
 
 /// Removes the reservations of pods that have ended from ResourceClaims, frees the devices after
 /// the last one, and deletes claims that were created for such a pod.
-final class ResourceClaimRelease {
-
-  private final TypedInformer<Pod> pods;
-
-  ResourceClaimRelease(TypedInformer<Pod> pods) {
-    this.pods = pods;
-  }
+record ResourceClaimRelease(TypedInformer<Pod> pods) {
 
   void reconcile(ResourceClaim claim, TypedClient client) throws SpiException {
     List<ResourceClaimConsumerReference> reservations = claim.status().reservedFor();

@@ -123,11 +123,9 @@ public final class LegacyTokenCleaner implements TypedController {
   /// Whether Kubernetes itself has created the token: in this case the service account lists the
   /// Secret.
   private boolean isGenerated(Secret secret) {
-    String name = secret.annotation(TokenSecret.ACCOUNT_NAME).orElse("");
-    String uid = secret.annotation(TokenSecret.ACCOUNT_UID).orElse("");
     return accounts
-        .get(secret.namespace(), name)
-        .filter(account -> uid.isEmpty() || uid.equals(account.uid()))
+        .get(TokenController.accountKey(secret))
+        .filter(account -> TokenController.isAccountOf(secret, account))
         .stream()
         .flatMap(account -> account.secrets().stream())
         .anyMatch(reference -> reference.name().equals(secret.name()));

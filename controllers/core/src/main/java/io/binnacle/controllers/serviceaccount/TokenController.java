@@ -59,7 +59,7 @@ final class TokenController extends QueueingController {
     return TokenSecret.isToken(secret) ? List.of(accountKey(secret).toString()) : List.of();
   }
 
-  private static ObjectKey accountKey(Secret secret) {
+  static ObjectKey accountKey(Secret secret) {
     return new ObjectKey(
         secret.namespace(), secret.annotation(TokenSecret.ACCOUNT_NAME).orElse(""));
   }
@@ -119,7 +119,7 @@ final class TokenController extends QueueingController {
         : client.fetch(ServiceAccount.TYPE, key).filter(account -> isAccountOf(secret, account));
   }
 
-  private static boolean isAccountOf(Secret secret, ServiceAccount account) {
+  static boolean isAccountOf(Secret secret, ServiceAccount account) {
     String uid = secret.annotation(TokenSecret.ACCOUNT_UID).orElse("");
     return uid.isEmpty() || uid.equals(account.uid());
   }

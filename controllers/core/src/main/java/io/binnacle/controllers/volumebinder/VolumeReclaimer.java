@@ -13,17 +13,8 @@ import io.binnacle.views.meta.v1.Preconditions;
 import java.util.Optional;
 
 /// Updates the phases of volumes, and reclaims volumes whose claims are deleted.
-final class VolumeReclaimer {
-
-  private final StorageObjects objects;
-  private final VolumeRecycler recycler;
-  private final boolean deletesSimulatedVolumes;
-
-  VolumeReclaimer(StorageObjects objects, VolumeRecycler recycler, boolean simulatedVolumes) {
-    this.objects = objects;
-    this.recycler = recycler;
-    this.deletesSimulatedVolumes = simulatedVolumes;
-  }
+record VolumeReclaimer(
+    StorageObjects objects, VolumeRecycler recycler, boolean deletesSimulatedVolumes) {
 
   Result reconcile(PersistentVolume volume, StorageWrites writes) throws SpiException {
     if (StorageFields.claimUidOf(volume).isEmpty()) {

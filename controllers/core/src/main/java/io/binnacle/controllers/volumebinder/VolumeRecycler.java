@@ -17,19 +17,11 @@ import java.util.stream.Collectors;
 
 /// Makes volumes with the reclaim policy `Recycle` available again, after a pod has deleted all
 /// files on them.
-final class VolumeRecycler {
+record VolumeRecycler(StorageObjects objects, Clock clock) {
   private static final String FAILED = "VolumeFailedRecycle";
 
   /// The minimum time between two recycler pods for the same volume.
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
-
-  private final StorageObjects objects;
-  private final Clock clock;
-
-  VolumeRecycler(StorageObjects objects, Clock clock) {
-    this.objects = objects;
-    this.clock = clock;
-  }
 
   Result recycle(PersistentVolume volume, StorageWrites writes) throws SpiException {
     ObjectKey claim = VolumeBindings.claimOf(volume).orElseThrow();

@@ -2,6 +2,7 @@ package io.binnacle.controllers.volumeexpander;
 
 import io.binnacle.controllers.common.MigratedPlugin;
 import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -42,9 +43,9 @@ public final class VolumeExpander implements TypedController {
   private static Collection<ObjectKey> keyOfGrowing(
       Optional<PersistentVolumeClaim> before, Optional<PersistentVolumeClaim> after) {
     Optional<Quantity> requestAfter =
-        after.filter(VolumeExpander::needsMore).map(VolumeExpander::request);
+        after.filter(VolumeExpander::needsMore).map(VolumeFields::requestedSize);
     Optional<Quantity> requestBefore =
-        before.filter(VolumeExpander::needsMore).map(VolumeExpander::request);
+        before.filter(VolumeExpander::needsMore).map(VolumeFields::requestedSize);
     return requestAfter.isEmpty() || requestAfter.equals(requestBefore)
         ? List.of()
         : List.of(after.get().key());
@@ -52,11 +53,7 @@ public final class VolumeExpander implements TypedController {
 
   private static boolean needsMore(PersistentVolumeClaim claim) {
     return claim.status().phase().equals("Bound")
-        && request(claim).compareTo(storage(claim.status().capacity())) > 0;
-  }
-
-  private static Quantity request(PersistentVolumeClaim claim) {
-    return storage(claim.spec().resources().requests());
+        && VolumeFields.requestedSize(claim).compareTo(storage(claim.status().capacity())) > 0;
   }
 
   private static Quantity storage(Map<String, Quantity> amounts) {
@@ -90,7 +87,7 @@ public final class VolumeExpander implements TypedController {
   private static void expand(
       PersistentVolume volume, PersistentVolumeClaim claim, TypedClient client)
       throws SpiException {
-    Quantity size = request(claim);
+    Quantity size = VolumeFields.requestedSize(claim);
     if (storage(volume.spec().capacity()).compareTo(size) < 0) {
       client.update(
           volume.withSpec(spec -> spec.withCapacity(spec.capacity().with("storage", size))));

@@ -8,6 +8,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.ResourceObject;
 import io.binnacle.views.client.TypedClient;
+import java.util.function.Predicate;
 
 /// A resource whose objects have a finalizer that delays their deletion while they are in use.
 record ProtectedResource(String finalizer) {
@@ -24,6 +25,16 @@ record ProtectedResource(String finalizer) {
   /// Whether an object lacks the finalizer, which admission usually adds.
   boolean isUnprotected(ApiObject<?> object) {
     return !object.isBeingDeleted() && !object.hasFinalizer(finalizer);
+  }
+
+  /// Adds a missing finalizer, or removes it from an object that is being deleted and is unused.
+  <T extends ResourceObject<T>> void reconcile(T object, Predicate<T> isUsed, TypedClient client)
+      throws SpiException {
+    if (isUnprotected(object)) {
+      protect(object, client);
+    } else if (isDeletionCandidate(object) && !isUsed.test(object)) {
+      release(object, client);
+    }
   }
 
   <T extends ResourceObject<T>> void protect(T object, TypedClient client) throws SpiException {

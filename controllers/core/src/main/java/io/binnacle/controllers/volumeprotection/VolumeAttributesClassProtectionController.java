@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 
 /// Delays the deletion of VolumeAttributesClasses until no claim and no volume uses them.
 public final class VolumeAttributesClassProtectionController implements TypedController {
-  private static final ProtectedResource CLASSES = ProtectedResource.ATTRIBUTES_CLASSES;
 
   private static final Indexer<PersistentVolumeClaim> CLASSES_OF_CLAIM =
       new Indexer<>(
@@ -69,12 +68,7 @@ public final class VolumeAttributesClassProtectionController implements TypedCon
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     Optional<VolumeAttributesClass> found = classes.get(key);
     if (found.isPresent()) {
-      VolumeAttributesClass attributesClass = found.get();
-      if (CLASSES.isUnprotected(attributesClass)) {
-        CLASSES.protect(attributesClass, client);
-      } else if (CLASSES.isDeletionCandidate(attributesClass) && !isUsed(key.name())) {
-        CLASSES.release(attributesClass, client);
-      }
+      ProtectedResource.ATTRIBUTES_CLASSES.reconcile(found.get(), _ -> isUsed(key.name()), client);
     }
     return new Result.Done();
   }

@@ -15,7 +15,6 @@ import java.util.Optional;
 
 /// Delays the deletion of PersistentVolumes until they are no longer bound to a claim.
 public final class VolumeProtectionController implements TypedController {
-  private static final ProtectedResource VOLUMES = ProtectedResource.VOLUMES;
 
   private final TypedInformer<PersistentVolume> volumes;
 
@@ -32,12 +31,7 @@ public final class VolumeProtectionController implements TypedController {
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     Optional<PersistentVolume> found = volumes.get(key);
     if (found.isPresent()) {
-      PersistentVolume volume = found.get();
-      if (VOLUMES.isUnprotected(volume)) {
-        VOLUMES.protect(volume, client);
-      } else if (VOLUMES.isDeletionCandidate(volume) && !isBound(volume)) {
-        VOLUMES.release(volume, client);
-      }
+      ProtectedResource.VOLUMES.reconcile(found.get(), VolumeProtectionController::isBound, client);
     }
     return new Result.Done();
   }
