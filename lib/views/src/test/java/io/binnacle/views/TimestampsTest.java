@@ -31,7 +31,7 @@ class TimestampsTest {
         "2026-01-02 03:04:05Z",
         "2026-+1-02T03:04:05Z"
       })
-  void rejectsWhatIsNoTime(String text) {
+  void rejectsInvalidTimestamps(String text) {
     assertThat(Timestamps.parse(text)).isNull();
   }
 }

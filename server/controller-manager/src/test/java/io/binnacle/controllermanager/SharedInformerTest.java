@@ -214,7 +214,7 @@ class SharedInformerTest {
   }
 
   @Test
-  void namespacesAreListedAlone() {
+  void listsOnlyTheRequestedNamespace() {
     report("a", 1, "red");
     informer.changed(new ObjectKey("ns2", "a"), ObjectValue.empty());
     informer.changed(new ObjectKey("n", "z"), ObjectValue.empty());
@@ -239,7 +239,7 @@ class SharedInformerTest {
   }
 
   @Test
-  void whatIsNotReportedAfterARestartIsGone() {
+  void removesObjectsThatAreNotReportedAfterARestart() {
     report("a", 1, "red");
     report("b", 2, "red");
     informer.synced();

@@ -197,7 +197,7 @@ class CustomOpenApiDocumentsTest {
   }
 
   @Test
-  void aDefinitionThatIsServedBeforeItsStatusIsStoredHasItsKind() {
+  void aCrdThatIsServedBeforeItsStatusIsStoredHasItsKind() {
     ObjectValue accepted = widgets(7, "served ahead");
     CachedCrd definition = CachedCrd.of(accepted);
     definition.replaceSource(() -> accepted.without("status"));
@@ -212,7 +212,7 @@ class CustomOpenApiDocumentsTest {
   }
 
   @Test
-  void documentsFollowADefinition() {
+  void documentsFollowACrd() {
     serve();
     assertThat(openApi("/openapi/v3").object("paths", "apis/" + GROUP_VERSION)).isEmpty();
     assertThat(openApi("/openapi/v3/apis/" + GROUP_VERSION, Map.of()).status()).isEqualTo(404);

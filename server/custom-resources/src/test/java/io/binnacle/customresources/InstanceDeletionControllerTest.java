@@ -46,7 +46,7 @@ class InstanceDeletionControllerTest {
   }
 
   @Test
-  void aDefinitionStaysUntilTheFinalizersOfItsObjectsAreDone() {
+  void aCrdStaysUntilTheFinalizersOfItsObjectsAreDone() {
     define("v1");
     create("free", "");
     create("held", "\"example.com/hold\"");
@@ -72,7 +72,7 @@ class InstanceDeletionControllerTest {
 
   /// Somebody gave up waiting, removed the finalizer and created the definition again.
   @Test
-  void theObjectsOfADefinitionThatWasCreatedAgainStay() throws Exception {
+  void theObjectsOfACrdThatWasCreatedAgainStay() throws Exception {
     define("v1");
     create("held", "\"example.com/hold\"");
     fixture.engine.send("DELETE " + DEFINITION);
@@ -98,7 +98,7 @@ class InstanceDeletionControllerTest {
   }
 
   @Test
-  void objectsGoAlsoWhenNoVersionIsServed() {
+  void deletesObjectsEvenIfNoVersionIsServed() {
     define("v1");
     create("one", "");
     String unserved = CrdFixture.definition(NAME, "Gadget", "-v1");
@@ -121,7 +121,7 @@ class InstanceDeletionControllerTest {
 
   /// What conversion webhooks are gone with their operator.
   @Test
-  void objectsGoWithoutTheConversionWebhook() {
+  void deletesObjectsWithoutTheConversionWebhook() {
     define("v1", "v2");
     create("one", "");
     assertThat(
@@ -144,7 +144,7 @@ class InstanceDeletionControllerTest {
 
   /// A definition is served when its names are accepted, before it is established.
   @Test
-  void objectsGoAlsoWhenTheDefinitionWasNotEstablished() {
+  void deletesObjectsEvenIfTheCrdWasNotEstablished() {
     String invalidBundle =
         """
         "conversion":{"strategy":"Webhook","webhook":{"conversionReviewVersions":["v1"],
@@ -169,7 +169,7 @@ class InstanceDeletionControllerTest {
   }
 
   @Test
-  void aDefinitionThatWasNeverServedGoesAtOnce() {
+  void aCrdThatWasNeverServedIsDeletedImmediately() {
     define("v1");
     fixture.define("others.example.com", "Gadget", "v1");
     fixture.awaitCondition("others.example.com", "NamesAccepted=False");
@@ -179,7 +179,7 @@ class InstanceDeletionControllerTest {
 
   /// Clients that restore a status may leave the conditions out.
   @Test
-  void aDefinitionWithoutConditionsGoes() {
+  void aCrdWithoutConditionsIsDeleted() {
     define("v1");
     assertThat(
             fixture

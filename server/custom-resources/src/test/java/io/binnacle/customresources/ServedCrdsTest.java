@@ -64,7 +64,7 @@ class ServedCrdsTest {
   }
 
   @Test
-  void aServedDefinitionKeepsItsNamesIfAConflictingChangeOvertakesItsFirstStatus() {
+  void aServedCrdKeepsItsNamesIfAConflictingChangeOvertakesItsFirstStatus() {
     fixture.define("widgets.example.com", "Widget", "v1");
     fixture.awaitCondition("widgets.example.com", "Established=True");
     fixture.beforeStatusWrite =
@@ -85,7 +85,7 @@ class ServedCrdsTest {
   }
 
   @Test
-  void aDefinitionIsEstablishedAsSoonAsItIsServed() {
+  void aCrdIsEstablishedAsSoonAsItIsServed() {
     fixture.resyncs = false;
     for (int i = 0; i < 10; i++) {
       String name = "things" + i + ".example.com";
@@ -101,7 +101,7 @@ class ServedCrdsTest {
 
   /// Clients that create a definition and then its objects need not wait, nor try again.
   @Test
-  void aDefinitionCanBeUsedAtOnce() {
+  void aCrdCanBeUsedAtOnce() {
     long before = fixture.engine.catalog.get().generation();
     for (int i = 0; i < 10; i++) {
       fixture.define("things" + i + ".example.com", "Thing" + i, "v1");
@@ -114,7 +114,7 @@ class ServedCrdsTest {
   }
 
   @Test
-  void aSchemaOfManyLevelsHarmsNoOtherDefinition() {
+  void aSchemaOfManyLevelsHarmsNoOtherCrd() {
     int levels = 500;
     String schema = "{\"type\":\"object\",\"properties\":{\"a\":";
     fixture.create(
@@ -133,7 +133,7 @@ class ServedCrdsTest {
 
   /// The controller that accepts names may have read a definition just before its deletion.
   @Test
-  void aDeletedDefinitionIsNotServedAgain() throws Exception {
+  void aDeletedCrdIsNotServedAgain() throws Exception {
     fixture.define(NAME, "Gadget", "v1");
     fixture.awaitCondition(NAME, "Established=True");
     ResourceDefinition definitions =
@@ -148,7 +148,7 @@ class ServedCrdsTest {
 
   /// A request finds either the path with its objects or no path.
   @Test
-  void aPathEndsBeforeItsObjectsAreGivenUp() {
+  void aPathIsRemovedBeforeItsObjectsAreDropped() {
     fixture.define(NAME, "Gadget", "v1");
     fixture.awaitCondition(NAME, "Established=True");
     ResourceDefinition gadgets = fixture.engine.catalog.get().find(ADDRESS).orElseThrow();
@@ -166,7 +166,7 @@ class ServedCrdsTest {
   }
 
   @Test
-  void whatConflictsIsServedWhenTheNameIsFree() {
+  void aConflictingCrdIsServedWhenTheNameIsFree() {
     fixture.define(NAME, "Gadget", "v1");
     fixture.awaitCondition(NAME, "Established=True");
     fixture.define("others.example.com", "Gadget", "v1");
@@ -253,7 +253,7 @@ class ServedCrdsTest {
 
   /// Such a group needs approval, which anybody may claim.
   @Test
-  void aDefinitionCannotHideABuiltInResource() {
+  void aCrdCannotHideABuiltInResource() {
     String ingresses = "/apis/networking.k8s.io/v1/namespaces/ns/ingresses";
     fixture.create("/api/v1/namespaces", "{\"metadata\":{\"name\":\"ns\"}}");
     fixture.create(
@@ -306,7 +306,7 @@ class ServedCrdsTest {
   }
 
   @Test
-  void anObserverThatFailsIsToldAllObjectsAgain() throws Exception {
+  void anObserverThatFailsReceivesAllObjectsAgain() throws Exception {
     BlockingQueue<String> told = new LinkedBlockingQueue<>();
     fixture.define(NAME, "Gadget", "v1");
     fixture.awaitCondition(NAME, "Established=True");
@@ -363,7 +363,7 @@ class ServedCrdsTest {
   }
 
   @Test
-  void discoveryWaitsForTheStatusOfADefinitionThatIsServedAhead() throws Exception {
+  void discoveryWaitsForTheStatusOfACrdThatIsServedAhead() throws Exception {
     Thread discovery = Thread.ofPlatform().unstarted(fixture.engine.catalog::established);
     CompletableFuture<Thread.State> whileAhead = new CompletableFuture<>();
     fixture.engine.catalog.onChange(
@@ -383,7 +383,7 @@ class ServedCrdsTest {
   }
 
   @Test
-  void aRequestThatOutlivesItsDefinitionFindsNoPage() {
+  void aRequestThatOutlivesItsCrdGetsNotFound() {
     fixture.define(NAME, "Gadget", "v1");
     await(() -> fixture.conditions(NAME).toString().contains("Established=True"));
     RequestBody slowBody =

@@ -71,7 +71,7 @@ class DocumentNegotiationTest {
         + " 'application/vnd.kubernetes.protobuf;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json',"
         + " application/vnd.kubernetes.protobuf;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList",
   })
-  void discoveryIsGivenInTheFormThatIsWanted(String path, String accept, String type) {
+  void returnsDiscoveryInTheRequestedFormat(String path, String accept, String type) {
     Response answer = discovery.answer(request("GET", path, accept)).orElseThrow();
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.contentType()).isEqualTo(type);
@@ -91,7 +91,7 @@ class DocumentNegotiationTest {
             + " types are accepted: application/json, application/yaml,"
             + " application/vnd.kubernetes.protobuf",
       })
-  void whoTakesNeitherIsToldSo(String path, String accept, String message) {
+  void rejectsUnsupportedMediaTypes(String path, String accept, String message) {
     assertThatThrownBy(() -> discovery.answer(request("GET", path, accept)))
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.status().code()).isEqualTo(406))
@@ -107,7 +107,7 @@ class DocumentNegotiationTest {
     "/openapi/v3/apis/apps/v1, 'text/html, */*;q=0.1', GET, 200",
     "/openapi/v3/apis/apps/v1, text/html, GET, 406",
   })
-  void openApiRefusesWithoutABodyAndMindsNoMethod(
+  void openApiRejectsWithoutABodyAndIgnoresTheMethod(
       String path, String accept, String method, int code) {
     Response answer = openApi.answer(request(method, path, accept)).orElseThrow();
     assertThat(answer.status()).isEqualTo(code);
@@ -153,7 +153,7 @@ class DocumentNegotiationTest {
   }
 
   @Test
-  void aDocumentThatIsAskedForByItsHashMayBeKept() {
+  void aDocumentRequestedByItsHashIsCacheable() {
     Response index = openApi("/openapi/v3", Map.of(), "");
     String tag = headers(openApi("/openapi/v3/version", Map.of(), "")).getOrDefault("ETag", "");
     String hash = tag.replace("\"", "");
@@ -186,7 +186,7 @@ class DocumentNegotiationTest {
         "* | 304",
         "\"0A\" | 200",
       })
-  void whoHasTheDocumentIsToldSo(String condition, int code) {
+  void aMatchingEtagReturnsNotModified(String condition, int code) {
     String tag = headers(openApi("/openapi/v3/version", Map.of(), "")).getOrDefault("ETag", "");
     Response answer =
         openApi(
@@ -208,7 +208,7 @@ class DocumentNegotiationTest {
             + " application/json",
         "application/* | application/json",
       })
-  void whatIsWantedMostIsGiven(String accept, String type) {
+  void returnsThePreferredMediaType(String accept, String type) {
     Response answer = openApi("/openapi/v2", Map.of("accept", List.of(accept)), "");
     assertThat(answer.contentType()).isEqualTo(type);
     assertThat(headers(answer))
@@ -239,7 +239,7 @@ class DocumentNegotiationTest {
 
   @ParameterizedTest
   @CsvSource({"/openapi/v3/", "/openapi/v3/apis/nope/v1"})
-  void noDocumentIsAnEmptyAnswer(String path) {
+  void anUnknownDocumentGetsAnEmptyResponse(String path) {
     Response answer = openApi(path, Map.of(), "");
     assertThat(answer.status()).isEqualTo(404);
     assertThat(((Response.Content) answer).body().length()).isZero();
@@ -247,7 +247,7 @@ class DocumentNegotiationTest {
 
   @ParameterizedTest
   @CsvSource({"PUT, /version", "POST, /api", "DELETE, /api/v1"})
-  void otherMethodsThanGetAreRefused(String method, String path) {
+  void rejectsMethodsOtherThanGet(String method, String path) {
     assertThatThrownBy(() -> discovery.answer(request(method, path, "")))
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.status().code()).isEqualTo(405));

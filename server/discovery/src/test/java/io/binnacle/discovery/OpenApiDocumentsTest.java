@@ -32,7 +32,7 @@ class OpenApiDocumentsTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  void everyReferenceOfVersion3IsKept(String name) {
+  void everyReferenceOfVersion3Resolves(String name) {
     ObjectValue document = DOCUMENTS.openApi3(name);
     Set<String> known = new HashSet<>();
     document
@@ -45,7 +45,7 @@ class OpenApiDocumentsTest {
   }
 
   @Test
-  void everyReferenceOfVersion2IsKept() {
+  void everyReferenceOfVersion2Resolves() {
     Set<String> known = new HashSet<>();
     VERSION_2
         .object("definitions")
@@ -61,14 +61,14 @@ class OpenApiDocumentsTest {
   }
 
   @Test
-  void noTwoOperationsHaveOneName() {
+  void operationIdsAreUnique() {
     List<String> ids = new ArrayList<>();
     operations(VERSION_2).forEach(one -> ids.add(one.text("operationId").orElseThrow()));
     assertThat(ids).doesNotHaveDuplicates().hasSizeGreaterThan(800);
   }
 
   @Test
-  void everyKindThatCanBeMadeHasAnOperationThatMakesIt() {
+  void everyCreatableKindHasACreateOperation() {
     Set<ObjectValue> made = new HashSet<>();
     operations(VERSION_2)
         .filter(one -> one.text("x-kubernetes-action").orElse("").equals("post"))
@@ -116,7 +116,7 @@ class OpenApiDocumentsTest {
   }
 
   @Test
-  void whatAllOperationsOfAPathTakeIsSaidOnce() {
+  void commonParametersAreListedOncePerPath() {
     ObjectValue path =
         VERSION_2.object("paths", "/api/v1/namespaces/{namespace}/pods/{name}").orElseThrow();
     assertThat(parameters(path)).containsExactly("name", "namespace", "pretty");
@@ -125,7 +125,7 @@ class OpenApiDocumentsTest {
   }
 
   @Test
-  void version3TellsDefaultsAndVersion2DoesNot() {
+  void onlyVersion3HasDefaults() {
     String container = "io.k8s.api.core.v1.Container";
     ObjectValue resources =
         DOCUMENTS
@@ -210,7 +210,7 @@ class OpenApiDocumentsTest {
   }
 
   @Test
-  void closedSetsOfValuesAndUnionsAreTold() {
+  void enumsAndUnionsAreDocumented() {
     ObjectValue schemas =
         DOCUMENTS.openApi3("api/v1").object("components", "schemas").orElseThrow();
     ObjectValue policy =
@@ -287,7 +287,7 @@ class OpenApiDocumentsTest {
 
   /// Generated clients may name them so: the hashes are those of kube-apiserver's document.
   @Test
-  void whatManyPathsTakeStandsOnceInVersion2() {
+  void version2SharesParametersBetweenPaths() {
     assertThat(members("parameters"))
         .contains(
             "fieldManager-Qy4HdaTW",

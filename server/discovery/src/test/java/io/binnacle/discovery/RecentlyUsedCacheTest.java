@@ -14,7 +14,7 @@ class RecentlyUsedCacheTest {
   }
 
   @Test
-  void valuesAreKeptWhileTheyAreAskedFor() {
+  void valuesAreKeptWhileTheyAreRequested() {
     assertThat(ask("a")).isEqualTo(1);
     assertThat(ask("b")).isEqualTo(2);
     for (int i = 0; i < 5; i++) {

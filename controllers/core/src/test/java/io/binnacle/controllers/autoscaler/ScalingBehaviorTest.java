@@ -84,14 +84,14 @@ class ScalingBehaviorTest {
   }
 
   @Test
-  void canBeForbidden() {
+  void scalingCanBeDisabled() {
     String behavior =
         ", behavior: {scaleDown: {selectPolicy: Disabled, stabilizationWindowSeconds: 0}}";
     assertThat(decide(behavior, 10, 2)).isEqualTo(10);
   }
 
   @Test
-  void followsTheCalmestRecommendation() {
+  void stabilizesWithinRecentRecommendations() {
     String behavior =
         """
         , behavior: {

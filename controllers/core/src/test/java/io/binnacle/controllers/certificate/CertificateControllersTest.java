@@ -154,7 +154,7 @@ class CertificateControllersTest {
   }
 
   @Test
-  void servingCertificatesComeFromTheirOwnAuthority() throws Exception {
+  void servingCertificatesUseTheirOwnCa() throws Exception {
     byte[] request =
         TestRequest.of(
             "O=system:nodes,CN=system:node:one", List.of("DNS=one.example.com", "IP=10.0.0.1"));
@@ -180,7 +180,7 @@ class CertificateControllersTest {
   }
 
   @Test
-  void othersSignTheirOwnRequests() throws Exception {
+  void ignoresRequestsForOtherSigners() throws Exception {
     create("own", "example.com/own", TestRequest.of("CN=web", List.of()), "server auth");
     approve("own");
     remains("it is left alone", () -> !Csrs.isSigned(CertificateSigningRequest.of(get("own"))));

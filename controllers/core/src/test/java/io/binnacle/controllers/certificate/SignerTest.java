@@ -73,7 +73,7 @@ class SignerTest {
         "480, 10000, 100000, 475",
         "5000, 10000, 1000, 1000", // not longer than the authority
       })
-  void certificatesLiveAsLongAsWanted(Long wanted, long longest, long authority, long end)
+  void certificatesHaveTheRequestedLifetime(Long wanted, long longest, long authority, long end)
       throws Exception {
     assertThat(
             Validity.of(
@@ -86,7 +86,7 @@ class SignerTest {
   }
 
   @Test
-  void anAuthorityThatHasEndedSignsNothing() {
+  void anExpiredCaSignsNothing() {
     assertThatThrownBy(() -> Validity.of(Optional.empty(), Duration.ofHours(1), NOW, NOW))
         .isInstanceOf(SpiException.class)
         .hasMessageContaining("expired at");

@@ -173,7 +173,7 @@ class DaemonSetControllerTest {
   }
 
   @Test
-  void createsNewPodsBesideOldOnes() {
+  void createsNewPodsAlongsideOldOnes() {
     create("{type: RollingUpdate, rollingUpdate: {maxSurge: 2, maxUnavailable: 0}}");
     eventually("each node has one", () -> pods().size() == 3);
     runAll();
@@ -188,7 +188,7 @@ class DaemonSetControllerTest {
   }
 
   @Test
-  void replacesDeletedAndEndedPodsAlone() {
+  void replacesOnlyDeletedAndEndedPods() {
     create("{type: OnDelete}");
     eventually("each node has one", () -> pods().size() == 3);
     changeImage();

@@ -146,7 +146,7 @@ class DeploymentControllerTest {
   }
 
   @Test
-  void rollsOutTemplatesAndGoesBack() {
+  void rollsOutTemplatesAndRollsBack() {
     ObjectValue deployment =
         create("v1", 3, "strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}");
     eventually("its pods exist", () -> images().size() == 3);
@@ -274,7 +274,7 @@ class DeploymentControllerTest {
   }
 
   @Test
-  void keepsAsManyOldReplicaSetsAsTheHistoryMayHave() {
+  void keepsOldReplicaSetsUpToTheHistoryLimit() {
     var _ = create("v1", 1, "revisionHistoryLimit: 1");
     for (String image : List.of("v1", "v2", "v3")) {
       setImage(image);
@@ -405,7 +405,7 @@ class DeploymentControllerTest {
   }
 
   @Test
-  void goesBackToTheRevisionInTheOldAnnotation() {
+  void rollsBackToTheRevisionInTheDeprecatedAnnotation() {
     var _ = create("v1", 1, "");
     awaitRollout("v1", 1);
     setImage("v2");

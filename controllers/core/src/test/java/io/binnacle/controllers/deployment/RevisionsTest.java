@@ -48,7 +48,7 @@ class RevisionsTest {
   }
 
   @Test
-  void repairsARevisionThatIsNoNumber() {
+  void repairsANonNumericRevision() {
     assertThat(Revisions.of(Revisions.withRevision(replicaSet("x", ""), DEPLOYMENT, 2)))
         .isEqualTo(2);
   }

@@ -216,7 +216,7 @@ class DisruptionControllerTest {
   }
 
   @Test
-  void takesBackDisruptionsThatNeverHappened() {
+  void resetsStaleDisruptionConditions() {
     var _ =
         cluster.create(
             PODS, "{metadata: {name: spared}, spec: {containers: [{name: main, image: none}]}}");

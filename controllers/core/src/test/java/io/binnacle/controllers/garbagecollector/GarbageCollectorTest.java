@@ -123,7 +123,7 @@ class GarbageCollectorTest {
   }
 
   @Test
-  void waitsInTheForegroundForBlockingDependentsAlone() {
+  void foregroundDeletionWaitsOnlyForBlockingDependents() {
     ObjectValue owner = create("nb-owner");
     var _ = create("nb-child", ownedBy(owner).replace("true", "false"));
     var _ =
@@ -390,7 +390,7 @@ class GarbageCollectorTest {
   }
 
   @Test
-  void restsWhenADefinitionServesNothing() {
+  void becomesIdleWhenACrdServesNoVersion() {
     var _ =
         cluster.create(
             DEFINITIONS,

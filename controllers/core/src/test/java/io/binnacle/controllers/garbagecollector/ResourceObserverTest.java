@@ -40,7 +40,7 @@ class ResourceObserverTest {
   }
 
   @Test
-  void checksTheDependentsOfWhatIsRemoved() {
+  void checksTheDependentsOfARemovedObject() {
     reportBoth();
     observer.synced();
     assertThat(queue).as("an owned object is no garbage").isEmpty();
@@ -50,7 +50,7 @@ class ResourceObserverTest {
   }
 
   @Test
-  void doesNotTakeWhatIsNotReportedAgainForAbsent() {
+  void doesNotTreatAnUnreportedObjectAsAbsent() {
     reportBoth();
     observer.synced();
     observer.restarted();

@@ -50,7 +50,7 @@ class ServedKindsTest {
   }
 
   @Test
-  void doesNotWaitForDeletionsWhenTheDefinitionStays() throws SpiException {
+  void doesNotWaitForDeletionsWhenTheCrdStays() throws SpiException {
     objects.definition = Optional.of(TestCluster.parse(UNSERVED));
     assertThat(kinds.refresh()).isTrue();
     assertThat(graph.hasObjects(KIND)).isFalse();
@@ -63,8 +63,7 @@ class ServedKindsTest {
         "{metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}, " + UNSERVED + "}",
         "spec: {versions: [{name: v1, served: true}]}"
       })
-  void waitsForDeletionsWhenTheDefinitionIsDeletedOrCreatedAgain(String definition)
-      throws Exception {
+  void waitsForDeletionsWhenTheCrdIsDeletedOrCreatedAgain(String definition) throws Exception {
     objects.definition =
         definition.isEmpty() ? Optional.empty() : Optional.of(TestCluster.parse(definition));
     FutureTask<Boolean> refresh = new FutureTask<>(kinds::refresh);

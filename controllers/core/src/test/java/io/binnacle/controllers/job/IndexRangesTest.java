@@ -24,7 +24,7 @@ class IndexRangesTest {
         "x,4,5-2,-1,6-   | 10 | 4",
         "0-2147483646    | 2147483647 | 0-2147483646"
       })
-  void parsesWhatTheStatusHas(String text, int completions, String expected) {
+  void parsesTheStatusFormat(String text, int completions, String expected) {
     assertThat(IndexRanges.parse(text, completions)).hasToString(expected);
   }
 
@@ -45,7 +45,7 @@ class IndexRangesTest {
   }
 
   @Test
-  void findsWhatIsMissing() {
+  void findsMissingIndexes() {
     IndexRanges ranges = IndexRanges.of(List.of(7, 1, 2, 5));
     assertThat(ranges.size()).isEqualTo(4);
     assertThat(ranges.contains(2)).isTrue();

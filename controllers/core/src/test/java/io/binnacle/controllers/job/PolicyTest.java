@@ -77,7 +77,7 @@ class PolicyTest {
   }
 
   @Test
-  void saysWhyTheJobFails() {
+  void reportsWhyTheJobFails() {
     assertThat(decide("main", 43, "Ready").message())
         .isEqualTo(
             "Container main for pod default/a failed with exit code 43 matching FailJob rule at"

@@ -69,7 +69,7 @@ class LoadBalancerControllerTest {
   }
 
   @Test
-  void givesAddressesAndTakesThemBack() {
+  void allocatesAndReleasesAddresses() {
     create("one", "loadBalancerIP: 198.51.100.2");
     eventually("it is the one", () -> addresses("one").equals(List.of("198.51.100.2")));
     assertThat(cluster.get(SERVICES, "one").texts("metadata", "finalizers"))
@@ -131,7 +131,7 @@ class LoadBalancerControllerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "192.0.2.0", "192.0.2.0/33", "192.0.2.256/24", "2001:db8::/64"})
-  void refusesOtherTexts(String range) {
+  void rejectsInvalidAddressPools(String range) {
     assertThatThrownBy(() -> AddressPool.parse(range)).hasMessageContaining("address-pool");
   }
 }

@@ -86,7 +86,7 @@ class NodeIpamControllerTest {
           10.0.0.0/16                    | 12 | cannot be divided
           fd00::/40                      |    | cannot be divided
           """)
-  void wrongSettingsAreRefused(String networks, Integer size, String message) {
+  void invalidSettingsAreRejected(String networks, Integer size, String message) {
     assertThatThrownBy(() -> settings(networks, "", size))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);

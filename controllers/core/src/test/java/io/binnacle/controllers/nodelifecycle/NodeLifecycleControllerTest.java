@@ -201,7 +201,7 @@ class NodeLifecycleControllerTest {
   }
 
   @Test
-  void aNodeWithoutStatusIsGivenUp() {
+  void aNodeWithoutStatusBecomesUnknown() {
     var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: never}}");
     pass(SILENCE);
     assertThat(condition("never", "Ready", "reason")).isEqualTo("NodeStatusNeverUpdated");

@@ -56,7 +56,7 @@ class LegacyTokenUseTest {
   }
 
   @Test
-  void keepsTokensWhoseUseIsNotNoted() {
+  void keepsTokensWhoseUseIsNotTracked() {
     assertThat(USE.verdictOn(Secret.of(secret("2020-01-01", "", "{\"kubernetes.io\":{}}"))))
         .isEqualTo(Verdict.KEEP);
   }

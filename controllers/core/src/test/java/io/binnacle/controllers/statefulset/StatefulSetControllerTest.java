@@ -168,7 +168,7 @@ class StatefulSetControllerTest {
   }
 
   @Test
-  void goesBackToAnEarlierRevision() {
+  void rollsBackToAnEarlierRevision() {
     var _ = create("v1", 1, "revisionHistoryLimit: 1");
     awaitRunning("db-0 v1");
     Optional<String> first = db().text("status", "currentRevision");
@@ -229,7 +229,7 @@ class StatefulSetControllerTest {
   }
 
   @Test
-  void leavesPodsToPeopleIfTheyWantToDeleteThem() {
+  void onDeleteStrategyWaitsForUsersToDeletePods() {
     var _ = create("v1", 2, "updateStrategy: {type: OnDelete}");
     awaitRunning("db-0 v1", "db-1 v1");
     setImage("v2");
@@ -353,7 +353,7 @@ class StatefulSetControllerTest {
   }
 
   @Test
-  void adoptsPodsWithItsNameAlone() {
+  void adoptsOnlyPodsWithItsName() {
     for (String name : List.of("db-0", "db-00", "other-1")) {
       var _ =
           cluster.create(

@@ -66,7 +66,7 @@ class DetachPolicyTest {
   }
 
   @Test
-  void takesVolumesFromFailedNodesAfterSixMinutes() {
+  void detachesVolumesFromFailedNodesAfterSixMinutes() {
     NodeAttachedVolumes failed = node("Unknown", "kubernetes.io/csi/csi.example.com^disk", "");
     for (NodeAttachedVolumes node :
         List.of(failed, new NodeAttachedVolumes("one", Optional.empty()))) {
@@ -83,7 +83,7 @@ class DetachPolicyTest {
   }
 
   @Test
-  void takesVolumesAtOnceFromNodesThatAreSwitchedOff() {
+  void detachesVolumesFromOutOfServiceNodesImmediately() {
     NodeAttachedVolumes off =
         node(
             "Unknown",

@@ -22,7 +22,7 @@ class DefaultStorageClassControllerTest {
   @TempDir private Path directory;
 
   @Test
-  void theClassIsCreatedOnceAndNeverBesideAnotherDefault() throws Exception {
+  void theClassIsCreatedOnceUnlessAnotherDefaultExists() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, "default-storage-class-controller")) {
       ObjectValue standard = cluster.get(StorageClass.TYPE.resource(), "standard");
       assertThat(StorageObjects.isDefault(StorageClass.of(standard))).isTrue();

@@ -47,7 +47,7 @@ class VolumeMatchTest {
         "capacity: {storage: 5Gi}, accessModes: [ReadWriteOnce], volumeAttributesClassName: gold"
             + " | volumeAttributesClassName does not match",
       })
-  void saysWhyARequestedVolumeDoesNotFit(String spec, String reason) {
+  void reportsWhyARequestedVolumeDoesNotFit(String spec, String reason) {
     PersistentVolume volume = volume("pv", spec);
     assertThat(VolumeMatch.mismatch(volume, claim("")).orElse("")).isEqualTo(reason);
     assertThat(VolumeMatch.isAvailableTo(volume, claim(""))).isEqualTo(reason.isEmpty());

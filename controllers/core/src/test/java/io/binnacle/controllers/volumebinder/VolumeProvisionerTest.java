@@ -45,7 +45,7 @@ class VolumeProvisionerTest {
   }
 
   @Test
-  void makesSimulatedVolumes() {
+  void createsSimulatedVolumes() {
     storage.createClass("simulated", SimulatedVolumes.PROVISIONER, "reclaimPolicy: Delete");
     ObjectValue created = storage.createClaim("data", "1536Mi", "storageClassName: simulated");
     storage.awaitPhase(CLAIMS, "data", "Bound");
@@ -124,7 +124,7 @@ class VolumeProvisionerTest {
   }
 
   @Test
-  void asksExternalProvisioners() {
+  void requestsVolumesFromExternalProvisioners() {
     storage.createClass("fast", "csi.example.com", "reclaimPolicy: Delete");
     storage.createClass("old", "kubernetes.io/gce-pd", "reclaimPolicy: Delete");
     storage.createClass("none", "kubernetes.io/no-provisioner", "reclaimPolicy: Delete");

@@ -29,7 +29,7 @@ class UnusedConditionTest {
     "1.37, false, '', '', ''",
     "1.36, true, NoPodsUsingPVC, NoPodsUsingPVC, PodUsingPVC"
   })
-  void tellsWhetherAPodNeedsAClaim(
+  void reportsWhetherAPodNeedsAPvc(
       String version, boolean gate, String pending, String unused, String used) throws Exception {
     KubernetesFeatures features =
         KubernetesRelease.of(version)

@@ -81,7 +81,7 @@ class ControlledTimeTest {
   }
 
   @Test
-  void aTaskThatDoesNotEndIsToldByTheResult() throws Exception {
+  void theResultReportsAnUnfinishedTask() throws Exception {
     try (ServerTime.Work _ = time.beginWork()) {
       assertThat(time.awaitQuiescence(Duration.ofMillis(10))).isFalse();
     }
@@ -109,7 +109,7 @@ class ControlledTimeTest {
   }
 
   @Test
-  void whatWorkUnderWayPostponesByTheSameDurationIsNotMissed() {
+  void anAdvanceRunsWorkThatARunningTaskDelaysByTheSameDuration() {
     Duration hour = Duration.ofHours(1);
     AtomicInteger calls = new AtomicInteger();
     ControlledTime.WorkSource source = time.newWorkSource();
@@ -155,7 +155,7 @@ class ControlledTimeTest {
   }
 
   @Test
-  void refusesToAdvanceForEver() {
+  void rejectsAnExcessiveAdvance() {
     assertThatThrownBy(() -> time.advance(Duration.ofSeconds(Long.MAX_VALUE)))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -80,7 +80,7 @@ class ControllerRefManagerTest {
   }
 
   @Test
-  void changesReconcileOwnersAndThoseWhoMayAdopt() {
+  void changesReconcileOwnersAndPossibleAdopters() {
     ChangeTrigger.Keys keys = refManager.trigger(ControllerRefManagerTest::selectorOf).keys();
     ObjectKey web = new ObjectKey("default", "web");
     assertThat(keys.of(Optional.empty(), Optional.of(ORPHAN))).containsExactly(web);
