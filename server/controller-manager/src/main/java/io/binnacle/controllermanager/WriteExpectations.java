@@ -1,16 +1,16 @@
 package io.binnacle.controllermanager;
 
-import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// The writes of a controller that its informers may not have received yet, like upstream's
@@ -21,32 +21,25 @@ final class WriteExpectations {
   /// then create objects twice.
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  private static final ObjectKey ANY_KEY = new ObjectKey("", "");
-
   private final Function<GroupVersionResource, Optional<SharedInformer>> informers;
 
-  /// The newest revision of each write; 0 where a deletion is awaited instead. Guarded by this.
-  private final Map<Write, Long> writes = new HashMap<>();
+  /// The newest revision of the created objects of each resource.
+  private final Map<GroupVersionResource, Long> creations = new HashMap<>();
 
-  /// In the order of waiting: until its creation has arrived, an object looks deleted.
-  private enum Kind {
-    /// Stands for all created objects of a resource, since only the newest revision matters.
-    CREATION,
-    CHANGE,
-    DELETION,
-    /// The controller removed the last finalizer, instead of requesting the deletion.
-    FINALIZATION
-  }
+  private final Map<ChangedObject, Long> changes = new HashMap<>();
+  private final Set<DeletedObject> deletions = new LinkedHashSet<>();
 
-  /// @param uid empty unless a deletion is awaited
-  private record Write(Kind kind, GroupVersionResource resource, ObjectKey key, String uid) {
-    boolean await(SharedInformer informer, long revision, long nanos) throws InterruptedException {
-      return switch (kind) {
-        case CREATION -> informer.awaitRevision(revision, nanos);
-        case CHANGE -> informer.awaitChange(key, revision, nanos);
-        case DELETION -> informer.awaitDeletion(key, uid, nanos);
-        case FINALIZATION -> informer.awaitFinalization(key, uid, nanos);
-      };
+  private record ChangedObject(GroupVersionResource resource, ObjectKey key) {}
+
+  /// @param finalized whether the controller removed the last finalizer, instead of requesting the
+  ///   deletion
+  private record DeletedObject(
+      GroupVersionResource resource, ObjectKey key, String uid, boolean finalized) {
+
+    boolean await(SharedInformer informer, long nanos) throws InterruptedException {
+      return finalized
+          ? informer.awaitFinalization(key, uid, nanos)
+          : informer.awaitDeletion(key, uid, nanos);
     }
   }
 
@@ -58,7 +51,9 @@ final class WriteExpectations {
   /// Adds an object that was created.
   void addCreation(GroupVersionResource resource, ObjectValue created) {
     if (informers.apply(resource).isPresent()) {
-      add(new Write(Kind.CREATION, resource, ANY_KEY, ""), SharedInformer.revision(created));
+      synchronized (this) {
+        creations.merge(resource, SharedInformer.revision(created), Math::max);
+      }
     }
   }
 
@@ -67,9 +62,18 @@ final class WriteExpectations {
   /// have, so waiting for that revision is not enough.
   void addChange(GroupVersionResource resource, ObjectKey key, ObjectValue changed) {
     if (informers.apply(resource).isPresent()) {
-      add(new Write(Kind.CHANGE, resource, key, ""), SharedInformer.revision(changed));
-      if (Metadata.isBeingDeleted(changed) && Metadata.finalizers(changed).isEmpty()) {
-        add(new Write(Kind.FINALIZATION, resource, key, Metadata.uid(changed)), 0);
+      synchronized (this) {
+        changes.merge(
+            new ChangedObject(resource, key), SharedInformer.revision(changed), Math::max);
+        if (changed.text("metadata", "deletionTimestamp").isPresent()
+            && changed.items("metadata", "finalizers").isEmpty()) {
+          deletions.add(
+              new DeletedObject(
+                  resource,
+                  key,
+                  changed.text("metadata", "uid").orElse(""),
+                  /* finalized= */ true));
+        }
       }
     }
   }
@@ -79,42 +83,62 @@ final class WriteExpectations {
   /// @param uid the uid of the object, as the informer had it before the deletion
   void addDeletion(GroupVersionResource resource, ObjectKey key, String uid) {
     if (informers.apply(resource).isPresent()) {
-      add(new Write(Kind.DELETION, resource, key, uid), 0);
+      synchronized (this) {
+        deletions.add(new DeletedObject(resource, key, uid, /* finalized= */ false));
+      }
     }
-  }
-
-  private synchronized void add(Write write, long revision) {
-    writes.merge(write, revision, Math::max);
   }
 
   /// Waits until the informers have received everything that was written before the call.
   ///
   /// @return false if they have not received it all before the timeout
   boolean awaitReceived() throws InterruptedException {
-    Map<Write, Long> awaited;
+    Map<GroupVersionResource, Long> created;
+    Map<ChangedObject, Long> changed;
+    List<DeletedObject> deleted;
     synchronized (this) {
-      if (writes.isEmpty()) {
+      if (creations.isEmpty() && changes.isEmpty() && deletions.isEmpty()) {
         return true;
       }
-      awaited = new HashMap<>(writes);
+      created = new HashMap<>(creations);
+      changed = new HashMap<>(changes);
+      deleted = new ArrayList<>(deletions);
     }
-    boolean received = awaitAll(awaited);
+    boolean received = awaitAll(created, changed, deleted);
     // What has not been received by now is not awaited again, since each retry would take as long.
     synchronized (this) {
-      awaited.forEach(writes::remove);
+      created.forEach(creations::remove);
+      changed.forEach(changes::remove);
+      deleted.forEach(deletions::remove);
     }
     return received;
   }
 
-  private boolean awaitAll(Map<Write, Long> awaited) throws InterruptedException {
+  private boolean awaitAll(
+      Map<GroupVersionResource, Long> created,
+      Map<ChangedObject, Long> changed,
+      List<DeletedObject> deleted)
+      throws InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
-    List<Map.Entry<Write, Long>> ordered = new ArrayList<>(awaited.entrySet());
-    ordered.sort(Comparator.comparing(entry -> entry.getKey().kind()));
-    for (Map.Entry<Write, Long> entry : ordered) {
-      Write write = entry.getKey();
-      Optional<SharedInformer> informer = informers.apply(write.resource());
+    // Creations come first: until its creation has arrived, an object looks deleted.
+    for (Map.Entry<GroupVersionResource, Long> entry : created.entrySet()) {
+      Optional<SharedInformer> informer = informers.apply(entry.getKey());
       if (informer.isPresent()
-          && !write.await(informer.get(), entry.getValue(), end - System.nanoTime())) {
+          && !informer.get().awaitRevision(entry.getValue(), end - System.nanoTime())) {
+        return false;
+      }
+    }
+    for (Map.Entry<ChangedObject, Long> entry : changed.entrySet()) {
+      ChangedObject object = entry.getKey();
+      Optional<SharedInformer> informer = informers.apply(object.resource());
+      if (informer.isPresent()
+          && !informer.get().awaitChange(object.key(), entry.getValue(), end - System.nanoTime())) {
+        return false;
+      }
+    }
+    for (DeletedObject deletion : deleted) {
+      Optional<SharedInformer> informer = informers.apply(deletion.resource());
+      if (informer.isPresent() && !deletion.await(informer.get(), end - System.nanoTime())) {
         return false;
       }
     }

@@ -36,7 +36,6 @@ class WriteExpectationsTest {
         terminating("5").withAt(ListValue.of(Value.of("example.com/a")), "metadata", "finalizers"));
   }
 
-  /// The Job controller counted such a pod twice.
   @Test
   void creationsAreAwaitedBeforeChanges() throws InterruptedException {
     GroupVersionResource created = GroupVersionResource.core("secrets");
@@ -58,6 +57,7 @@ class WriteExpectationsTest {
     assertThat(lookups).startsWith(created);
   }
 
+  /// The Job controller counted such a pod twice.
   @Test
   void removingTheLastFinalizerWaitsForTheDeletion() throws Exception {
     expectations.addChange(PODS, KEY, terminating("5"));
