@@ -205,6 +205,7 @@ public final class ControllersPlugin implements Plugin {
         BuiltInController.of("serviceaccount-controller", DefaultAccountController::new)
             .withAlias("serviceaccount")
             .withAccount("service-account-controller"),
+        // Acts as kube-controller-manager itself, as upstream's does.
         BuiltInController.of(
                 "serviceaccount-token-controller",
                 TokenSettings.class,
