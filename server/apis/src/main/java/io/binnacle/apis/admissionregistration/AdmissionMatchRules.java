@@ -79,11 +79,6 @@ final class AdmissionMatchRules {
     }
   }
 
-  /// Validates the match conditions of a webhook.
-  static void checkWebhookConditions(ValidatedField conditions, StoredExpressions stored) {
-    checkConditions(conditions, stored, /* params= */ false);
-  }
-
   /// Validates match conditions.
   ///
   /// @param params whether the expressions of the conditions may refer to `params`

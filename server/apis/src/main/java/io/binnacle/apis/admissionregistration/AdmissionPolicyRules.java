@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Validates admission policies, as `ValidateValidatingAdmissionPolicy` and
@@ -38,6 +37,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     check(object, StoredExpressions.NONE, /* checkConditions= */ true);
+    StaticNames.checkNew(object);
   }
 
   /// Match conditions are validated again only if they or `paramKind` changed.
@@ -265,46 +265,26 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     spec.field("mutations").requireNonEmpty("mutations must contain at least one item");
     for (ValidatedField mutation : spec.field("mutations").items()) {
       ValidatedField type = mutation.field("patchType");
-      if (type.requireNonEmpty()) {
-        type.requireOneOf(List.of("ApplyConfiguration", "JSONPatch"));
-        switch (type.text()) {
-          case "JSONPatch" -> checkJsonPatch(mutation, expressions);
-          case "ApplyConfiguration" -> checkApplyConfiguration(mutation, expressions);
-          default -> {}
-        }
+      type.checkRequiredEnum(List.of("ApplyConfiguration", "JSONPatch"));
+      if (type.isOneOf("ApplyConfiguration", "JSONPatch")) {
+        checkPatch(mutation, expressions);
       }
     }
     spec.field("reinvocationPolicy").checkRequiredEnum(List.of("IfNeeded", "Never"));
   }
 
-  private static void checkJsonPatch(ValidatedField mutation, PolicyExpressions expressions) {
-    checkPatch(
-        mutation,
-        "jsonPatch",
-        "applyConfiguration",
-        expression -> expressions.compilePatch(expression, "list(JSONPatch)"));
-  }
-
-  private static void checkApplyConfiguration(
-      ValidatedField mutation, PolicyExpressions expressions) {
-    checkPatch(
-        mutation,
-        "applyConfiguration",
-        "jsonPatch",
-        expression -> expressions.compilePatch(expression, "Object"));
-  }
-
-  private static void checkPatch(
-      ValidatedField mutation, String member, String other, Consumer<ValidatedField> compiler) {
+  private static void checkPatch(ValidatedField mutation, PolicyExpressions expressions) {
     String type = mutation.field("patchType").text();
-    ValidatedField patch = mutation.field(member);
+    boolean isJsonPatch = type.equals("JSONPatch");
+    ValidatedField patch = mutation.field(isJsonPatch ? "jsonPatch" : "applyConfiguration");
+    String other = isJsonPatch ? "applyConfiguration" : "jsonPatch";
     ValidatedField expression = patch.field("expression");
     if (!patch.isPresent()) {
       patch.reportRequired("must be specified when patchType is " + type);
     } else if (expression.text().isBlank()) {
       expression.reportRequired();
     } else {
-      compiler.accept(expression);
+      expressions.compilePatch(expression, isJsonPatch ? "list(JSONPatch)" : "Object");
     }
     if (mutation.field(other).isPresent()) {
       // Upstream prints the name of the field in braces as the invalid value.

@@ -19,7 +19,7 @@ public final class MutatingAdmissionPolicyBindingKind {
         .traits(KindTraits.plain().withGeneration("spec").withResourceVersionRequired())
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(StaticNames.reservedIn(PolicyBindingRules.MUTATING))
+        .rules(PolicyBindingRules.MUTATING)
         .warnings(StaticNames.WARNINGS)
         .table(MutatingAdmissionPolicyBindingKind.class, AdmissionCells::policyBinding);
   }

@@ -23,7 +23,7 @@ public final class MutatingAdmissionPolicyKind {
                 "admissionregistration.v1.MutatingAdmissionPolicySpec", "failurePolicy", "Fail"))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(StaticNames.reservedIn(AdmissionPolicyRules.MUTATING))
+        .rules(AdmissionPolicyRules.MUTATING)
         .warnings(StaticNames.WARNINGS)
         .table(
             MutatingAdmissionPolicyKind.class, o -> AdmissionCells.admissionPolicy(o, "mutations"));

@@ -36,7 +36,7 @@ public final class MutatingWebhookConfigurationKind {
             constant("admissionregistration.v1.MutatingWebhook", "reinvocationPolicy", "Never"))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(StaticNames.reservedIn(new WebhookRules()))
+        .rules(new WebhookRules())
         .warnings(WebhookWarnings.ALL)
         .table(MutatingWebhookConfigurationKind.class, AdmissionCells::webhooks);
   }

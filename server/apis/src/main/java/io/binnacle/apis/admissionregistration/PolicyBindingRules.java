@@ -24,7 +24,16 @@ record PolicyBindingRules(boolean mutating) implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    ValidatedField spec = object.field("spec");
+    checkSpec(object.field("spec"));
+    StaticNames.checkNew(object);
+  }
+
+  @Override
+  public void validateUpdate(ValidatedField object, ObjectValue old) {
+    checkSpec(object.field("spec"));
+  }
+
+  private void checkSpec(ValidatedField spec) {
     spec.field("policyName").checkRequired(NameRules::dnsSubdomain);
     if (spec.field("paramRef").isPresent()) {
       checkParamRef(spec.field("paramRef"));

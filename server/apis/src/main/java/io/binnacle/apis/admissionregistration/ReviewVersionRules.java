@@ -22,13 +22,6 @@ public final class ReviewVersionRules {
     return String.join(", ", KNOWN);
   }
 
-  /// Validates the versions. The error for an empty list has no explanation.
-  ///
-  /// @param allowUnsupported whether a list without any supported version is accepted
-  public static void check(ValidatedField versions, boolean allowUnsupported) {
-    check(versions, "", allowUnsupported);
-  }
-
   /// @param missing the message for an empty list
   /// @param allowUnsupported whether a list without any supported version is accepted
   public static void check(ValidatedField versions, String missing, boolean allowUnsupported) {

@@ -6,10 +6,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
-import io.binnacle.spi.value.ObjectValue;
-import java.util.Optional;
 
 /// Reserves a suffix of names for the webhook configurations, policies and bindings that a server
 /// loads from files. An object that already has such a name can still be updated and deleted.
@@ -31,39 +28,11 @@ public final class StaticNames {
     return FieldError.invalid("metadata.name", FieldError.quote(name), RESERVED);
   }
 
-  /// Returns the rules of a kind with the rule for its names.
-  static KindRules reservedIn(KindRules rules) {
-    return new KindRules() {
-      @Override
-      public void validateCreate(ValidatedField object) {
-        rules.validateCreate(object);
-        if (name(object).endsWith(SUFFIX)
-            && object.isEnabled(MANIFEST_BASED_ADMISSION_CONTROL_CONFIG)) {
-          object.report(error(name(object)));
-        }
-      }
-
-      @Override
-      public void validateUpdate(ValidatedField object, ObjectValue old) {
-        rules.validateUpdate(object, old);
-      }
-
-      @Override
-      public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
-        rules.validateDeclared(object, old);
-      }
-
-      @Override
-      public boolean hasStricterDeclaredRules() {
-        return rules.hasStricterDeclaredRules();
-      }
-
-      @Override
-      public void validateSubresourceUpdate(
-          String subresource, ValidatedField object, ObjectValue old) {
-        rules.validateSubresourceUpdate(subresource, object, old);
-      }
-    };
+  static void checkNew(ValidatedField object) {
+    if (name(object).endsWith(SUFFIX)
+        && object.isEnabled(MANIFEST_BASED_ADMISSION_CONTROL_CONFIG)) {
+      object.report(error(name(object)));
+    }
   }
 
   static void warn(ValidatedField object, WarningList warnings) {

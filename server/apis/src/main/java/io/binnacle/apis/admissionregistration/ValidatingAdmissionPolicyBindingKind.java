@@ -19,7 +19,7 @@ public final class ValidatingAdmissionPolicyBindingKind {
         .traits(KindTraits.plain().withGeneration("spec").withResourceVersionRequired())
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(StaticNames.reservedIn(PolicyBindingRules.VALIDATING))
+        .rules(PolicyBindingRules.VALIDATING)
         .warnings(StaticNames.WARNINGS)
         .table(ValidatingAdmissionPolicyBindingKind.class, AdmissionCells::policyBinding);
   }

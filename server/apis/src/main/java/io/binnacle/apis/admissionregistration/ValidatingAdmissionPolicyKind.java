@@ -41,7 +41,7 @@ public final class ValidatingAdmissionPolicyKind {
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
         .metadataChecks("status")
-        .rules(StaticNames.reservedIn(AdmissionPolicyRules.VALIDATING))
+        .rules(AdmissionPolicyRules.VALIDATING)
         .warnings(StaticNames.WARNINGS)
         .table(
             ValidatingAdmissionPolicyKind.class,

@@ -39,7 +39,7 @@ public final class ValidatingWebhookConfigurationKind {
             constant("admissionregistration.v1.ServiceReference", "port", 443))
         .allowUnqualifiedFinalizers()
         .metadataChecks("", AS_NEW)
-        .rules(StaticNames.reservedIn(new WebhookRules()))
+        .rules(new WebhookRules())
         .warnings(WebhookWarnings.ALL)
         .table(ValidatingWebhookConfigurationKind.class, AdmissionCells::webhooks);
   }

@@ -14,7 +14,7 @@ public final class WebhookClientRules {
 
   private WebhookClientRules() {}
 
-  static void check(ValidatedField client) {
+  public static void check(ValidatedField client) {
     boolean hasUrl = client.field("url").isPresent();
     if (hasUrl == client.field("service").isPresent()) {
       client.reportRequired("exactly one of url or service is required");
@@ -26,7 +26,7 @@ public final class WebhookClientRules {
   }
 
   /// Validates the URL of a webhook.
-  public static void checkUrl(ValidatedField address) {
+  private static void checkUrl(ValidatedField address) {
     GoUrl parsed;
     try {
       parsed = GoUrl.parse(address.text());
@@ -54,21 +54,9 @@ public final class WebhookClientRules {
 
   /// Validates the Service of a webhook. Upstream passes its name and namespace in the wrong order;
   /// like upstream, this reports a missing name at `namespace`, and a missing namespace at `name`.
-  public static void checkServiceReference(ValidatedField service) {
-    ValidatedField swapped = service;
-    for (String member : List.of("name", "namespace")) {
-      String other = member.equals("name") ? "namespace" : "name";
-      swapped =
-          service.field(other).value().isPresent()
-              ? swapped.withField(member, service.field(other).value().get())
-              : swapped.withValue(swapped.object().without(member));
-    }
-    checkService(swapped);
-  }
-
-  private static void checkService(ValidatedField service) {
-    service.field("name").requireNonEmpty();
-    service.field("namespace").requireNonEmpty();
+  private static void checkServiceReference(ValidatedField service) {
+    service.field("namespace").withPath(service.path() + ".name").requireNonEmpty();
+    service.field("name").withPath(service.path() + ".namespace").requireNonEmpty();
     checkPort(service.field("port"));
     checkPath(service.field("path"));
   }

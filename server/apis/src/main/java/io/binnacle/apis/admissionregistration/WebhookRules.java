@@ -19,6 +19,7 @@ final class WebhookRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     check(object, ObjectValue.empty());
+    StaticNames.checkNew(object);
   }
 
   /// Rules that the stored configuration already violates are not enforced.
@@ -52,7 +53,8 @@ final class WebhookRules implements KindRules {
     for (ValidatedField hook : object.field("webhooks").items()) {
       checkWebhook(hook, allowAnyEffect, allowAnyLabelValue);
       if (conditionsChanged) {
-        AdmissionMatchRules.checkWebhookConditions(hook.field("matchConditions"), stored);
+        AdmissionMatchRules.checkConditions(
+            hook.field("matchConditions"), stored, /* params= */ false);
       }
       ReviewVersionRules.check(
           hook.field("admissionReviewVersions"),
@@ -73,8 +75,8 @@ final class WebhookRules implements KindRules {
       ValidatedField hook, boolean allowAnyEffect, boolean allowAnyLabelValue) {
     checkName(hook.field("name"));
     hook.field("rules").items().forEach(AdmissionMatchRules::checkRule);
-    checkOptional(hook.field("failurePolicy"), List.of("Fail", "Ignore"));
-    checkOptional(hook.field("matchPolicy"), List.of("Equivalent", "Exact"));
+    hook.field("failurePolicy").checkEnumIfPresent(List.of("Fail", "Ignore"));
+    hook.field("matchPolicy").checkEnumIfPresent(List.of("Equivalent", "Exact"));
     List<String> effects =
         allowAnyEffect
             ? List.of("None", "NoneOnDryRun", "Some", "Unknown")
@@ -92,12 +94,8 @@ final class WebhookRules implements KindRules {
     }
     SelectorRules.check(hook.field("namespaceSelector"), allowAnyLabelValue);
     SelectorRules.check(hook.field("objectSelector"), allowAnyLabelValue);
-    checkOptional(hook.field("reinvocationPolicy"), List.of("IfNeeded", "Never"));
+    hook.field("reinvocationPolicy").checkEnumIfPresent(List.of("IfNeeded", "Never"));
     WebhookClientRules.check(hook.field("clientConfig"));
-  }
-
-  private static void checkOptional(ValidatedField field, List<String> known) {
-    field.checkEnumIfPresent(known);
   }
 
   private static void checkName(ValidatedField name) {

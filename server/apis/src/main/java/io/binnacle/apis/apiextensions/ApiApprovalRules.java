@@ -2,6 +2,7 @@ package io.binnacle.apis.apiextensions;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.apiextensions.CrdAssessment.Finding;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -15,6 +16,10 @@ final class ApiApprovalRules {
       "protected groups must have approval annotation \"" + ANNOTATION + "\"";
   private static final String SEE_EXPLANATION =
       ", see https://github.com/kubernetes/enhancements/pull/1111";
+  private static final String INVALID_ANNOTATION =
+      ANNOTATION_REQUIRED
+          + " with either a URL or a reason starting with \"unapproved\""
+          + SEE_EXPLANATION;
 
   /// What the annotation says.
   private enum Approval {
@@ -46,7 +51,7 @@ final class ApiApprovalRules {
 
   /// Returns what the condition `KubernetesAPIApprovalPolicyConformant` reports; empty for groups
   /// that need no approval.
-  static Optional<CrdAssessment.Finding> finding(ObjectValue crd) {
+  static Optional<Finding> finding(ObjectValue crd) {
     ValidatedField root = ValidatedField.ignoringErrors(crd);
     if (!isProtected(root.field("spec", "group").text())) {
       return Optional.empty();
@@ -55,20 +60,13 @@ final class ApiApprovalRules {
     return Optional.of(
         switch (approval(annotation)) {
           case MISSING ->
-              new CrdAssessment.Finding(
+              new Finding(
                   /* holds= */ false, "MissingAnnotation", ANNOTATION_REQUIRED + SEE_EXPLANATION);
-          case INVALID ->
-              new CrdAssessment.Finding(
-                  /* holds= */ false,
-                  "InvalidAnnotation",
-                  ANNOTATION_REQUIRED
-                      + " with either a URL or a reason starting with \"unapproved\""
-                      + SEE_EXPLANATION);
+          case INVALID -> new Finding(/* holds= */ false, "InvalidAnnotation", INVALID_ANNOTATION);
           case APPROVED ->
-              new CrdAssessment.Finding(
-                  /* holds= */ true, "ApprovedAnnotation", "approved in " + annotation);
+              new Finding(/* holds= */ true, "ApprovedAnnotation", "approved in " + annotation);
           case BYPASSED ->
-              new CrdAssessment.Finding(
+              new Finding(
                   /* holds= */ false,
                   "UnapprovedAnnotation",
                   "not approved: " + FieldError.quote(annotation));
@@ -90,11 +88,7 @@ final class ApiApprovalRules {
     ValidatedField annotation = annotation(crd);
     switch (approval(annotation.text())) {
       case MISSING -> annotation.reportRequired(ANNOTATION_REQUIRED + SEE_EXPLANATION);
-      case INVALID ->
-          annotation.reportInvalid(
-              ANNOTATION_REQUIRED
-                  + " with either a URL or a reason starting with \"unapproved\""
-                  + SEE_EXPLANATION);
+      case INVALID -> annotation.reportInvalid(INVALID_ANNOTATION);
       case APPROVED, BYPASSED -> {}
     }
   }

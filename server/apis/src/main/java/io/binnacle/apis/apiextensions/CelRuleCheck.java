@@ -70,12 +70,10 @@ final class CelRuleCheck {
     boolean usesOldSelf =
         switch (compilations.compile(text, context.variables())) {
           case Compilation.Refused(String listing) -> {
-            report.addError(
-                FieldError.invalid(
-                    path + ".rule", context.shown(), "compilation failed: " + listing));
+            reportInvalid(context, "rule", "compilation failed: " + listing);
             yield false;
           }
-          case Compilation.Compiled(Program program) -> checkProgram(path, rule, program, context);
+          case Compilation.Compiled(Program program) -> checkProgram(program, context);
         };
     Optional<Value> optional = rule.get("optionalOldSelf");
     if (usesOldSelf) {
@@ -100,55 +98,52 @@ final class CelRuleCheck {
   }
 
   /// @return whether the rule refers to the old value
-  private boolean checkProgram(
-      String path, ObjectValue rule, Program program, RuleContext context) {
-    String shown = context.shown();
+  private boolean checkProgram(Program program, RuleContext context) {
     if (!program.resultType().equals("bool")) {
-      report.addError(
-          FieldError.invalid(path + ".rule", shown, "cel expression must evaluate to a bool"));
+      reportInvalid(context, "rule", "cel expression must evaluate to a bool");
       return false;
     }
     boolean usesOldSelf = program.uses("oldSelf");
     Optional<String> instantiationError = program.instantiationError();
     if (instantiationError.isPresent()) {
-      report.addError(
-          FieldError.invalid(
-              path + ".rule", shown, "program instantiation failed: " + instantiationError.get()));
+      reportInvalid(context, "rule", "program instantiation failed: " + instantiationError.get());
       return usesOldSelf;
     }
     report.addRuleCost(
         context.rule().field("rule"), program.validationRuleCost(), context.owner().mostValues());
-    checkMessageExpression(path, rule, context);
+    checkMessageExpression(context);
     return usesOldSelf;
   }
 
-  private void checkMessageExpression(String path, ObjectValue rule, RuleContext context) {
-    String shown = context.shown();
-    String text = rule.text("messageExpression").orElse("");
+  private void checkMessageExpression(RuleContext context) {
+    String text = context.rule().field("messageExpression").text();
     if (text.isEmpty()) {
       return;
     }
-    String at = path + ".messageExpression";
     switch (compilations.compile(text, context.variables())) {
       case Compilation.Refused(String listing) ->
-          report.addError(
-              FieldError.invalid(at, shown, "messageExpression compilation failed: " + listing));
+          reportInvalid(
+              context, "messageExpression", "messageExpression compilation failed: " + listing);
       case Compilation.Compiled(Program program) -> {
         Optional<String> instantiationError = program.instantiationError();
         if (!program.resultType().equals("string")) {
-          report.addError(
-              FieldError.invalid(at, shown, "messageExpression must evaluate to a string"));
+          reportInvalid(
+              context, "messageExpression", "messageExpression must evaluate to a string");
         } else if (instantiationError.isPresent()) {
-          report.addError(
-              FieldError.invalid(
-                  at,
-                  shown,
-                  "messageExpression instantiation failed: " + instantiationError.get()));
+          reportInvalid(
+              context,
+              "messageExpression",
+              "messageExpression instantiation failed: " + instantiationError.get());
         } else {
           report.addMessageExpressionCost(
               context.rule().field("messageExpression"), program.validationRuleCost());
         }
       }
     }
+  }
+
+  private void reportInvalid(RuleContext context, String field, String detail) {
+    report.addError(
+        FieldError.invalid(context.rule().field(field).path(), context.shown(), detail));
   }
 }

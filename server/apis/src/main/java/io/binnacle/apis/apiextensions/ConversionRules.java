@@ -61,19 +61,11 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
     } else {
       client.reportRequired("required when strategy is set to Webhook");
     }
-    ReviewVersionRules.check(reviews, allowUnsupportedReviews);
+    ReviewVersionRules.check(reviews, "", allowUnsupportedReviews);
   }
 
   private void checkClient(ValidatedField client) {
-    ValidatedField url = client.field("url");
-    ValidatedField service = client.field("service");
-    if (url.isPresent() == service.isPresent()) {
-      client.reportRequired("exactly one of url or service is required");
-    } else if (url.isPresent()) {
-      WebhookClientRules.checkUrl(url);
-    } else {
-      WebhookClientRules.checkServiceReference(service);
-    }
+    WebhookClientRules.check(client);
     ValidatedField bundle = client.field("caBundle");
     if (!allowInvalidBundle) {
       bundleError(bundle).ifPresent(bundle::reportInvalid);

@@ -3,7 +3,6 @@ package io.binnacle.apis.apiextensions;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -120,9 +119,7 @@ final class ListTypeRules {
   /// Whether items of a `set` or `map` list may be null, or keys of a `map` list may be missing or
   /// null.
   static boolean violatesKeyRules(ValidatedField schema) {
-    List<FieldError> errors = new ArrayList<>();
-    checkKeys(schema.collectingErrorsIn(errors));
-    return !errors.isEmpty();
+    return !schema.passes(ListTypeRules::checkKeys);
   }
 
   private static void checkKeys(ValidatedField schema) {

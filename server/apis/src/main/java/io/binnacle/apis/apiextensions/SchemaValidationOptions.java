@@ -1,12 +1,9 @@
 package io.binnacle.apis.apiextensions;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.structural.DefaultsPruner;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -70,13 +67,8 @@ record SchemaValidationOptions(
   }
 
   static boolean isStructural(ObjectValue schema) {
-    List<FieldError> errors = new ArrayList<>();
-    ValidatedField root = ValidatedField.root(schema, errors);
-    if (StructuralRules.conversionError(root).isPresent()) {
-      return false;
-    }
-    StructuralRules.check(root);
-    return errors.isEmpty();
+    ValidatedField root = ValidatedField.ignoringErrors(schema);
+    return StructuralRules.conversionError(root).isEmpty() && root.passes(StructuralRules::check);
   }
 
   private static boolean hasNonAtomicSet(ValidatedField schema) {

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ResourceRules;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -13,6 +12,8 @@ import java.util.function.Consumer;
 final class MetricRules {
   private static final List<String> TYPES =
       List.of("ContainerResource", "External", "Object", "Pods", "Resource");
+  private static final List<String> SOURCES =
+      List.of("object", "external", "pods", "resource", "containerResource");
   private static final Map<String, String> FIELDS_BY_TYPE =
       Map.of(
           "ContainerResource",
@@ -33,14 +34,9 @@ final class MetricRules {
     ValidatedField type = metric.field("type");
     type.requireNonEmpty("must specify a metric source type");
     type.requireOneOf(TYPES);
-    List<String> present = new ArrayList<>();
-    for (String member : List.of("object", "external", "pods", "resource", "containerResource")) {
-      if (metric.field(member).isPresent()) {
-        present.add(member);
-        if (present.size() == 1) {
-          checkSource(member, metric.field(member), checkDescribedObject);
-        }
-      }
+    List<String> present = SOURCES.stream().filter(name -> metric.field(name).isPresent()).toList();
+    if (!present.isEmpty()) {
+      checkSource(present.getFirst(), metric.field(present.getFirst()), checkDescribedObject);
     }
     String expected = FIELDS_BY_TYPE.get(type.text());
     if (expected == null) {
@@ -51,14 +47,10 @@ final class MetricRules {
           .field(expected)
           .reportRequired("must populate information for the given metric source");
     }
-    if (present.size() != 1) {
-      present.stream()
-          .filter(member -> !member.equals(expected))
-          .forEach(
-              member ->
-                  metric
-                      .field(member)
-                      .reportForbidden("must populate the given metric source only"));
+    for (String member : present) {
+      if (present.size() > 1 && !member.equals(expected)) {
+        metric.field(member).reportForbidden("must populate the given metric source only");
+      }
     }
   }
 

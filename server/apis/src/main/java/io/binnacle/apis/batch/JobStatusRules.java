@@ -100,7 +100,7 @@ final class JobStatusRules {
     if (hasConditionChanged(COMPLETE) || hasChanged("completionTime")) {
       if (completion.isPresent() && !isConditionTrue(COMPLETE)) {
         completion.reportInvalid(
-            "cannot set completionTime when there is no Complete=True condition", time(completion));
+            "cannot set completionTime when there is no Complete=True condition");
       }
       if (!completion.isPresent() && isConditionTrue(COMPLETE)) {
         completion.reportRequired("completionTime is required for Complete jobs");
@@ -111,7 +111,7 @@ final class JobStatusRules {
         && start.isPresent()
         && completion.isPresent()
         && completion.text().compareTo(start.text()) < 0) {
-      completion.reportInvalid("must be equal to or after `startTime`", time(completion));
+      completion.reportInvalid("must be equal to or after `startTime`");
     }
     if ((hasConditionChanged(FAILED) || hasChanged("failedIndexes"))
         && isConditionTrue(FAILED)
@@ -125,10 +125,6 @@ final class JobStatusRules {
       reportInvalidConditions(
           "cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
     }
-  }
-
-  private static String time(ValidatedField time) {
-    return time.isPresent() ? time.goText() : "null";
   }
 
   private void checkFinishedJob() {
@@ -259,7 +255,7 @@ final class JobStatusRules {
     if (completion.isPresent()
         && old.field("completionTime").isPresent()
         && hasChanged("completionTime")) {
-      completion.reportInvalid("field is immutable", time(completion));
+      completion.reportInvalid("field is immutable");
     }
     ValidatedField start = status.field("startTime");
     if (old.field("startTime").isPresent()
@@ -267,7 +263,7 @@ final class JobStatusRules {
         && !isResuming()
         && !spec.field("suspend").isTrue()) {
       if (start.has(VersionChange.JOB_START_TIME_IMMUTABLE)) {
-        start.reportInvalid("field is immutable for unsuspended job once set", time(start));
+        start.reportInvalid("field is immutable for unsuspended job once set");
       } else {
         start.reportRequired("startTime cannot be removed for unsuspended job");
       }

@@ -13,6 +13,7 @@ import java.util.Set;
 /// Validates FlowSchemas, as `ValidateFlowSchema` of Kubernetes does.
 final class FlowSchemaRules implements KindRules {
   private static final int MAX_PRECEDENCE = 10000;
+  private static final List<String> SUBJECT_KINDS = List.of("ServiceAccount", "User", "Group");
   private static final List<String> VERBS =
       List.of(
           "create",
@@ -91,44 +92,29 @@ final class FlowSchemaRules implements KindRules {
   }
 
   private static void checkSubject(ValidatedField subject) {
-    ValidatedField account = subject.field("serviceAccount");
-    ValidatedField user = subject.field("user");
-    ValidatedField group = subject.field("group");
-    switch (subject.field("kind").text()) {
-      case "ServiceAccount" -> {
-        if (requirePresent(account, "serviceAccount", "ServiceAccount")) {
-          checkServiceAccount(account);
-        }
-        forbidPresent(user, "user", "User");
-        forbidPresent(group, "group", "Group");
+    String kind = subject.field("kind").text();
+    if (!SUBJECT_KINDS.contains(kind)) {
+      subject.field("kind").requireOneOf(SUBJECT_KINDS.stream().sorted().toList());
+      return;
+    }
+    ValidatedField own = subject.field(fieldOf(kind));
+    if (!own.isPresent()) {
+      own.reportRequired(fieldOf(kind) + " is required when subject kind is '" + kind + "'");
+    } else if (kind.equals("ServiceAccount")) {
+      checkServiceAccount(own);
+    } else {
+      own.field("name").requireNonEmpty();
+    }
+    for (String other : SUBJECT_KINDS) {
+      if (!other.equals(kind)) {
+        String detail = fieldOf(other) + " is forbidden when subject kind is not '" + other + "'";
+        subject.field(fieldOf(other)).forbidIfPresent(detail);
       }
-      case "User" -> {
-        if (requirePresent(user, "user", "User")) {
-          user.field("name").requireNonEmpty();
-        }
-        forbidPresent(account, "serviceAccount", "ServiceAccount");
-        forbidPresent(group, "group", "Group");
-      }
-      case "Group" -> {
-        if (requirePresent(group, "group", "Group")) {
-          group.field("name").requireNonEmpty();
-        }
-        forbidPresent(account, "serviceAccount", "ServiceAccount");
-        forbidPresent(user, "user", "User");
-      }
-      default -> subject.field("kind").requireOneOf(List.of("Group", "ServiceAccount", "User"));
     }
   }
 
-  private static boolean requirePresent(ValidatedField part, String name, String kind) {
-    part.requirePresent(name + " is required when subject kind is '" + kind + "'");
-    return part.isPresent();
-  }
-
-  private static void forbidPresent(ValidatedField part, String name, String kind) {
-    if (part.isPresent()) {
-      part.reportForbidden(name + " is forbidden when subject kind is not '" + kind + "'");
-    }
+  private static String fieldOf(String subjectKind) {
+    return Character.toLowerCase(subjectKind.charAt(0)) + subjectKind.substring(1);
   }
 
   private static void checkServiceAccount(ValidatedField account) {
@@ -194,14 +180,10 @@ final class FlowSchemaRules implements KindRules {
 
   private static void checkResourceRule(ValidatedField rule) {
     checkVerbs(rule.field("verbs"));
-    if (rule.field("apiGroups")
-        .requireNonEmpty("resource rules must supply at least one api group")) {
-      checkWildcardIsAlone(rule.field("apiGroups"), "api groups");
-    }
-    if (rule.field("resources")
-        .requireNonEmpty("resource rules must supply at least one resource")) {
-      checkWildcardIsAlone(rule.field("resources"), "resources");
-    }
+    rule.field("apiGroups").requireNonEmpty("resource rules must supply at least one api group");
+    checkWildcardIsAlone(rule.field("apiGroups"), "api groups");
+    rule.field("resources").requireNonEmpty("resource rules must supply at least one resource");
+    checkWildcardIsAlone(rule.field("resources"), "resources");
     ValidatedField namespaces = rule.field("namespaces");
     if (namespaces.size() == 0 && !rule.field("clusterScope").isTrue()) {
       namespaces.reportRequired(

@@ -12,7 +12,6 @@ import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.LoadBalancerStatusRules;
 import io.binnacle.apis.validation.PortRules;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -90,16 +89,9 @@ final class IngressRules implements KindRules {
   /// Whether the stored object has an invalid rule for a wildcard host, which earlier versions did
   /// not validate.
   private static boolean hasInvalidWildcardRule(ValidatedField spec, ObjectNameRule serviceNames) {
-    for (ValidatedField rule : spec.field("rules").items()) {
-      if (rule.field("host").text().contains("*")) {
-        List<FieldError> errors = new ArrayList<>();
-        checkHttp(rule.collectingErrorsIn(errors).field("http"), serviceNames);
-        if (!errors.isEmpty()) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return spec.field("rules").items().stream()
+        .filter(rule -> rule.field("host").text().contains("*"))
+        .anyMatch(rule -> !rule.field("http").passes(http -> checkHttp(http, serviceNames)));
   }
 
   @Override

@@ -10,17 +10,9 @@ final class ReferenceRules {
 
   /// Validates the fields that a `TypedLocalObjectReference` has.
   static void checkLocalReference(ValidatedField reference) {
-    checkGroup(reference.field("apiGroup"));
-    checkPathSegment(reference.field("kind"));
-    checkPathSegment(reference.field("name"));
-  }
-
-  private static void checkGroup(ValidatedField group) {
-    group.checkIfPresent(NameRules::dnsSubdomain);
-  }
-
-  private static void checkPathSegment(ValidatedField part) {
-    part.checkRequired(NameRules::pathSegment);
+    reference.field("apiGroup").checkIfPresent(NameRules::dnsSubdomain);
+    reference.field("kind").checkRequired(NameRules::pathSegment);
+    reference.field("name").checkRequired(NameRules::pathSegment);
   }
 
   /// Validates the `parameters` of an IngressClass.
@@ -52,8 +44,8 @@ final class ReferenceRules {
       return;
     }
     reference.field("group").checkIfNotEmpty(NameRules::dnsSubdomain);
-    checkPathSegment(reference.field("resource"));
-    checkPathSegment(reference.field("name"));
+    reference.field("resource").checkRequired(NameRules::pathSegment);
+    reference.field("name").checkRequired(NameRules::pathSegment);
     reference.field("namespace").checkIfNotEmpty(NameRules::pathSegment);
   }
 }

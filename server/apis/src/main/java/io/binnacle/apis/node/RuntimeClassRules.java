@@ -4,10 +4,11 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.core.podspec.PodValidationOptions;
+import io.binnacle.apis.core.podspec.ResourceRequirementRules;
 import io.binnacle.apis.core.podspec.TolerationRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
-import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
@@ -26,7 +27,9 @@ public final class RuntimeClassRules implements KindRules {
     } else {
       NameRules.dnsLabel(handler.text()).forEach(handler::reportInvalidString);
     }
-    checkOverhead(object.field("overhead"));
+    ResourceRequirementRules.checkOverhead(
+        object.field("overhead", "podFixed").withPath("overhead"),
+        PodValidationOptions.forNewPod());
     SelectorRules.checkLabels(object.field("scheduling", "nodeSelector"));
     ValidatedField tolerations = object.field("scheduling", "tolerations");
     boolean allowLtAndGt = false;
@@ -60,30 +63,6 @@ public final class RuntimeClassRules implements KindRules {
       handler.requireNonEmpty();
     } else {
       handler.checkRequired(NameRules::declaredLabel);
-    }
-  }
-
-  /// Validates `podFixed` as upstream does: as if it were the `limits` of a container.
-  private static void checkOverhead(ValidatedField overhead) {
-    ValidatedField amounts = overhead.field("podFixed").withPath(overhead.path() + ".limits");
-    boolean hasCpuOrMemory =
-        amounts.entry("cpu").isPresent() || amounts.entry("memory").isPresent();
-    boolean hasHugePages = false;
-    for (String key : amounts.keys()) {
-      ValidatedField amount = amounts.entry(key);
-      ResourceRules.checkContainerResourceName(amount, key);
-      ResourceRules.checkAmount(amount, key);
-      if (ResourceRules.isHugePages(key)) {
-        hasHugePages = true;
-        if (!ResourceRules.isMultipleOfPageSize(key, amount)) {
-          amount.reportInvalid(
-              ResourceRules.quantityText(amount) + " is not positive integer multiple of " + key,
-              FieldError.quote(ResourceRules.quantityText(amount)));
-        }
-      }
-    }
-    if (hasHugePages && !hasCpuOrMemory) {
-      overhead.reportForbidden("HugePages require cpu or memory");
     }
   }
 }

@@ -6,8 +6,8 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.spi.value.Value;
-import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -186,21 +186,5 @@ final class DeviceNameRules {
     }
     Pattern form = rest.length() == 32 ? UUID_WITHOUT_HYPHENS : UUID;
     return form.matcher(rest).matches() ? "" : "invalid UUID format";
-  }
-
-  /// Validates strings that must have the format of label keys.
-  static void checkKeys(ValidatedField list, int maxItems) {
-    LimitedListRules.checkItems(list, maxItems, DeviceNameRules::checkKey);
-  }
-
-  static void checkKey(ValidatedField key) {
-    for (String error : NameRules.labelKey(key.text())) {
-      key.reportInvalidString(error);
-    }
-  }
-
-  static void checkValue(ValidatedField value) {
-    List<String> errors = NameRules.labelValue(value.text());
-    value.reportErrors(errors);
   }
 }

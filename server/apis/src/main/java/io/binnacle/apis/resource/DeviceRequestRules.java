@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
+import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.cel.Compilation;
 import io.binnacle.cel.DeviceVariables;
@@ -143,7 +144,7 @@ final class DeviceRequestRules {
 
   static void checkToleration(ValidatedField toleration) {
     if (!toleration.field("key").isEmpty()) {
-      DeviceNameRules.checkKey(toleration.field("key"));
+      SelectorRules.checkKey(toleration.field("key"));
     }
     ValidatedField value = toleration.field("value");
     ValidatedField operator = toleration.field("operator");
@@ -152,7 +153,7 @@ final class DeviceRequestRules {
         value.reportInvalid("must be empty for operator `Exists`");
       }
     } else if (operator.is("Equal")) {
-      DeviceNameRules.checkValue(value);
+      value.check(NameRules::labelValue);
     } else if (operator.requireNonEmpty()) {
       operator.requireOneOf(List.of("Equal", "Exists"));
     }

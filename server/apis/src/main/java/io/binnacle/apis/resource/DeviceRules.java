@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import java.util.ArrayList;
@@ -169,7 +170,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
 
   /// Validates the key and the value of a taint.
   static void checkTaintLabel(ValidatedField taint) {
-    DeviceNameRules.checkKey(taint.field("key"));
+    SelectorRules.checkKey(taint.field("key"));
     taint.field("value").checkIfNotEmpty(NameRules::labelValue);
   }
 

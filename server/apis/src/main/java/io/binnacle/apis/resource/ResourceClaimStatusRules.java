@@ -10,6 +10,7 @@ import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.NodeSelectorRules;
+import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashSet;
@@ -173,8 +174,8 @@ final class ResourceClaimStatusRules {
   static void checkBindingConditions(ValidatedField device) {
     ValidatedField conditions = device.field("bindingConditions");
     ValidatedField failureConditions = device.field("bindingFailureConditions");
-    DeviceNameRules.checkKeys(conditions, MAX_BINDING_CONDITIONS);
-    DeviceNameRules.checkKeys(failureConditions, MAX_BINDING_CONDITIONS);
+    LimitedListRules.checkItems(conditions, MAX_BINDING_CONDITIONS, SelectorRules::checkKey);
+    LimitedListRules.checkItems(failureConditions, MAX_BINDING_CONDITIONS, SelectorRules::checkKey);
     Set<String> types = new HashSet<>();
     for (ValidatedField condition : conditions.items()) {
       if (!types.add(condition.text())) {

@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,8 +63,8 @@ final class WorkloadRules implements KindRules {
   }
 
   private static void checkChangedTemplates(ValidatedField templates, ValidatedField stored) {
-    Map<String, ValidatedField> before = byName(stored);
-    Set<String> names = byName(templates).keySet();
+    Map<String, ValidatedField> before = stored.itemsByName();
+    Set<String> names = templates.itemsByName().keySet();
     templates.requireMaxSize(MAX_TEMPLATES);
     templates.items().stream()
         .filter(template -> !before.containsKey(nameOf(template)))
@@ -82,12 +81,6 @@ final class WorkloadRules implements KindRules {
               new PodGroupSpecRules(template, Optional.ofNullable(before.get(nameOf(template))))
                   .checkShared());
     }
-  }
-
-  private static Map<String, ValidatedField> byName(ValidatedField templates) {
-    Map<String, ValidatedField> byName = new HashMap<>();
-    templates.items().forEach(template -> byName.putIfAbsent(nameOf(template), template));
-    return byName;
   }
 
   private static String nameOf(ValidatedField template) {

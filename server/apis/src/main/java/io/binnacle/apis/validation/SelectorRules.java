@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import java.util.List;
 
 /// Validates label selectors, and labels outside metadata: `ValidateLabelSelector`,
 /// `ValidateLabels` and `LabelSelectorAsSelector` of apimachinery.
@@ -110,27 +109,7 @@ public final class SelectorRules {
 
   /// Whether a selector is valid; reports no errors.
   public static boolean isValid(ValidatedField selector) {
-    for (String key : selector.field("matchLabels").keys()) {
-      if (!NameRules.labelKey(key).isEmpty()
-          || !NameRules.labelValue(selector.field("matchLabels").entry(key).text()).isEmpty()) {
-        return false;
-      }
-    }
-    return selector.field("matchExpressions").items().stream()
-        .allMatch(SelectorRules::isValidExpression);
-  }
-
-  private static boolean isValidExpression(ValidatedField expression) {
-    List<ValidatedField> values = expression.field("values").items();
-    boolean fits =
-        switch (expression.field("operator").text()) {
-          case "In", "NotIn" -> !values.isEmpty();
-          case "Exists", "DoesNotExist" -> values.isEmpty();
-          default -> false;
-        };
-    return fits
-        && NameRules.labelKey(expression.field("key").text()).isEmpty()
-        && values.stream().allMatch(value -> NameRules.labelValue(value.text()).isEmpty());
+    return selector.passes(SelectorRules::check);
   }
 
   /// Whether a valid selector matches these labels; an absent one matches nothing.

@@ -40,15 +40,8 @@ final class NodeConfigRules {
         version.reportForbidden(member + " must not be set in spec");
       }
     }
-    checkName(configMap.field("namespace"), /* dnsLabel= */ true);
-    checkName(configMap.field("name"), /* dnsLabel= */ false);
+    configMap.field("namespace").checkRequired(NameRules::dnsLabel);
+    configMap.field("name").checkRequired(NameRules::dnsSubdomain);
     configMap.field("kubeletConfigKey").checkRequired(Formats::configKey);
-  }
-
-  private static void checkName(ValidatedField name, boolean dnsLabel) {
-    if (name.requireNonEmpty()) {
-      name.reportErrors(
-          dnsLabel ? NameRules.dnsLabel(name.text()) : NameRules.dnsSubdomain(name.text()));
-    }
   }
 }

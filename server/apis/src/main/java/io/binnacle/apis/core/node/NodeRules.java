@@ -84,10 +84,7 @@ final class NodeRules implements KindRules {
     if (all.size() > 0 || single.isEmpty() || single.get().equals(Value.of(""))) {
       return all;
     }
-    return object
-        .field("spec")
-        .withValue(object.field("spec").object().with("podCIDRs", ListValue.of(single.get())))
-        .field("podCIDRs");
+    return all.withValue(ListValue.of(single.get()));
   }
 
   private static void checkPodRanges(ValidatedField ranges) {
@@ -98,16 +95,11 @@ final class NodeRules implements KindRules {
     }
     for (ValidatedField range : all) {
       if (Cidr.parse(range.text()).isEmpty()) {
-        ranges.report(
-            new FieldError(
-                FieldError.Type.INTERNAL,
-                ranges.path(),
-                "Internal error: invalid PodCIDRs. failed to check with dual stack with"
-                    + " error:invalid CIDR["
-                    + all.indexOf(range)
-                    + "]: <nil> (invalid CIDR address: "
-                    + range.text()
-                    + ")"));
+        String detail =
+            ("invalid PodCIDRs. failed to check with dual stack with error:invalid CIDR[%s]: <nil>"
+                    + " (invalid CIDR address: %s)")
+                .formatted(all.indexOf(range), range.text());
+        ranges.report(FieldError.internal(ranges.path(), detail));
         break;
       }
     }

@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.core.podspec.SecurityContextRules;
 import io.binnacle.kinds.pod.ResourceList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,14 +58,10 @@ final class ContainerStatusRules {
     if (user.has(VersionChange.LARGE_STATUS_UIDS)) {
       user.field("uid").requireBetween(0, LARGEST_UID);
     } else {
-      checkId(user.field("uid"));
+      SecurityContextRules.checkUserId(user.field("uid"));
     }
-    checkId(user.field("gid"));
-    user.field("supplementalGroups").items().forEach(ContainerStatusRules::checkId);
-  }
-
-  private static void checkId(ValidatedField id) {
-    Formats.userId(id.integer().orElse(0)).forEach(id::reportInvalid);
+    SecurityContextRules.checkUserId(user.field("gid"));
+    user.field("supplementalGroups").items().forEach(SecurityContextRules::checkUserId);
   }
 
   private static void checkAllocated(

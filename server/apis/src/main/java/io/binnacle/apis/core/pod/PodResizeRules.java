@@ -5,9 +5,9 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.AnnotationRules;
-import io.binnacle.apis.core.podspec.DeferredErrors;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Validates the resize of a pod, which may only change CPU and memory, as upstream's
@@ -30,15 +30,16 @@ final class PodResizeRules {
       pod.reportForbidden("windows pods cannot be resized");
       return;
     }
-    DeferredErrors errors = new DeferredErrors(pod);
-    ValidatedField spec = errors.field().field("spec");
+    List<FieldError> errors = new ArrayList<>();
+    ValidatedField checked = pod.collectingErrorsIn(errors);
+    ValidatedField spec = checked.field("spec");
     ValidatedField oldSpec = old.field("spec");
-    PodRules.checkMetadataAndSpec(errors.field(), options);
-    checkChanges(errors.field(), old, spec, oldSpec);
+    PodRules.checkMetadataAndSpec(checked, options);
+    checkChanges(checked, old, spec, oldSpec);
     if (errors.isEmpty() && !withoutResizable(spec).equals(withoutResizable(oldSpec))) {
       spec.reportForbidden("only cpu and memory resources are mutable");
     }
-    errors.reportOn(pod);
+    errors.forEach(pod::report);
   }
 
   private static void checkChanges(

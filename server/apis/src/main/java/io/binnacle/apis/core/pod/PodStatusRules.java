@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.apis.core.podspec.Containers;
+import io.binnacle.apis.core.podspec.RestartPolicyRules;
 import io.binnacle.apis.validation.AddressRules;
 import io.binnacle.apis.validation.GoStruct;
 import java.util.HashSet;
@@ -97,7 +97,7 @@ final class PodStatusRules {
   ///   containers, which never restart
   private static void checkTransitions(
       ValidatedField now, ValidatedField old, String list, ValidatedField spec) {
-    if (old.isEmpty() || (!list.isEmpty() && mayRestartAllContainers(spec))) {
+    if (old.isEmpty() || (!list.isEmpty() && RestartPolicyRules.hasRestartAllRule(spec))) {
       return;
     }
     List<ValidatedField> before = old.items();
@@ -121,12 +121,6 @@ final class PodStatusRules {
             .reportForbidden("may not be transitioned to non-terminated state");
       }
     }
-  }
-
-  private static boolean mayRestartAllContainers(ValidatedField spec) {
-    return Containers.all(spec).stream()
-        .flatMap(container -> container.field("restartPolicyRules").items().stream())
-        .anyMatch(rule -> rule.field("action").is("RestartAllContainers"));
   }
 
   private static boolean mayRestart(

@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -107,13 +108,7 @@ public final class AnnotationRules {
       profile.reportInvalid("must be a valid seccomp profile");
       return;
     }
-    String path = text.substring(LOCALHOST.length());
-    if (path.startsWith("/")) {
-      profile.reportInvalid("must be a relative path", FieldError.quote(path));
-    }
-    if (PathRules.hasBacksteps(path)) {
-      profile.reportInvalid("must not contain '..'", FieldError.quote(path));
-    }
+    PathRules.checkDescending(profile.withValue(Value.of(text.substring(LOCALHOST.length()))));
   }
 
   private static void checkAppArmor(ValidatedField profile, Set<String> names, String container) {

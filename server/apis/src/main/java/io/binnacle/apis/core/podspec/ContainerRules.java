@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.PortRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -30,7 +31,7 @@ public final class ContainerRules {
     Set<String> names = new HashSet<>();
     for (ValidatedField container : containers.items()) {
       checkCommonFields(container);
-      requireUniqueName(container, names);
+      container.field("name").requireUnique(names);
       ProbeAndLifecycleRules.checkLifecycle(
           container.field("lifecycle"), pod.gracePeriod(), pod.os());
       ProbeAndLifecycleRules.checkProbes(container, pod.gracePeriod());
@@ -87,7 +88,7 @@ public final class ContainerRules {
     for (ValidatedField container : containers.items()) {
       checkCommonFields(container);
       checkImage(container);
-      requireUniqueName(container, names);
+      container.field("name").requireUnique(names);
       ValidatedField target = container.field("targetContainerName");
       if (!target.isEmpty() && !targetNames.contains(target.text())) {
         target.reportNotFound();
@@ -122,10 +123,6 @@ public final class ContainerRules {
     Set<String> names = new HashSet<>();
     containers.items().forEach(container -> names.add(container.field("name").text()));
     return names;
-  }
-
-  private static void requireUniqueName(ValidatedField container, Set<String> names) {
-    container.field("name").requireUnique(names);
   }
 
   private void checkCommonFields(ValidatedField container) {
@@ -171,13 +168,13 @@ public final class ContainerRules {
       }
       ValidatedField number = port.field("containerPort");
       if (number.requireNonEmpty()) {
-        number.reportErrors(Formats.portNumber(number.integer().orElse(0)));
+        PortRules.checkNumber(number);
       }
       ValidatedField host = port.field("hostPort");
       if (!host.isEmpty()) {
-        host.reportErrors(Formats.portNumber(host.integer().orElse(0)));
+        PortRules.checkNumber(host);
       }
-      port.field("protocol").checkRequiredEnum(List.of("SCTP", "TCP", "UDP"));
+      PortRules.checkProtocol(port.field("protocol"));
     }
   }
 

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -32,22 +33,11 @@ final class DownwardApiRules {
           "status.hostIPs",
           "status.podIP",
           "status.podIPs");
-  private static final Set<String> POD_FIELDS =
-      Set.of(
-          "metadata.annotations",
-          "metadata.labels",
-          "metadata.name",
-          "metadata.namespace",
-          "metadata.uid",
-          "spec.nodeName",
-          "spec.restartPolicy",
-          "spec.serviceAccountName",
-          "spec.schedulerName",
-          "status.phase",
-          "status.hostIP",
-          "status.hostIPs",
-          "status.podIP",
-          "status.podIPs");
+
+  /// Fields that upstream recognizes, but allows in neither place.
+  private static final Set<String> OTHER_FIELDS =
+      Set.of("spec.restartPolicy", "spec.schedulerName", "status.phase");
+
   private static final List<String> RESOURCES =
       List.of(
           "limits.cpu",
@@ -114,14 +104,14 @@ final class DownwardApiRules {
       checkSubscript(reference, subscripted.group(1), subscripted.group(2));
       return;
     }
-    boolean hasOldName = path.is("spec.host"); // Old clients send this for `spec.nodeName`.
-    if (!POD_FIELDS.contains(path.text()) && !hasOldName) {
-      path.reportInvalid("error converting fieldPath: field label not supported: " + path.text());
-      return;
-    }
-    String name = hasOldName ? "spec.nodeName" : path.text();
-    if (!allowed.contains(name)) {
-      path.report(FieldError.notSupported(path.path(), FieldError.quote(name), allowed));
+    // Old clients send `spec.host`.
+    String name = path.is("spec.host") ? "spec.nodeName" : path.text();
+    if (FIELDS_IN_FILES.contains(name)
+        || FIELDS_IN_VARIABLES.contains(name)
+        || OTHER_FIELDS.contains(name)) {
+      path.withValue(Value.of(name)).requireOneOfStrings(allowed);
+    } else {
+      path.reportInvalid("error converting fieldPath: field label not supported: " + name);
     }
   }
 

@@ -155,7 +155,7 @@ public final class PodSpecRules {
 
   private static void checkNamesAndDeadline(ValidatedField spec) {
     for (String name : List.of("serviceAccountName", "nodeName")) {
-      checkSubdomain(spec.field(name));
+      spec.field(name).checkIfNotEmpty(NameRules::dnsSubdomain);
     }
     spec.field("activeDeadlineSeconds").requireBetween(1, Integer.MAX_VALUE);
     for (String name : List.of("hostname", "subdomain")) {
@@ -168,7 +168,7 @@ public final class PodSpecRules {
         .checkUnlessKnownValid(
             tolerations -> TolerationRules.check(tolerations, options.allowLtAndGtTolerations()));
     DnsRules.checkHostAliases(spec.field("hostAliases"));
-    checkSubdomain(spec.field("priorityClassName"));
+    spec.field("priorityClassName").checkIfNotEmpty(NameRules::dnsSubdomain);
     spec.field("runtimeClassName").checkIfPresent(NameRules::dnsSubdomain);
     if (spec.field("preemptionPolicy").isPresent()) {
       requireOneOf(spec.field("preemptionPolicy"), "PreemptLowerPriority", "Never");
@@ -181,9 +181,5 @@ public final class PodSpecRules {
       name.reportInvalid("must specify one of: `podGroupName`");
     }
     name.checkIfPresent(NameRules::dnsSubdomain);
-  }
-
-  private static void checkSubdomain(ValidatedField name) {
-    name.checkIfNotEmpty(NameRules::dnsSubdomain);
   }
 }

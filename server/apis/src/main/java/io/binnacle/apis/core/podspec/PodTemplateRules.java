@@ -51,9 +51,7 @@ public final class PodTemplateRules implements KindRules {
   /// @param kind the kind of the object that contains the template
   public static void requireAlwaysRestart(ValidatedField template, String kind) {
     ValidatedField policy = template.field("spec", "restartPolicy");
-    if (!policy.is("Always")) {
-      policy.requireOneOf(List.of("Always"));
-    }
+    policy.requireOneOf(List.of("Always"));
     ValidatedField deadline = template.field("spec", "activeDeadlineSeconds");
     if (deadline.isPresent()) {
       deadline.reportForbidden("activeDeadlineSeconds in " + kind + " is not Supported");

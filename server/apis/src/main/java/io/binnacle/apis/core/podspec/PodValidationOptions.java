@@ -3,8 +3,11 @@ package io.binnacle.apis.core.podspec;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
+import io.binnacle.apis.validation.SelectorRules;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Selects the invalid values that are accepted because the stored object already has them, like
@@ -52,14 +55,18 @@ public record PodValidationOptions(
     boolean allowSysAdminWithoutEscalation,
     boolean allowRestartAllContainers) {
 
+  private static final ValidatedField NOTHING = ValidatedField.ignoringErrors(ObjectValue.empty());
+  private static final PodValidationOptions NEW_POD = forPodUpdate(NOTHING);
+  private static final PodValidationOptions NEW_TEMPLATE = forTemplateUpdate(NOTHING);
+
   /// Returns the options for a new pod.
   public static PodValidationOptions forNewPod() {
-    return acceptingNothingInvalid(/* isPod= */ true);
+    return NEW_POD;
   }
 
   /// Returns the options for a new pod template.
   public static PodValidationOptions forNewTemplate() {
-    return acceptingNothingInvalid(/* isPod= */ false);
+    return NEW_TEMPLATE;
   }
 
   /// Returns the options for a changed pod.
@@ -72,26 +79,6 @@ public record PodValidationOptions(
     return acceptingInvalidValuesOf(old, /* isPod= */ false);
   }
 
-  private static PodValidationOptions acceptingNothingInvalid(boolean isPod) {
-    return new PodValidationOptions(
-        isPod,
-        /* allowInvalidSelectorValues= */ false,
-        /* allowInvalidNodeValues= */ false,
-        /* allowInvalidSpreadSelectors= */ false,
-        /* allowPartialHugePages= */ false,
-        /* allowInvalidTokenPaths= */ false,
-        /* allowHostSysctls= */ false,
-        /* allowLtAndGtTolerations= */ false,
-        /* allowAnySelinuxPolicy= */ false,
-        /* allowBlockDevices= */ false,
-        /* allowHostNetwork= */ false,
-        /* allowInvalidDeletionCost= */ false,
-        /* allowRestartOnResize= */ false,
-        /* allowEmptyImageReference= */ false,
-        /* allowSysAdminWithoutEscalation= */ false,
-        /* allowRestartAllContainers= */ false);
-  }
-
   private static PodValidationOptions acceptingInvalidValuesOf(ValidatedField old, boolean isPod) {
     ValidatedField spec = old.field("spec");
     ValidatedField affinity = spec.field("affinity");
@@ -101,16 +88,11 @@ public record PodValidationOptions(
         isPod,
         AffinityRules.podTerms(affinity).stream()
             .anyMatch(PodValidationOptions::hasInvalidSelectorValues),
-        affinity
-            .field("nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution")
-            .field("nodeSelectorTerms")
-            .items()
-            .stream()
-            .flatMap(term -> term.field("matchExpressions").items().stream())
-            .anyMatch(PodValidationOptions::hasInvalidValues),
+        NodeSelectorRules.hasInvalidLabelValues(
+            affinity.field("nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution")),
         spec.field("topologySpreadConstraints").items().stream()
             .map(constraint -> constraint.field("labelSelector"))
-            .anyMatch(selector -> !selector.passes(TopologySpreadRules::checkSelector)),
+            .anyMatch(selector -> !selector.passes(SelectorRules::check)),
         Containers.all(spec).stream().anyMatch(PodValidationOptions::hasPartialHugePages),
         spec.field("volumes").items().stream()
             .flatMap(volume -> volume.field("projected", "sources").items().stream())
@@ -132,9 +114,7 @@ public record PodValidationOptions(
         spec.field("volumes").items().stream()
             .map(volume -> volume.field("image"))
             .anyMatch(image -> image.isPresent() && image.field("reference").isEmpty()),
-        old.has(VersionChange.STORED_SYS_ADMIN_ALLOWED)
-            && Containers.all(spec).stream()
-                .anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation),
+        Containers.all(spec).stream().anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation),
         RestartPolicyRules.needsRestartAllGate(spec));
   }
 
@@ -164,7 +144,8 @@ public record PodValidationOptions(
 
   private static boolean hasSysAdminWithoutEscalation(ValidatedField container) {
     ValidatedField context = container.field("securityContext");
-    return !context.field("allowPrivilegeEscalation").isTrue()
+    return container.has(VersionChange.STORED_SYS_ADMIN_ALLOWED)
+        && !context.field("allowPrivilegeEscalation").isTrue()
         && context.field("capabilities", "add").texts().contains("CAP_SYS_ADMIN");
   }
 }

@@ -3,7 +3,7 @@ package io.binnacle.apis.core.podspec;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
-import io.binnacle.spi.value.TextValue;
+import io.binnacle.apis.validation.PortRules;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -91,8 +91,8 @@ final class ProbeAndLifecycleRules {
       switch (kind) {
         case "exec" -> handler.field("command").requireNonEmpty();
         case "httpGet" -> checkHttpGet(handler);
-        case "tcpSocket" -> checkPort(handler.field("port"));
-        case "grpc" -> checkPortNumber(handler.field("port"));
+        case "tcpSocket" -> PortRules.checkNumberOrName(handler.field("port"));
+        case "grpc" -> PortRules.checkNumber(handler.field("port"));
         default -> checkSleep(handler, gracePeriod);
       }
     }
@@ -103,28 +103,13 @@ final class ProbeAndLifecycleRules {
 
   private static void checkHttpGet(ValidatedField get) {
     get.field("path").requireNonEmpty();
-    checkPort(get.field("port"));
+    PortRules.checkNumberOrName(get.field("port"));
     get.field("scheme").requireOneOf(List.of("HTTP", "HTTPS"));
     for (ValidatedField header : get.field("httpHeaders").items()) {
       String name = header.field("name").text();
       for (String error : Formats.headerName(name)) {
         get.field("httpHeaders").reportInvalid(error, FieldError.quote(name));
       }
-    }
-  }
-
-  private static void checkPort(ValidatedField port) {
-    if (port.value().orElse(null) instanceof TextValue name) {
-      port.reportErrors(Formats.portName(name.text()));
-    } else {
-      checkPortNumber(port);
-    }
-  }
-
-  private static void checkPortNumber(ValidatedField port) {
-    long number = port.integer().orElse(0);
-    for (String error : Formats.portNumber(number)) {
-      port.reportInvalid(error, Long.toString(number));
     }
   }
 

@@ -7,6 +7,7 @@ import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,18 +33,10 @@ public final class ResourceRequirementRules {
     }
   }
 
-  /// Validates the overhead of a pod as if it were limits of a container.
-  static void checkOverhead(ValidatedField overhead, PodValidationOptions options) {
-    for (String name : overhead.keys()) {
-      ValidatedField entry = overhead.withPath(overhead.path() + ".limits").entry(name);
-      checkAmount(entry, name, ResourceRules::checkContainerResourceName);
-      checkHugePages(entry, name, options);
-    }
-    if (overhead.keys().stream().anyMatch(ResourceRules::isHugePages)
-        && !overhead.keys().contains("cpu")
-        && !overhead.keys().contains("memory")) {
-      overhead.reportForbidden("HugePages require cpu or memory");
-    }
+  /// Validates the overhead of a pod or RuntimeClass as if it were the limits of a container.
+  public static void checkOverhead(ValidatedField overhead, PodValidationOptions options) {
+    ValidatedField asLimits = overhead.withValue(ObjectValue.of("limits", overhead.object()));
+    check(asLimits, ResourceRules::checkContainerResourceName, Set.of(), options);
   }
 
   private static void check(

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /// Validates restart policies of containers, as upstream's `validateContainerRestartPolicy`,
 /// `validateInitContainerRestartPolicy` and `validateResizePolicy` do.
-final class RestartPolicyRules {
+public final class RestartPolicyRules {
   private static final int MAX_RULES = 20;
   private static final int MAX_EXIT_CODES = 255;
   private static final String RESTART_ALL = "RestartAllContainers";
@@ -71,9 +71,13 @@ final class RestartPolicyRules {
   static boolean needsRestartAllGate(ValidatedField spec) {
     return spec.field("initContainers").items().stream()
             .anyMatch(RestartPolicyRules::isSidecarWithRules)
-        || Containers.all(spec).stream()
-            .flatMap(container -> container.field("restartPolicyRules").items().stream())
-            .anyMatch(rule -> rule.field("action").is(RESTART_ALL));
+        || hasRestartAllRule(spec);
+  }
+
+  public static boolean hasRestartAllRule(ValidatedField spec) {
+    return Containers.all(spec).stream()
+        .flatMap(container -> container.field("restartPolicyRules").items().stream())
+        .anyMatch(rule -> rule.field("action").is(RESTART_ALL));
   }
 
   private static boolean isSidecarWithRules(ValidatedField initContainer) {
@@ -89,17 +93,15 @@ final class RestartPolicyRules {
       if (!resources.add(resource)) {
         policy.report(FieldError.duplicate(policy.path(), FieldError.quote(resource)));
       }
-      requireOneOf(
-          policy.field("resourceName").withPath(policies.path()), List.of("cpu", "memory"));
+      policy
+          .field("resourceName")
+          .withPath(policies.path())
+          .checkRequiredEnum(List.of("cpu", "memory"));
       ValidatedField restart = policy.field("restartPolicy").withPath(policies.path());
-      requireOneOf(restart, List.of("NotRequired", "RestartContainer"));
+      restart.checkRequiredEnum(List.of("NotRequired", "RestartContainer"));
       if (podRestartPolicy.equals("Never") && !restart.is("NotRequired")) {
         restart.reportInvalidString("must be 'NotRequired' when pod `restartPolicy` is 'Never'");
       }
     }
-  }
-
-  private static void requireOneOf(ValidatedField field, List<String> supported) {
-    field.checkRequiredEnum(supported);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /// Validates the security contexts of containers and pods, as upstream's `ValidateSecurityContext`
 /// and `validatePodSpecSecurityContext` do.
-final class SecurityContextRules {
+public final class SecurityContextRules {
   private static final int MAX_PROFILE_LENGTH = 4095;
   private static final List<String> PROFILE_TYPES =
       List.of("Localhost", "RuntimeDefault", "Unconfined");
@@ -90,7 +90,7 @@ final class SecurityContextRules {
     }
   }
 
-  private static void checkUserId(ValidatedField id) {
+  public static void checkUserId(ValidatedField id) {
     if (id.integer().isPresent()) {
       id.reportErrors(Formats.userId(id.integer().getAsLong()));
     }

@@ -38,13 +38,9 @@ final class TopologySpreadRules {
       }
       AffinityRules.checkLabelKeys(constraint);
       if (!options.allowInvalidSpreadSelectors()) {
-        checkSelector(constraint.field("labelSelector"));
+        SelectorRules.check(constraint.field("labelSelector"));
       }
     }
-  }
-
-  static void checkSelector(ValidatedField selector) {
-    SelectorRules.check(selector);
   }
 
   private static void requireGreaterThanZero(ValidatedField field, long value) {

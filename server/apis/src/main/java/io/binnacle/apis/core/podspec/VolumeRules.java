@@ -6,9 +6,10 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.core.volume.InTreeVolumeRules;
+import io.binnacle.apis.core.volume.PersistentVolumeClaimRules;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.apis.validation.SharedVolumeSourceRules;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,9 +37,10 @@ final class VolumeRules {
     }
     Map<String, ValidatedField> valid = new HashMap<>();
     for (ValidatedField volume : volumes.items()) {
-      DeferredErrors errors = new DeferredErrors(volume);
-      checkSource(errors.field(), podName, options);
-      ValidatedField name = errors.field().field("name");
+      List<FieldError> errors = new ArrayList<>();
+      ValidatedField checked = volume.collectingErrorsIn(errors);
+      checkSource(checked, podName, options);
+      ValidatedField name = checked.field("name");
       name.checkRequired(NameRules::dnsLabel);
       if (valid.containsKey(name.text())) {
         name.reportDuplicate();
@@ -46,7 +48,7 @@ final class VolumeRules {
       if (errors.isEmpty()) {
         valid.put(name.text(), volume);
       }
-      errors.reportOn(volume);
+      errors.forEach(volume::report);
       ValidatedField claim = volume.field("persistentVolumeClaim");
       if (claim.isPresent() && generatedClaims.contains(claim.field("claimName").text())) {
         claim
@@ -133,7 +135,6 @@ final class VolumeRules {
           limit.reportForbidden("SizeLimit field must be a valid resource quantity");
         }
       }
-      case "hostPath" -> checkHostPath(source);
       case "secret", "configMap" -> {
         source.field(kind.equals("secret") ? "secretName" : "name").requireNonEmpty();
         PathRules.checkMode(source.field("defaultMode"));
@@ -145,10 +146,9 @@ final class VolumeRules {
       case "csi" -> checkCsi(source);
       case "ephemeral" -> {
         ValidatedField template = source.field("volumeClaimTemplate");
-        if (!template.isPresent()) {
-          template.reportRequired();
-        } else {
-          PersistentVolumeClaimTemplateRules.check(template);
+        if (template.requirePresent()) {
+          TemplateMetadataRules.check(template.field("metadata"));
+          PersistentVolumeClaimRules.checkSpec(template.field("spec"));
         }
       }
       case "image" -> {
@@ -162,13 +162,6 @@ final class VolumeRules {
         ContainerRules.checkPullPolicy(source.field("pullPolicy"));
       }
       default -> InTreeVolumeRules.check(kind, source);
-    }
-  }
-
-  private static void checkHostPath(ValidatedField source) {
-    if (source.field("path").requireNonEmpty()) {
-      PathRules.checkNoBacksteps(source.field("path"));
-      SharedVolumeSourceRules.checkHostPathType(source.field("type"));
     }
   }
 

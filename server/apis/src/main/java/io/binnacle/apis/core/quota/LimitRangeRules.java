@@ -5,7 +5,6 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
-import io.binnacle.spi.value.ObjectValue;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.HashSet;
@@ -30,11 +29,6 @@ final class LimitRangeRules implements KindRules {
       }
       checkItem(item);
     }
-  }
-
-  @Override
-  public void validateUpdate(ValidatedField object, ObjectValue old) {
-    validateCreate(object);
   }
 
   private static void checkType(ValidatedField type) {

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.service;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -141,7 +140,7 @@ final class ServiceTrafficRules {
     if (needsHealthCheckPort(old)
         && needsHealthCheckPort(spec)
         && port.integer().orElse(0) != old.field("healthCheckNodePort").integer().orElse(0)) {
-      port.report(FieldError.forbidden(port.path(), "field is immutable"));
+      port.reportForbidden("field is immutable");
     }
   }
 }

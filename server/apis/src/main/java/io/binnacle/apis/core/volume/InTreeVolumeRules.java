@@ -1,17 +1,25 @@
 package io.binnacle.apis.core.volume;
 
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
-import io.binnacle.apis.validation.SharedVolumeSourceRules;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.Locale;
 
 /// Validates the in-tree volume types for external storage, such as `nfs` and `iscsi`. CSI drivers
-/// have replaced most of them.
+/// have replaced most of them. [PersistentVolumeSourceRules] has what differs in PersistentVolumes.
 public final class InTreeVolumeRules {
-  private static final Pattern IQN =
-      Pattern.compile("iqn\\.\\d{4}-\\d{2}\\.([\\p{Alnum}-.]+)(:[^,;*&$|\\s]+)$");
-  private static final Pattern EUI = Pattern.compile("^eui.\\p{Alnum}{16}$");
-  private static final Pattern NAA = Pattern.compile("^naa.\\p{Alnum}{32}$");
+  private static final List<String> HOST_PATH_TYPES =
+      List.of(
+          "",
+          "BlockDevice",
+          "CharDevice",
+          "Directory",
+          "DirectoryOrCreate",
+          "File",
+          "FileOrCreate",
+          "Socket");
   private static final String HOST_PORT_PAIRS =
       "must be a host:port pair or multiple pairs separated by commas";
 
@@ -19,6 +27,7 @@ public final class InTreeVolumeRules {
 
   public static void check(String kind, ValidatedField source) {
     switch (kind) {
+      case "hostPath" -> checkHostPath(source);
       case "gitRepo" -> {
         source.field("repository").requireNonEmpty();
         PathRules.checkDescending(source.field("directory"));
@@ -31,9 +40,9 @@ public final class InTreeVolumeRules {
       case "awsElasticBlockStore" -> checkDisk(source, "volumeID");
       case "nfs" -> {
         requireFields(source, "server", "path");
-        SharedVolumeSourceRules.checkNfsPath(source.field("path"));
+        checkNfsPath(source.field("path"));
       }
-      case "iscsi" -> checkIscsi(source);
+      case "iscsi" -> IscsiRules.checkInPod(source);
       case "glusterfs" -> requireFields(source, "endpoints", "path");
       case "flocker" -> checkFlocker(source);
       case "rbd" -> requireFields(source, "monitors", "image");
@@ -43,18 +52,18 @@ public final class InTreeVolumeRules {
       }
       case "cephfs" -> requireFields(source, "monitors");
       case "quobyte" -> checkQuobyte(source);
-      case "fc" -> SharedVolumeSourceRules.checkFibreChannel(source);
+      case "fc" -> checkFibreChannel(source);
       case "flexVolume" -> {
         requireFields(source, "driver");
-        SharedVolumeSourceRules.checkFlexOptions(source.field("options"));
+        checkFlexOptions(source.field("options"));
       }
       case "azureFile" -> requireFields(source, "secretName", "shareName");
       case "vsphereVolume" -> requireFields(source, "volumePath");
       case "photonPersistentDisk" -> requireFields(source, "pdID");
       case "portworxVolume" -> requireFields(source, "volumeID");
-      case "azureDisk" -> SharedVolumeSourceRules.checkAzureDisk(source);
+      case "azureDisk" -> checkAzureDisk(source);
       case "storageos" -> {
-        SharedVolumeSourceRules.checkStorageOsNames(source);
+        checkStorageOsNames(source);
         requireSecretName(source);
       }
       case "scaleIO" -> requireFields(source, "gateway", "system", "volumeName");
@@ -68,7 +77,7 @@ public final class InTreeVolumeRules {
     }
   }
 
-  private static void requireSecretName(ValidatedField source) {
+  static void requireSecretName(ValidatedField source) {
     if (source.field("secretRef").isPresent()) {
       source.field("secretRef", "name").requireNonEmpty();
     }
@@ -76,48 +85,10 @@ public final class InTreeVolumeRules {
 
   private static void checkDisk(ValidatedField source, String name) {
     requireFields(source, name);
-    SharedVolumeSourceRules.checkPartition(source.field("partition"));
+    checkPartition(source.field("partition"));
   }
 
-  private static void checkIscsi(ValidatedField source) {
-    requireFields(source, "targetPortal");
-    ValidatedField iqn = source.field("iqn");
-    if (iqn.requireNonEmpty()) {
-      if (!hasKnownPrefix(iqn.text())) {
-        iqn.reportInvalid("must be valid format starting with iqn, eui, or naa");
-      } else if (!isWellFormed(iqn.text())) {
-        iqn.reportInvalid("must be valid format");
-      }
-    }
-    source.field("lun").requireBetween(0, 255);
-    boolean usesChap =
-        source.field("chapAuthDiscovery").isTrue() || source.field("chapAuthSession").isTrue();
-    if (usesChap && !source.field("secretRef").isPresent()) {
-      source.field("secretRef").reportRequired();
-    }
-    // Upstream's path has the field's name in lower case.
-    ValidatedField initiator =
-        source.field("initiatorName").withPath(source.path() + ".initiatorname");
-    if (initiator.isPresent()) {
-      if (!hasKnownPrefix(initiator.text())) {
-        initiator.reportInvalid("must be valid format starting with iqn, eui, or naa");
-      } else if (!isWellFormed(initiator.text())) {
-        initiator.reportInvalid("must be valid format");
-      }
-    }
-  }
-
-  private static boolean hasKnownPrefix(String name) {
-    return name.startsWith("iqn") || name.startsWith("eui") || name.startsWith("naa");
-  }
-
-  private static boolean isWellFormed(String name) {
-    Pattern pattern = name.startsWith("iqn") ? IQN : name.startsWith("eui") ? EUI : NAA;
-    return pattern.matcher(name).find();
-  }
-
-  /// Validates a Flocker volume.
-  public static void checkFlocker(ValidatedField source) {
+  private static void checkFlocker(ValidatedField source) {
     ValidatedField name = source.field("datasetName");
     boolean hasUuid = !source.field("datasetUUID").isEmpty();
     if (name.isEmpty() && !hasUuid) {
@@ -133,8 +104,7 @@ public final class InTreeVolumeRules {
     }
   }
 
-  /// Validates a Quobyte volume.
-  public static void checkQuobyte(ValidatedField source) {
+  private static void checkQuobyte(ValidatedField source) {
     ValidatedField registry = source.field("registry");
     if (registry.isEmpty()) {
       registry.reportRequired(HOST_PORT_PAIRS);
@@ -150,5 +120,86 @@ public final class InTreeVolumeRules {
       }
     }
     requireFields(source, "volume");
+  }
+
+  private static void checkHostPath(ValidatedField source) {
+    if (source.field("path").requireNonEmpty()) {
+      PathRules.checkNoBacksteps(source.field("path"));
+      source.field("type").checkEnumIfPresent(HOST_PATH_TYPES);
+    }
+  }
+
+  /// Validates the path of an NFS export.
+  private static void checkNfsPath(ValidatedField path) {
+    if (!path.text().startsWith("/")) {
+      path.reportInvalidString("must be an absolute path");
+    }
+  }
+
+  /// Validates the partition of a disk.
+  private static void checkPartition(ValidatedField partition) {
+    long number = partition.integer().orElse(0);
+    if (number < 0 || number > 255) { // 0 stands for no partition.
+      partition.reportInvalid("must be between 1 and 255, inclusive");
+    }
+  }
+
+  /// Validates a Fibre Channel volume, as `validateFCVolumeSource` does.
+  private static void checkFibreChannel(ValidatedField source) {
+    ValidatedField targets = source.field("targetWWNs");
+    boolean ids = !source.field("wwids").isEmpty();
+    if (targets.isEmpty() && !ids) {
+      targets.reportRequired("must specify either targetWWNs or wwids, but not both");
+    }
+    if (!targets.isEmpty() && ids) {
+      targets.reportInvalid("targetWWNs and wwids can not be specified simultaneously");
+    }
+    if (!targets.isEmpty()) {
+      ValidatedField lun = source.field("lun");
+      lun.requirePresent("lun is required if targetWWNs is specified");
+      lun.requireBetween(0, 255);
+    }
+  }
+
+  /// Checks that the options of a FlexVolume driver use no reserved name.
+  private static void checkFlexOptions(ValidatedField options) {
+    for (String key : options.keys()) {
+      String domain = "." + key.split("/", 2)[0].toLowerCase(Locale.ROOT);
+      if (domain.endsWith(".kubernetes.io") || domain.endsWith(".k8s.io")) {
+        options
+            .entry(key)
+            .reportInvalid(
+                "kubernetes.io and k8s.io namespaces are reserved", FieldError.quote(key));
+      }
+    }
+  }
+
+  /// Validates an Azure disk, as `validateAzureDisk` does.
+  private static void checkAzureDisk(ValidatedField source) {
+    ValidatedField uri = source.field("diskURI");
+    ValidatedField kind = source.field("kind");
+    source.field("diskName").requireNonEmpty();
+    uri.requireNonEmpty();
+    source.field("cachingMode").checkEnumIfPresent(List.of("None", "ReadOnly", "ReadWrite"));
+    if (!kind.isPresent()) {
+      return;
+    }
+    kind.requireOneOf(List.of("Dedicated", "Managed", "Shared"));
+    boolean managed = kind.is("Managed");
+    if (managed && !uri.text().startsWith("/subscriptions/")) {
+      uri.requireOneOfStrings(
+          List.of(
+              "/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks"
+                  + "/{disk-id}"));
+    } else if (!managed && !uri.text().startsWith("https://")) {
+      uri.requireOneOfStrings(
+          List.of("https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"));
+    }
+  }
+
+  /// Validates the names of a StorageOS volume.
+  static void checkStorageOsNames(ValidatedField source) {
+    source.field("volumeName").checkRequired(NameRules::dnsLabel);
+    source.field("volumeNamespace").checkIfNotEmpty(NameRules::dnsLabel);
   }
 }

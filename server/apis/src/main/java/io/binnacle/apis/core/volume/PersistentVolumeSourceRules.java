@@ -3,10 +3,8 @@ package io.binnacle.apis.core.volume;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
-import io.binnacle.apis.validation.SharedVolumeSourceRules;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /// Validates the volume source of a PersistentVolume, as `ValidatePersistentVolumeSpec` of
 /// Kubernetes does.
@@ -37,23 +35,6 @@ final class PersistentVolumeSourceRules {
           "storageos",
           "csi");
 
-  /// The required fields of each source.
-  private static final Map<String, List<String>> REQUIRED_FIELDS =
-      Map.ofEntries(
-          Map.entry("gcePersistentDisk", List.of("pdName")),
-          Map.entry("awsElasticBlockStore", List.of("volumeID")),
-          Map.entry("glusterfs", List.of("endpoints", "path")),
-          Map.entry("nfs", List.of("server", "path")),
-          Map.entry("rbd", List.of("monitors", "image")),
-          Map.entry("cephfs", List.of("monitors")),
-          Map.entry("cinder", List.of("volumeID")),
-          Map.entry("flexVolume", List.of("driver")),
-          Map.entry("azureFile", List.of("secretName", "shareName")),
-          Map.entry("vsphereVolume", List.of("volumePath")),
-          Map.entry("photonPersistentDisk", List.of("pdID")),
-          Map.entry("portworxVolume", List.of("volumeID")),
-          Map.entry("scaleIO", List.of("gateway", "system", "volumeName")));
-
   private PersistentVolumeSourceRules() {}
 
   /// @param hasAffinity whether the volume has a node affinity
@@ -83,39 +64,28 @@ final class PersistentVolumeSourceRules {
     }
   }
 
-  private static void checkSource(String member, ValidatedField field, String name) {
-    // Upstream reports errors of `gcePersistentDisk` at `persistentDisk`.
-    ValidatedField source =
-        member.equals("gcePersistentDisk")
-            ? field.withPath(field.path().replace(member, "persistentDisk"))
-            : field;
-    REQUIRED_FIELDS
-        .getOrDefault(member, List.of())
-        .forEach(required -> source.field(required).requireNonEmpty());
+  private static void checkSource(String member, ValidatedField source, String name) {
     switch (member) {
-      case "hostPath" -> checkHostPath(source);
-      case "gcePersistentDisk", "awsElasticBlockStore" ->
-          SharedVolumeSourceRules.checkPartition(source.field("partition"));
-      case "glusterfs" -> checkEndpointsNamespace(source.field("endpointsNamespace"));
-      case "nfs" -> SharedVolumeSourceRules.checkNfsPath(source.field("path"));
-      case "iscsi" -> IscsiRules.check(source, name);
-      case "fc" -> SharedVolumeSourceRules.checkFibreChannel(source);
-      case "flexVolume" -> SharedVolumeSourceRules.checkFlexOptions(source.field("options"));
-      case "cinder" -> checkSecret(source.field("secretRef"));
-      case "quobyte" -> InTreeVolumeRules.checkQuobyte(source);
-      case "flocker" -> InTreeVolumeRules.checkFlocker(source);
-      case "azureDisk" -> SharedVolumeSourceRules.checkAzureDisk(source);
+      case "glusterfs" -> {
+        InTreeVolumeRules.check(member, source);
+        checkEndpointsNamespace(source.field("endpointsNamespace"));
+      }
+      case "iscsi" -> IscsiRules.checkPersistent(source, name);
+      case "cinder" -> {
+        source.field("volumeID").requireNonEmpty();
+        checkSecret(source.field("secretRef"));
+      }
       case "local" -> {
         if (source.field("path").requireNonEmpty()) {
           PathRules.checkNoBacksteps(source.field("path"));
         }
       }
       case "storageos" -> {
-        SharedVolumeSourceRules.checkStorageOsNames(source);
+        InTreeVolumeRules.checkStorageOsNames(source);
         checkSecret(source.field("secretRef"));
       }
       case "csi" -> checkCsi(source);
-      default -> {}
+      default -> InTreeVolumeRules.check(member, source);
     }
   }
 
@@ -125,14 +95,6 @@ final class PersistentVolumeSourceRules {
     } else if (namespace.isPresent()) {
       namespace.check(NameRules::dnsLabel);
     }
-  }
-
-  private static void checkHostPath(ValidatedField source) {
-    if (!source.field("path").requireNonEmpty()) {
-      return;
-    }
-    PathRules.checkNoBacksteps(source.field("path"));
-    SharedVolumeSourceRules.checkHostPathType(source.field("type"));
   }
 
   /// Whether a path is the root directory, however it is written.
