@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesFeatures;
@@ -492,6 +493,23 @@ public final class ValidatedField {
     reportErrors(format.apply(text()));
   }
 
+  /// Like [#check], but prints an absent `string` as an empty one.
+  public void checkString(Function<String, List<String>> format) {
+    checkText(text(), format);
+  }
+
+  /// Checks another text, such as a key of this map, and prints it in the errors of this field.
+  public void checkText(String text, Function<String, List<String>> format) {
+    format.apply(text).forEach(error -> reportInvalid(error, FieldError.quote(text)));
+  }
+
+  /// Applies a rule, unless the field is absent.
+  public void ifPresent(Consumer<ValidatedField> rule) {
+    if (isPresent()) {
+      rule.accept(this);
+    }
+  }
+
   /// Checks that the string is not empty, and has a format.
   public void checkRequired(Function<String, List<String>> format) {
     if (requireNonEmpty()) {
@@ -521,6 +539,12 @@ public final class ValidatedField {
 
   public void forbidIfNotEmpty(String detail) {
     if (!isEmpty()) {
+      reportForbidden(detail);
+    }
+  }
+
+  public void forbidIfTrue(String detail) {
+    if (isTrue()) {
       reportForbidden(detail);
     }
   }
@@ -578,6 +602,18 @@ public final class ValidatedField {
     }
   }
 
+  public void requireMaxBytes(int most) {
+    if (NameRules.bytes(text()) > most) {
+      reportTooLong(most);
+    }
+  }
+
+  public void requireMaxLength(int most) {
+    if (text().length() > most) {
+      reportTooLong(most);
+    }
+  }
+
   /// Checks the number of items or entries.
   public void requireMaxSize(int most) {
     if (size() > most) {
@@ -618,6 +654,18 @@ public final class ValidatedField {
     if (integer().orElse(least) < least) {
       reportInvalid(detail);
     }
+  }
+
+  /// Checks the upper bound of a number; an absent one is fine.
+  public void requireAtMost(long most, String detail) {
+    if (integer().orElse(most) > most) {
+      reportInvalid(detail);
+    }
+  }
+
+  /// Returns this number, or 0 if it is absent, as in a Go field that is no pointer.
+  public ValidatedField orZero() {
+    return withValue(Value.of(integer().orElse(0)));
   }
 
   /// Checks that a number is in a range; an absent one is fine.

@@ -1,6 +1,5 @@
 package io.binnacle.apis.admissionregistration;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.StoredExpressions;
@@ -101,9 +100,7 @@ final class AdmissionMatchRules {
       ValidatedField name = condition.field("name");
       if (name.requireNonEmpty()) {
         name.check(NameRules::labelKey);
-        if (!names.add(name.text())) {
-          name.report(FieldError.duplicate(name.path(), name.goText()));
-        }
+        name.requireUnique(names);
       }
     }
   }

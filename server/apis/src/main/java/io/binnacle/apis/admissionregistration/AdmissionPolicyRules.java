@@ -1,9 +1,9 @@
 package io.binnacle.apis.admissionregistration;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ConditionRules;
+import io.binnacle.apis.validation.JoinedFormats;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.apis.validation.StoredExpressions;
@@ -11,7 +11,6 @@ import io.binnacle.cel.value.EscapedName;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -72,10 +71,8 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
   private void check(ValidatedField object, StoredExpressions stored, boolean checkConditions) {
     ValidatedField spec = object.field("spec");
     ValidatedField policy = spec.field("failurePolicy");
-    if (policy.isPresent()) {
+    if (policy.requirePresent()) {
       policy.requireOneOf(List.of("Fail", "Ignore"));
-    } else {
-      policy.reportRequired();
     }
     checkParamKind(spec.field("paramKind"));
     ValidatedField constraints = spec.field("matchConstraints");
@@ -114,14 +111,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     if (version.requireNonEmpty()) {
       checkVersion(version);
     }
-    ValidatedField name = kind.field("kind");
-    if (name.requireNonEmpty()) {
-      List<String> errors = NameRules.dns1035Label(name.text().toLowerCase(Locale.ROOT));
-      if (!errors.isEmpty()) {
-        name.reportInvalid(
-            "may have mixed case, but should otherwise match: " + String.join(",", errors));
-      }
-    }
+    kind.field("kind").checkRequired(JoinedFormats::kind);
   }
 
   private static void checkVersion(ValidatedField version) {
@@ -133,18 +123,12 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     String group = parts.length == 2 ? parts[0] : "";
     String name = parts[parts.length - 1];
     if (!group.isEmpty()) {
-      reportJoined(version, group, NameRules.dnsSubdomain(group));
+      version.checkText(group, JoinedFormats::dnsSubdomain);
     }
     if (name.isEmpty()) {
       version.reportInvalid("version must be specified");
     } else {
-      reportJoined(version, name, NameRules.dns1035Label(name));
-    }
-  }
-
-  private static void reportJoined(ValidatedField part, String shown, List<String> errors) {
-    if (!errors.isEmpty()) {
-      part.reportInvalid(String.join(",", errors), FieldError.quote(shown));
+      version.checkText(name, JoinedFormats::dns1035Label);
     }
   }
 
@@ -162,16 +146,12 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
   /// Validates `matchConstraints` of a policy or `matchResources` of a binding.
   static void checkMatchResources(ValidatedField matches) {
     ValidatedField policy = matches.field("matchPolicy");
-    if (policy.isPresent()) {
+    if (policy.requirePresent()) {
       policy.requireOneOf(List.of("Equivalent", "Exact"));
-    } else {
-      policy.reportRequired();
     }
     for (String member : List.of("namespaceSelector", "objectSelector")) {
-      if (matches.field(member).isPresent()) {
+      if (matches.field(member).requirePresent()) {
         SelectorRules.check(matches.field(member));
-      } else {
-        matches.field(member).reportRequired();
       }
     }
     for (String member : List.of("resourceRules", "excludeResourceRules")) {
@@ -179,9 +159,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
         Set<String> names = new HashSet<>();
         for (ValidatedField name : rule.field("resourceNames").items()) {
           name.check(NameRules::pathSegment);
-          if (!names.add(name.text())) {
-            name.reportDuplicate();
-          }
+          name.requireUnique(names);
         }
         AdmissionMatchRules.checkRule(rule);
       }
@@ -220,9 +198,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     Set<String> keys = new HashSet<>();
     for (ValidatedField annotation : annotations.items()) {
       ValidatedField key = annotation.field("key");
-      String annotationName = policy + "/" + key.text();
-      NameRules.labelKey(annotationName)
-          .forEach(error -> key.reportInvalid(error, FieldError.quote(annotationName)));
+      key.checkText(policy + "/" + key.text(), NameRules::labelKey);
       ValidatedField value = annotation.field("valueExpression");
       if (value.text().isBlank()) {
         value.reportRequired("valueExpression is not specified");
@@ -232,9 +208,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
       } else {
         expressions.compileAnnotation(value);
       }
-      if (!keys.add(key.text())) {
-        key.reportDuplicate();
-      }
+      key.requireUnique(keys);
     }
   }
 

@@ -35,9 +35,7 @@ record PolicyBindingRules(boolean mutating) implements KindRules {
 
   private void checkSpec(ValidatedField spec) {
     spec.field("policyName").checkRequired(NameRules::dnsSubdomain);
-    if (spec.field("paramRef").isPresent()) {
-      checkParamRef(spec.field("paramRef"));
-    }
+    spec.field("paramRef").ifPresent(PolicyBindingRules::checkParamRef);
     if (spec.field("matchResources").isPresent()) {
       AdmissionPolicyRules.checkMatchResources(spec.field("matchResources"));
       if (mutating) {

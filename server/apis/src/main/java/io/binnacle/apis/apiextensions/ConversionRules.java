@@ -56,10 +56,8 @@ record ConversionRules(boolean allowUnsupportedReviews, boolean allowInvalidBund
       reviews.forbidIfNotEmpty(error);
       return;
     }
-    if (client.isPresent()) {
+    if (client.requirePresent("required when strategy is set to Webhook")) {
       checkClient(client);
-    } else {
-      client.reportRequired("required when strategy is set to Webhook");
     }
     ReviewVersionRules.check(reviews, "", allowUnsupportedReviews);
   }

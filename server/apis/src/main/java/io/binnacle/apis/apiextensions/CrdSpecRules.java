@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
+import io.binnacle.apis.validation.JoinedFormats;
 import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +141,7 @@ record CrdSpecRules(
     for (ValidatedField version : versions.items()) {
       storageVersions += version.field("storage").isTrue() ? 1 : 0;
       unique &= names.add(version.field("name").text());
-      checkLabel(version.field("name"));
+      version.field("name").checkString(JoinedFormats::dns1035Label);
       checkDeprecationWarning(version);
       ValidatedField subresources =
           sharedSubresources ? spec.field("subresources") : version.field("subresources");
@@ -170,17 +171,7 @@ record CrdSpecRules(
           "must have exactly one version marked as storage version",
           GoStruct.CRD_VERSION.toJson(versions));
     }
-    ValidatedField first = spec.field("version");
-    if (!first.isEmpty()) {
-      checkLabel(first);
-    }
-  }
-
-  private static void checkLabel(ValidatedField name) {
-    List<String> errors = NameRules.dns1035Label(name.text());
-    if (!errors.isEmpty()) {
-      name.reportInvalidString(String.join(",", errors));
-    }
+    spec.field("version").checkIfNotEmpty(JoinedFormats::dns1035Label);
   }
 
   private static void checkSelectableFields(

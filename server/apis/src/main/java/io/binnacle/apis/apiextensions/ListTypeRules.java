@@ -150,12 +150,9 @@ final class ListTypeRules {
                 "this property is in x-kubernetes-list-map-keys, so it must have a default or be a"
                     + " required property");
       }
-      if (property.field("nullable").isTrue()) {
-        property
-            .field("nullable")
-            .reportForbidden(
-                "this property is in x-kubernetes-list-map-keys, so it cannot be nullable");
-      }
+      property
+          .field("nullable")
+          .forbidIfTrue("this property is in x-kubernetes-list-map-keys, so it cannot be nullable");
     }
   }
 }

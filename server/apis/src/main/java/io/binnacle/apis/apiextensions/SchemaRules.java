@@ -120,9 +120,7 @@ final class SchemaRules {
     if (hasStatus) {
       checkRootWithStatus(root);
     }
-    if (root.field("nullable").isTrue()) {
-      root.field("nullable").reportForbidden("nullable cannot be true at the root");
-    }
+    root.field("nullable").forbidIfTrue("nullable cannot be true at the root");
     Optional<String> conversionError = Optional.empty();
     boolean compilesRules = false;
     if (options.requireStructural()) {
@@ -208,12 +206,10 @@ final class SchemaRules {
   }
 
   private static void forbidUniqueItems(ValidatedField schema) {
-    if (schema.field("uniqueItems").isTrue()) {
-      schema
-          .field("uniqueItems")
-          .reportForbidden(
-              "uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
-    }
+    schema
+        .field("uniqueItems")
+        .forbidIfTrue(
+            "uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
   }
 
   private static boolean hasOnlyCommonKeywords(ValidatedField schema) {

@@ -31,8 +31,7 @@ final class ApiServiceRules implements KindRules {
     } else if (!version.is("v1")) {
       group.reportRequired("only v1 may have an empty group and it better be legacy kube");
     }
-    NameRules.dns1035Label(version.text())
-        .forEach(error -> version.reportInvalid(error, FieldError.quote(version.text())));
+    version.checkString(NameRules::dns1035Label);
     checkPriority(spec.field("groupPriorityMinimum"), MAX_GROUP_PRIORITY);
     checkPriority(spec.field("versionPriority"), MAX_VERSION_PRIORITY);
     if (spec.field("service").isPresent()) {

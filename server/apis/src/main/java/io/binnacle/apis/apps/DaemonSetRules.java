@@ -46,10 +46,8 @@ final class DaemonSetRules implements KindRules {
     switch (strategy.field("type").text()) {
       case "OnDelete" -> {}
       case "RollingUpdate" -> {
-        if (rolling.isPresent()) {
+        if (rolling.requirePresent()) {
           checkRollingUpdate(rolling.field("maxUnavailable"), rolling.field("maxSurge"));
-        } else {
-          rolling.reportRequired();
         }
       }
       default ->

@@ -42,10 +42,8 @@ final class DeploymentRules implements KindRules {
       case "Recreate" ->
           rolling.forbidIfPresent("may not be specified when strategy `type` is 'Recreate'");
       case "RollingUpdate" -> {
-        if (rolling.isPresent()) {
+        if (rolling.requirePresent("this should be defaulted and never be nil")) {
           checkRollingUpdate(rolling.field("maxUnavailable"), rolling.field("maxSurge"));
-        } else {
-          rolling.reportRequired("this should be defaulted and never be nil");
         }
       }
       default ->

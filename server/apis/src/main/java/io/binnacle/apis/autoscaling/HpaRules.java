@@ -1,6 +1,5 @@
 package io.binnacle.apis.autoscaling;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -108,9 +107,7 @@ public final class HpaRules implements KindRules {
     ValidatedField minimum = spec.field("minReplicas");
     ValidatedField maximum = spec.field("maxReplicas");
     long maxReplicas = maximum.integer().orElse(0);
-    if (minimum.integer().orElse(1) < lowestMinReplicas) {
-      minimum.reportInvalid("must be greater than or equal to " + lowestMinReplicas);
-    }
+    DeclarativeValidation.requireAtLeast(minimum, lowestMinReplicas);
     if (maxReplicas < 1 && !spec.has(VersionChange.MAX_REPLICAS_REQUIRED)) {
       maximum.reportInvalid("must be greater than 0", Long.toString(maxReplicas));
     } else if (maxReplicas == 0) {
@@ -133,8 +130,7 @@ public final class HpaRules implements KindRules {
       reference.field(member).checkRequired(NameRules::pathSegment);
     }
     ValidatedField version = reference.field("apiVersion");
-    rule.error(version.text())
-        .ifPresent(error -> version.reportInvalid(error, FieldError.quote(version.text())));
+    rule.error(version.text()).ifPresent(version::reportInvalidString);
   }
 
   private static void checkMetrics(ValidatedField spec, ApiVersionRule describedObjectRule) {
@@ -162,24 +158,17 @@ public final class HpaRules implements KindRules {
     rules.field("selectPolicy").checkEnumIfPresent(List.of("Disabled", "Max", "Min"));
     rules.field("policies").requireNonEmpty("must specify at least one Policy");
     rules.field("policies").items().forEach(HpaRules::checkPolicy);
-    if (rules.field("tolerance").isPresent()) {
-      ResourceRules.checkNotNegative(rules.field("tolerance"));
-    }
+    rules.field("tolerance").ifPresent(ResourceRules::checkNotNegative);
   }
 
   private static void checkAtMost(ValidatedField number, int most) {
-    if (number.integer().orElse(0) > most) {
-      number.reportInvalid("must be less than or equal to " + most);
-    }
+    number.requireAtMost(most, "must be less than or equal to " + most);
   }
 
   private static void checkPolicy(ValidatedField policy) {
     policy.field("type").requireOneOf(List.of("Percent", "Pods"));
     for (String member : List.of("value", "periodSeconds")) {
-      long number = policy.field(member).integer().orElse(0);
-      if (number <= 0) {
-        policy.field(member).reportInvalid("must be greater than zero", Long.toString(number));
-      }
+      policy.field(member).orZero().requireAtLeast(1, "must be greater than zero");
     }
     checkAtMost(policy.field("periodSeconds"), MAX_PERIOD_SECONDS);
   }

@@ -56,9 +56,7 @@ final class JobRules implements KindRules {
     }
     TextValue uid = Value.of(job.field("metadata", "uid").text());
     TextValue name = Value.of(job.field("metadata", "name").text());
-    if (uid.text().isEmpty()) {
-      job.field("metadata", "uid").reportRequired();
-    }
+    job.field("metadata", "uid").requireNonEmpty();
     ValidatedField labels = job.field("spec", "template", "metadata", "labels");
     ObjectValue.Builder expected = ObjectValue.builder();
     for (String key : GENERATED_LABELS) {
@@ -74,8 +72,7 @@ final class JobRules implements KindRules {
         label.reportInvalid("must be '" + value.text() + "'", labels.goText());
       }
     }
-    ValidatedField all =
-        ValidatedField.ignoringErrors(ObjectValue.of("labels", expected.build())).field("labels");
+    ValidatedField all = job.other(expected.build());
     if (SelectorRules.isValid(selector) && !SelectorRules.selects(selector, all)) {
       selector.reportInvalid("`selector` not auto-generated");
     }
@@ -85,10 +82,8 @@ final class JobRules implements KindRules {
     ValidatedField spec = job.field("spec");
     JobSpecRules.check(spec, old.flatMap(o -> o.object("spec", "template")));
     ValidatedField selector = spec.field("selector");
-    if (selector.isPresent()) {
+    if (selector.requirePresent()) {
       SelectorRules.check(selector);
-    } else {
-      selector.reportRequired();
     }
     ValidatedField labels = spec.field("template", "metadata", "labels");
     if (SelectorRules.isValid(selector) && !SelectorRules.selects(selector, labels)) {

@@ -39,9 +39,7 @@ final class JobSpecRules {
     ValidatedField manager = spec.field("managedBy");
     if (manager.isPresent()) {
       Formats.checkDomainPrefixedPath(manager);
-      if (manager.text().length() > LONGEST_MANAGER) {
-        manager.reportTooLong(LONGEST_MANAGER);
-      }
+      manager.requireMaxLength(LONGEST_MANAGER);
     }
     checkCompletion(spec);
     ValidatedField failure = spec.field("podFailurePolicy");
@@ -58,10 +56,8 @@ final class JobSpecRules {
       }
     }
     ValidatedField replacement = spec.field("podReplacementPolicy");
-    if (replacement.isPresent()) {
-      replacement.requireOneOf(
-          failure.isPresent() ? List.of("Failed") : List.of("Failed", "TerminatingOrFailed"));
-    }
+    replacement.checkEnumIfPresent(
+        failure.isPresent() ? List.of("Failed") : List.of("Failed", "TerminatingOrFailed"));
     ValidatedField template = spec.field("template");
     if (oldTemplate.isPresent()) {
       PodTemplateRules.check(template, spec.other(oldTemplate.get()));
@@ -120,9 +116,7 @@ final class JobSpecRules {
   }
 
   private static void checkAtMost(ValidatedField number, long most, String when) {
-    if (number.integer().orElse(0) > most) {
-      number.reportInvalid("must be less than or equal to " + most + when);
-    }
+    number.requireAtMost(most, "must be less than or equal to " + most + when);
   }
 
   /// Reports an error on a field without printing its value.

@@ -237,19 +237,12 @@ final class JobStatusRules {
         reportInvalidConditions("cannot disable the terminal " + condition + "=True condition");
       }
     }
-    if (number("failed") < old.field("failed").integer().orElse(0)) {
-      status
-          .field("failed")
-          .reportInvalid("cannot decrease the failed counter", Long.toString(number("failed")));
-    }
+    forbidDecrease("failed");
     boolean isElastic =
         spec.field("completionMode").is("Indexed")
             && spec.field("completions").value().equals(spec.field("parallelism").value());
-    if (!isElastic && number("succeeded") < old.field("succeeded").integer().orElse(0)) {
-      status
-          .field("succeeded")
-          .reportInvalid(
-              "cannot decrease the succeeded counter", Long.toString(number("succeeded")));
+    if (!isElastic) {
+      forbidDecrease("succeeded");
     }
     ValidatedField completion = status.field("completionTime");
     if (completion.isPresent()
@@ -277,6 +270,14 @@ final class JobStatusRules {
       reportInvalidConditions(
           "cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions");
     }
+  }
+
+  private void forbidDecrease(String counter) {
+    long least = old.field(counter).integer().orElse(0);
+    status
+        .field(counter)
+        .orZero()
+        .requireAtLeast(least, "cannot decrease the " + counter + " counter");
   }
 
   private boolean isResuming() {

@@ -28,9 +28,7 @@ final class SuccessPolicyRules {
     }
     long total = 0;
     if (indexes.isPresent()) {
-      if (indexes.text().length() > LONGEST_INDEXES) {
-        indexes.reportTooLong(LONGEST_INDEXES);
-      }
+      indexes.requireMaxLength(LONGEST_INDEXES);
       try {
         total = CompletionIndexes.parse(indexes.text(), completions).total();
       } catch (CompletionIndexes.Malformed malformed) {

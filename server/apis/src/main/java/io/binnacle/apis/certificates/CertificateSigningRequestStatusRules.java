@@ -37,9 +37,7 @@ record CertificateSigningRequestStatusRules(ValidatedField old) {
       }
       ValidatedField status = condition.field("status");
       boolean onlyTrue = type.isOneOf("Approved", "Denied", "Failed");
-      if (status.requireNonEmpty()) {
-        status.requireOneOf(onlyTrue ? List.of("True") : List.of("False", "True", "Unknown"));
-      }
+      status.checkRequiredEnum(onlyTrue ? List.of("True") : List.of("False", "True", "Unknown"));
       if (!allowApprovedAndDenied
           && ((type.is("Approved") && seen.contains("Denied"))
               || (type.is("Denied") && seen.contains("Approved")))) {

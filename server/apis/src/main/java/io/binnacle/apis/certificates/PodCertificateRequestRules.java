@@ -79,9 +79,8 @@ final class PodCertificateRequestRules implements KindRules {
   private static void checkUid(ValidatedField uid) {
     if (uid.isEmpty()) {
       uid.reportInvalidString("must not be empty");
-    } else if (NameRules.bytes(uid.text()) > MAX_UID_BYTES) {
-      uid.reportTooLong(MAX_UID_BYTES);
     }
+    uid.requireMaxBytes(MAX_UID_BYTES);
   }
 
   private static void checkLifetime(ValidatedField seconds, String signer) {

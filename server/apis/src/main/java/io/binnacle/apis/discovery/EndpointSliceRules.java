@@ -77,20 +77,16 @@ final class EndpointSliceRules implements KindRules {
     name.checkIfNotEmpty(NameRules::dnsLabel);
     name.requireUnique(names);
     ValidatedField protocol = port.field("protocol");
-    if (protocol.isPresent()) {
+    if (protocol.requirePresent()) {
       protocol.requireOneOf(List.of("SCTP", "TCP", "UDP"));
-    } else {
-      protocol.reportRequired();
     }
     port.field("appProtocol").checkIfPresent(NameRules::labelKey);
   }
 
   private static void checkEndpoint(ValidatedField endpoint, String type, boolean allowLoopback) {
     ValidatedField addresses = endpoint.field("addresses");
-    if (addresses.requireNonEmpty("must contain at least 1 address")
-        && addresses.size() > MAX_ADDRESSES) {
-      addresses.reportTooMany(MAX_ADDRESSES);
-    }
+    addresses.requireNonEmpty("must contain at least 1 address");
+    addresses.requireMaxSize(MAX_ADDRESSES);
     addresses.items().forEach(address -> checkAddress(addresses, address, type, allowLoopback));
     endpoint.field("nodeName").checkIfPresent(NameRules::dnsSubdomain);
     ValidatedField topology = endpoint.field("deprecatedTopology");
@@ -106,25 +102,14 @@ final class EndpointSliceRules implements KindRules {
 
   private static void checkAddress(
       ValidatedField addresses, ValidatedField address, String type, boolean allowLoopback) {
-    switch (type) {
-      case "IPv4" -> {
-        if (AddressRules.checkLegacyIp(address, Set.of())) {
-          if (AddressRules.isIpv6(address.text())) {
-            addresses.reportInvalid("must be an IPv4 address", address.goText());
-          }
-          AddressRules.checkEndpointIp(address, allowLoopback);
-        }
+    if (type.equals("FQDN")) {
+      checkDomainName(address);
+    } else if ((type.equals("IPv4") && AddressRules.checkLegacyIp(address, Set.of()))
+        || (type.equals("IPv6") && AddressRules.checkCanonicalIp(address))) {
+      if (AddressRules.isIpv6(address.text()) != type.equals("IPv6")) {
+        addresses.reportInvalid("must be an " + type + " address", address.goText());
       }
-      case "IPv6" -> {
-        if (AddressRules.checkCanonicalIp(address)) {
-          if (!AddressRules.isIpv6(address.text())) {
-            addresses.reportInvalid("must be an IPv6 address", address.goText());
-          }
-          AddressRules.checkEndpointIp(address, allowLoopback);
-        }
-      }
-      case "FQDN" -> checkDomainName(address);
-      default -> {}
+      AddressRules.checkEndpointIp(address, allowLoopback);
     }
   }
 
@@ -163,11 +148,8 @@ final class EndpointSliceRules implements KindRules {
     Set<String> seen = new HashSet<>();
     for (ValidatedField hint : hints.items()) {
       ValidatedField name = hint.field("name");
-      String shown = FieldError.quote(name.text());
-      if (!seen.add(name.text())) {
-        name.report(FieldError.duplicate(name.path(), shown));
-      }
-      nameRule.apply(name.text()).forEach(error -> name.reportInvalid(error, shown));
+      name.requireUnique(seen);
+      name.checkString(nameRule);
     }
     return true;
   }

@@ -65,17 +65,10 @@ final class FlowSchemaRules implements KindRules {
   }
 
   private static void checkPrecedence(ValidatedField precedence, String name) {
-    long number = precedence.integer().orElse(0);
-    String shown = Long.toString(number);
-    if (number <= 0) {
-      precedence.reportInvalid("must be a positive value", shown);
-    }
-    if (number > MAX_PRECEDENCE) {
-      precedence.reportInvalid("must not be greater than " + MAX_PRECEDENCE, shown);
-    }
-    if (number == 1 && !name.equals("exempt")) {
-      precedence.reportInvalid(
-          "only the schema named 'exempt' may have matchingPrecedence 1", shown);
+    precedence.orZero().requireAtLeast(1, "must be a positive value");
+    precedence.requireAtMost(MAX_PRECEDENCE, "must not be greater than " + MAX_PRECEDENCE);
+    if (precedence.integer().orElse(0) == 1 && !name.equals("exempt")) {
+      precedence.reportInvalid("only the schema named 'exempt' may have matchingPrecedence 1");
     }
   }
 

@@ -32,15 +32,11 @@ final class PriorityLevelRules implements KindRules {
       }
       case "Limited" -> {
         exempt.forbidIfPresent("must be nil if the type is Limited");
-        if (limited.isPresent()) {
+        if (limited.requirePresent("must not be empty when type is Limited")) {
           checkLimited(limited);
-        } else {
-          limited.reportRequired("must not be empty when type is Limited");
         }
       }
-      default -> {
-        checkType(type, List.of("Exempt", "Limited"));
-      }
+      default -> checkType(type, List.of("Exempt", "Limited"));
     }
     MandatoryFlowControlRules.checkPriorityLevel(object);
     FlowSchemaRules.checkConditions(object);
@@ -101,44 +97,30 @@ final class PriorityLevelRules implements KindRules {
       case "Reject" ->
           queuing.forbidIfPresent("must be nil if limited.limitResponse.type is not Limited");
       case "Queue" -> {
-        if (queuing.isPresent()) {
+        if (queuing.requirePresent("must not be empty if limited.limitResponse.type is Limited")) {
           checkQueuing(queuing);
-        } else {
-          queuing.reportRequired("must not be empty if limited.limitResponse.type is Limited");
         }
       }
-      default -> {
-        checkType(type, List.of("Queue", "Reject"));
-      }
+      default -> checkType(type, List.of("Queue", "Reject"));
     }
   }
 
   private static void checkQueuing(ValidatedField queuing) {
-    requirePositive(queuing.field("queueLengthLimit"));
+    queuing.field("queueLengthLimit").orZero().requireAtLeast(1, "must be positive");
     ValidatedField queues = queuing.field("queues");
     long queueCount = queues.integer().orElse(0);
-    if (requirePositive(queues) && queueCount > MAX_QUEUES) {
-      queues.reportInvalid("must not be greater than " + MAX_QUEUES);
-    }
+    queues.orZero().requireAtLeast(1, "must be positive");
+    queues.requireAtMost(MAX_QUEUES, "must not be greater than " + MAX_QUEUES);
     ValidatedField hand = queuing.field("handSize");
     long handSize = hand.integer().orElse(0);
-    if (!requirePositive(hand)) {
-      return;
-    }
-    if (handSize > queueCount) {
+    if (handSize <= 0) {
+      hand.orZero().reportInvalid("must be positive");
+    } else if (handSize > queueCount) {
       hand.reportInvalid("should not be greater than queues (" + queueCount + ")");
     } else if (Math.ceil(Math.log((double) queueCount) / Math.log(2) * handSize) > MAX_HASH_BITS) {
       hand.reportInvalid(
           "required entropy bits of deckSize %d and handSize %d should not be greater than %d"
               .formatted(queueCount, handSize, MAX_HASH_BITS));
     }
-  }
-
-  private static boolean requirePositive(ValidatedField number) {
-    long value = number.integer().orElse(0);
-    if (value <= 0) {
-      number.reportInvalid("must be positive", Long.toString(value));
-    }
-    return value > 0;
   }
 }

@@ -13,9 +13,7 @@ final class IngressClassRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField controller = object.field("spec", "controller");
-    if (controller.text().length() > MAX_CONTROLLER_LENGTH) {
-      controller.reportTooLong(MAX_CONTROLLER_LENGTH);
-    }
+    controller.requireMaxLength(MAX_CONTROLLER_LENGTH);
     Formats.checkDomainPrefixedPath(controller);
     ReferenceRules.checkParameters(object.field("spec", "parameters"));
   }

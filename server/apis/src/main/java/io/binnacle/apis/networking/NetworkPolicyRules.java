@@ -48,7 +48,7 @@ final class NetworkPolicyRules implements KindRules {
     return cidrs;
   }
 
-  private static List<ValidatedField> ipBlocks(ValidatedField spec) {
+  static List<ValidatedField> ipBlocks(ValidatedField spec) {
     return Stream.concat(
             spec.field("ingress").items().stream().map(rule -> rule.field("from")),
             spec.field("egress").items().stream().map(rule -> rule.field("to")))
@@ -104,22 +104,11 @@ final class NetworkPolicyRules implements KindRules {
 
   private static void checkPeer(
       ValidatedField peer, Set<String> storedCidrs, boolean allowAnyLabelValue) {
-    int kinds = 0;
-    for (String member : List.of("podSelector", "namespaceSelector")) {
-      ValidatedField selector = peer.field(member);
-      if (selector.isPresent()) {
-        kinds++;
-        SelectorRules.check(selector, allowAnyLabelValue);
-      }
-    }
-    ValidatedField block = peer.field("ipBlock");
-    if (block.isPresent()) {
-      kinds++;
-      checkIpBlock(block, storedCidrs);
-    }
-    if (kinds == 0) {
-      peer.reportRequired("must specify a peer");
-    } else if (kinds > 1 && block.isPresent()) {
+    SelectorRules.check(peer.field("podSelector"), allowAnyLabelValue);
+    SelectorRules.check(peer.field("namespaceSelector"), allowAnyLabelValue);
+    peer.field("ipBlock").ifPresent(block -> checkIpBlock(block, storedCidrs));
+    peer.requireNonEmpty("must specify a peer");
+    if (peer.size() > 1 && peer.field("ipBlock").isPresent()) {
       peer.reportForbidden("may not specify both ipBlock and another peer");
     }
   }

@@ -28,10 +28,8 @@ final class ReferenceRules {
     }
     scope.requireOneOfStrings(List.of("Cluster", "Namespace"));
     if (scope.is("Namespace")) {
-      if (namespace.isPresent()) {
+      if (namespace.requirePresent("`parameters.scope` is set to 'Namespace'")) {
         namespace.check(NameRules::dnsLabel);
-      } else {
-        namespace.reportRequired("`parameters.scope` is set to 'Namespace'");
       }
     } else if (scope.is("Cluster") && namespace.isPresent()) {
       namespace.reportForbidden("`parameters.scope` is set to 'Cluster'");

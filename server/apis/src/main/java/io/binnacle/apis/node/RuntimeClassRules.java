@@ -25,7 +25,7 @@ public final class RuntimeClassRules implements KindRules {
     if (VersionChange.RUNTIME_HANDLER_REQUIRED.isIn(version)) {
       handler.checkRequired(NameRules::dnsLabel);
     } else {
-      NameRules.dnsLabel(handler.text()).forEach(handler::reportInvalidString);
+      handler.checkString(NameRules::dnsLabel);
     }
     ResourceRequirementRules.checkOverhead(
         object.field("overhead", "podFixed").withPath("overhead"),

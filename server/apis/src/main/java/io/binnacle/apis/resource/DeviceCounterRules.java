@@ -89,8 +89,7 @@ final class DeviceCounterRules {
     } else if (counters.requireNonEmpty()) {
       for (String name : new TreeSet<>(counters.keys())) {
         ValidatedField reported = DeviceNameRules.keyOf(counters, name, MAX_SHOWN_KEY_LENGTH);
-        NameRules.dnsLabel(name)
-            .forEach(error -> reported.reportInvalid(error, FieldError.quote(name)));
+        reported.checkText(name, NameRules::dnsLabel);
       }
     }
   }

@@ -15,7 +15,6 @@ import static io.binnacle.apis.validation.DeclarativeValidation.checkList;
 import static io.binnacle.apis.validation.DeclarativeValidation.checkUniqueList;
 import static io.binnacle.apis.validation.DeclarativeValidation.isNewOrChanged;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.DeclarativeValidation;
@@ -112,9 +111,7 @@ final class DeviceDeclarativeValidation {
   }
 
   private static void checkRequest(ValidatedField request) {
-    if (request.field("exactly").isPresent()) {
-      checkSelection(request.field("exactly"));
-    }
+    request.field("exactly").ifPresent(DeviceDeclarativeValidation::checkSelection);
     checkUniqueList(
         request.field("firstAvailable"),
         MAX_ALTERNATIVES,
@@ -208,8 +205,7 @@ final class DeviceDeclarativeValidation {
           ValidatedField counters = set.field("counters");
           counters.requireNonEmpty();
           for (String name : counters.keys()) {
-            NameRules.declaredLabel(name)
-                .forEach(error -> counters.reportInvalid(error, FieldError.quote(name)));
+            counters.checkText(name, NameRules::declaredLabel);
           }
         });
   }

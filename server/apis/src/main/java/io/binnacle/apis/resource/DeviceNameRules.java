@@ -28,9 +28,7 @@ final class DeviceNameRules {
   private DeviceNameRules() {}
 
   static void checkLabel(ValidatedField name) {
-    for (String error : NameRules.dnsLabel(name.text())) {
-      name.reportInvalidString(error);
-    }
+    name.checkString(NameRules::dnsLabel);
   }
 
   static void checkPool(ValidatedField name) {
@@ -46,9 +44,7 @@ final class DeviceNameRules {
     if (!name.requireNonEmpty()) {
       return;
     }
-    if (NameRules.bytes(name.text()) > MAX_POOL_LENGTH) {
-      name.reportTooLong(MAX_POOL_LENGTH);
-    }
+    name.requireMaxBytes(MAX_POOL_LENGTH);
     String[] segments = name.text().split("/", -1);
     IntStream.range(0, segments.length).forEach(i -> checkSegment.accept(i, segments[i]));
   }

@@ -73,9 +73,7 @@ final class DeviceRequestRules {
             checkDeviceRequest(subrequest);
           },
           "name");
-      if (exactly.isPresent()) {
-        checkDeviceRequest(exactly);
-      }
+      exactly.ifPresent(DeviceRequestRules::checkDeviceRequest);
     }
     if (hasBoth) {
       request.reportInvalid(EXACTLY_ONE + ", but multiple fields are set", "null");

@@ -132,9 +132,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
     if (type.equals("version") && !VERSION.matcher(value.text()).matches()) {
       value.reportInvalid("must be a string compatible with semver.org spec 2.0.0");
     }
-    if (NameRules.bytes(value.text()) > MAX_VALUE_BYTES) {
-      value.reportTooLong(MAX_VALUE_BYTES);
-    }
+    value.requireMaxBytes(MAX_VALUE_BYTES);
   }
 
   private static void checkCapacity(ValidatedField capacity, boolean shared) {

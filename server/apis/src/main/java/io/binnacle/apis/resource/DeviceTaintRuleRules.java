@@ -17,12 +17,8 @@ final class DeviceTaintRuleRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField selector = object.field("spec", "deviceSelector");
-    if (selector.field("driver").isPresent()) {
-      CsiDriverNameRules.check(selector.field("driver"));
-    }
-    if (selector.field("pool").isPresent()) {
-      DeviceNameRules.checkPool(selector.field("pool"));
-    }
+    selector.field("driver").ifPresent(CsiDriverNameRules::check);
+    selector.field("pool").ifPresent(DeviceNameRules::checkPool);
     selector.field("device").checkIfPresent(NameRules::dnsLabel);
     DeviceRules.checkTaintLabel(object.field("spec", "taint"));
   }

@@ -3,7 +3,6 @@ package io.binnacle.apis.resource;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
@@ -109,8 +108,8 @@ final class ResourceClaimStatusRules {
   }
 
   static void checkNetworkNames(ValidatedField network) {
-    checkLength(network.field("interfaceName"), MAX_INTERFACE_NAME_BYTES);
-    checkLength(network.field("hardwareAddress"), MAX_HARDWARE_ADDRESS_BYTES);
+    network.field("interfaceName").requireMaxBytes(MAX_INTERFACE_NAME_BYTES);
+    network.field("hardwareAddress").requireMaxBytes(MAX_HARDWARE_ADDRESS_BYTES);
   }
 
   private static void checkNetwork(ValidatedField network) {
@@ -120,12 +119,6 @@ final class ResourceClaimStatusRules {
         MAX_ADDRESSES,
         ResourceClaimStatusRules::checkAddress,
         ValidatedField::goText);
-  }
-
-  private static void checkLength(ValidatedField text, int maxBytes) {
-    if (NameRules.bytes(text.text()) > maxBytes) {
-      text.reportTooLong(maxBytes);
-    }
   }
 
   private static void checkAddress(ValidatedField address) {
@@ -153,9 +146,7 @@ final class ResourceClaimStatusRules {
           DeviceRequestRules.checkReferences(configuration.field("requests"), names);
           DeviceRequestRules.checkConfiguration(configuration);
         });
-    if (allocation.field("nodeSelector").isPresent()) {
-      NodeSelectorRules.check(allocation.field("nodeSelector"));
-    }
+    allocation.field("nodeSelector").ifPresent(NodeSelectorRules::check);
   }
 
   private static void checkResult(ValidatedField result, DeviceRequestNames names) {
@@ -178,15 +169,11 @@ final class ResourceClaimStatusRules {
     LimitedListRules.checkItems(failureConditions, MAX_BINDING_CONDITIONS, SelectorRules::checkKey);
     Set<String> types = new HashSet<>();
     for (ValidatedField condition : conditions.items()) {
-      if (!types.add(condition.text())) {
-        condition.reportDuplicate();
-      }
+      condition.requireUnique(types);
     }
     Set<String> failureTypes = new HashSet<>();
     for (ValidatedField condition : failureConditions.items()) {
-      if (!failureTypes.add(condition.text())) {
-        condition.reportDuplicate();
-      }
+      condition.requireUnique(failureTypes);
       if (types.contains(condition.text())) {
         condition.reportInvalid("bindingFailureConditions must not overlap with bindingConditions");
       }

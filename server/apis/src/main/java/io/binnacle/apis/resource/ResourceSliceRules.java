@@ -42,8 +42,8 @@ final class ResourceSliceRules implements KindRules {
     CsiDriverNameRules.check(spec.field("driver"));
     ValidatedField pool = spec.field("pool");
     DeviceNameRules.checkPool(pool.field("name"));
-    checkAtLeast(pool.field("resourceSliceCount"), 1, "must be greater than zero");
-    checkAtLeast(pool.field("generation"), 0, "must be greater than or equal to zero");
+    pool.field("resourceSliceCount").orZero().requireAtLeast(1, "must be greater than zero");
+    pool.field("generation").orZero().requireAtLeast(0, "must be greater than or equal to zero");
     ValidatedField before = spec.other(old);
     if (!old.isEmpty()) {
       pool.field("name").requireUnchanged(before.field("pool", "name"));
@@ -73,13 +73,6 @@ final class ResourceSliceRules implements KindRules {
     return VersionChange.DRA_TAINT_EFFECT_NONE.isIn(version)
         ? EFFECTS
         : List.of("NoExecute", "NoSchedule");
-  }
-
-  private static void checkAtLeast(ValidatedField number, long least, String error) {
-    long value = number.integer().orElse(0);
-    if (value < least) {
-      number.reportInvalid(error, Long.toString(value));
-    }
   }
 
   private static boolean usesAdvancedFeatures(ValidatedField device) {

@@ -25,9 +25,7 @@ record PodGroupSpecRules(ValidatedField struct, Optional<ValidatedField> stored)
   void checkImmutable(String name, Consumer<ValidatedField> rule) {
     ValidatedField field = struct.field(name);
     if (stored.isEmpty()) {
-      if (field.isPresent()) {
-        rule.accept(field);
-      }
+      field.ifPresent(rule);
     } else if (!stored.get().field(name).value().equals(field.value())) {
       field.reportInvalid("field is immutable", "null");
     }
@@ -45,11 +43,8 @@ record PodGroupSpecRules(ValidatedField struct, Optional<ValidatedField> stored)
     checkImmutable("priorityClassName", name -> name.check(NameRules::declaredSubdomain));
     checkImmutable(
         "priority",
-        priority -> {
-          if (priority.integer().orElse(0) > MAX_PRIORITY) {
-            priority.reportInvalid("must be less than or equal to " + MAX_PRIORITY);
-          }
-        });
+        priority ->
+            priority.requireAtMost(MAX_PRIORITY, "must be less than or equal to " + MAX_PRIORITY));
     checkGated("preemptionPolicy");
   }
 

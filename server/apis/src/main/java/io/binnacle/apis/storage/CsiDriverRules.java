@@ -57,9 +57,8 @@ final class CsiDriverRules implements KindRules {
       }
       ValidatedField seconds = request.field("expirationSeconds");
       seconds.requireAtLeast(MIN_TOKEN_SECONDS, "may not specify a duration less than 10 minutes");
-      if (seconds.integer().orElse(0) > MAX_TOKEN_SECONDS) {
-        seconds.reportInvalid("may not specify a duration larger than 2^32 seconds");
-      }
+      seconds.requireAtMost(
+          MAX_TOKEN_SECONDS, "may not specify a duration larger than 2^32 seconds");
     }
   }
 }

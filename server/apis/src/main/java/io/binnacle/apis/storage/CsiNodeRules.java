@@ -1,6 +1,5 @@
 package io.binnacle.apis.storage;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -56,17 +55,13 @@ final class CsiNodeRules implements KindRules {
       id.reportInvalid("must be " + MAX_ID_LENGTH + " characters or less");
     }
     driver.field("allocatable", "count").requireNotNegative();
-    if (!names.add(name.text())) {
-      name.reportDuplicate();
-    }
+    name.requireUnique(names);
     Set<String> keys = new HashSet<>();
     for (ValidatedField item : driver.field("topologyKeys").items()) {
       // Upstream reports errors of a key on the driver.
       ValidatedField key = item.withPath(driver.path());
       key.requireNonEmpty();
-      if (!keys.add(key.text())) {
-        key.report(FieldError.duplicate(key.path(), key.goText()));
-      }
+      key.requireUnique(keys);
       key.check(NameRules::labelKey);
     }
   }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.storage;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
@@ -14,11 +13,8 @@ final class CsiStorageCapacityRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     SelectorRules.check(object.field("nodeTopology"));
     ValidatedField name = object.field("storageClassName");
-    NameRules.dnsSubdomain(name.text())
-        .forEach(error -> name.reportInvalid(error, FieldError.quote(name.text())));
-    if (object.field("capacity").isPresent()) {
-      ResourceRules.checkNotNegative(object.field("capacity"));
-    }
+    name.checkString(NameRules::dnsSubdomain);
+    object.field("capacity").ifPresent(ResourceRules::checkNotNegative);
   }
 
   @Override

@@ -34,10 +34,8 @@ final class StorageClassRules implements KindRules {
       policy.requireOneOf(List.of("Delete", "Retain"));
     }
     ValidatedField mode = object.field("volumeBindingMode");
-    if (mode.isPresent()) {
+    if (mode.requirePresent()) {
       mode.requireOneOf(List.of("Immediate", "WaitForFirstConsumer"));
-    } else {
-      mode.reportRequired();
     }
     checkTopologies(object.field("allowedTopologies"));
   }
@@ -73,8 +71,7 @@ final class StorageClassRules implements KindRules {
   static void checkProvisioner(ValidatedField name) {
     if (name.requireNonEmpty()) {
       String lower = name.text().toLowerCase(Locale.ROOT);
-      NameRules.labelKey(lower)
-          .forEach(error -> name.reportInvalid(error, FieldError.quote(lower)));
+      name.checkText(lower, NameRules::labelKey);
     }
   }
 
@@ -120,9 +117,7 @@ final class StorageClassRules implements KindRules {
       Set<String> values = new TreeSet<>();
       expression.field("values").requireNonEmpty();
       for (ValidatedField value : expression.field("values").items()) {
-        if (!values.add(value.text())) {
-          value.reportDuplicate();
-        }
+        value.requireUnique(values);
       }
       ValidatedField key = expression.field("key");
       SelectorRules.checkKey(key);

@@ -1,6 +1,5 @@
 package io.binnacle.apis.storage;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -31,8 +30,7 @@ final class VolumeAttachmentRules implements KindRules {
     ValidatedField spec = object.field("spec");
     checkSource(spec.field("source"));
     ValidatedField node = spec.field("nodeName");
-    NameRules.dnsSubdomain(node.text())
-        .forEach(error -> node.reportInvalid(error, FieldError.quote(node.text())));
+    node.checkString(NameRules::dnsSubdomain);
     checkStatus(object.field("status"));
   }
 

@@ -1,12 +1,11 @@
 package io.binnacle.apis.storagemigration;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ConditionRules;
+import io.binnacle.apis.validation.JoinedFormats;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /// Validates StorageVersionMigrations. Their specification, their starting point and their result
@@ -18,15 +17,9 @@ final class StorageVersionMigrationRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     ValidatedField resource = object.field("spec", "resource", "resource");
     if (resource.requireNonEmpty("resource is required to be set")) {
-      resource.check(name -> joined(NameRules.dns1035Label(name)));
+      resource.check(JoinedFormats::dns1035Label);
     }
-    object
-        .field("spec", "resource", "group")
-        .checkIfNotEmpty(name -> joined(NameRules.dnsSubdomain(name)));
-  }
-
-  private static List<String> joined(List<String> messages) {
-    return messages.isEmpty() ? messages : List.of(String.join(",", messages));
+    object.field("spec", "resource", "group").checkIfNotEmpty(JoinedFormats::dnsSubdomain);
   }
 
   @Override

@@ -31,7 +31,7 @@ public final class ConditionRules {
   private static void checkCondition(ValidatedField condition, boolean emptyIsMissing) {
     ValidatedField type = condition.field("type");
     if (!emptyIsMissing || type.requireNonEmpty("is required")) {
-      NameRules.labelKey(type.text()).forEach(type::reportInvalidString);
+      type.checkString(NameRules::labelKey);
     }
     ValidatedField status = condition.field("status");
     if (!emptyIsMissing || status.requireNonEmpty()) {
@@ -51,14 +51,8 @@ public final class ConditionRules {
                 + REASON
                 + "')");
       }
-      checkLength(reason, LONGEST_REASON);
+      reason.requireMaxBytes(LONGEST_REASON);
     }
-    checkLength(condition.field("message"), LONGEST_MESSAGE);
-  }
-
-  private static void checkLength(ValidatedField text, int maxBytes) {
-    if (NameRules.bytes(text.text()) > maxBytes) {
-      text.reportTooLong(maxBytes);
-    }
+    condition.field("message").requireMaxBytes(LONGEST_MESSAGE);
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.validation;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -45,9 +44,7 @@ public final class SelectorRules {
 
   /// Like [#checkReviewedLabelRequirement], for a field selector.
   public static void checkReviewedFieldRequirement(ValidatedField requirement) {
-    if (requirement.field("key").text().isEmpty()) {
-      requirement.field("key").reportRequired("must be specified");
-    }
+    requirement.field("key").requireNonEmpty("must be specified");
     if (hasSetOperator(requirement)) {
       checkValueCount(requirement);
     }
@@ -77,9 +74,7 @@ public final class SelectorRules {
 
   /// Validates the key of a label.
   public static void checkKey(ValidatedField key) {
-    for (String error : NameRules.labelKey(key.text())) {
-      key.reportInvalidString(error);
-    }
+    key.checkString(NameRules::labelKey);
   }
 
   /// Validates strings as label values.
@@ -92,13 +87,9 @@ public final class SelectorRules {
   /// Validates a map of labels; errors are reported on the map, not on the entry.
   public static void checkLabels(ValidatedField labels) {
     for (String key : labels.keys()) {
-      for (String error : NameRules.labelKey(key)) {
-        labels.reportInvalid(error, FieldError.quote(key));
-      }
+      labels.checkText(key, NameRules::labelKey);
       String value = labels.entry(key).text();
-      for (String error : NameRules.labelValue(value)) {
-        labels.reportInvalid(error, FieldError.quote(value));
-      }
+      labels.checkText(value, NameRules::labelValue);
     }
   }
 

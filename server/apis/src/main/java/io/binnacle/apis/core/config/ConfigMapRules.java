@@ -41,9 +41,7 @@ final class ConfigMapRules implements KindRules {
   }
 
   static void checkKey(ValidatedField data, String key) {
-    for (String error : Formats.configKey(key)) {
-      data.entry(key).reportInvalid(error, FieldError.quote(key));
-    }
+    data.entry(key).checkText(key, Formats::configKey);
   }
 
   /// Returns the length in bytes that base64 text has when decoded.

@@ -1,13 +1,11 @@
 package io.binnacle.apis.core.event;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 
 /// Validates Events, as `ValidateEventCreate` and `ValidateEventUpdate` of Kubernetes do.
@@ -88,13 +86,9 @@ record EventRules(boolean eventsGroup) implements KindRules {
       case "involvedObject", "related" -> GoStruct.OBJECT_REFERENCE.requireUnchanged(now, before);
       case "source" -> GoStruct.EVENT_SOURCE.requireUnchanged(now, before);
       case "eventTime", "firstTimestamp", "lastTimestamp" -> now.requireUnchanged(before);
-      case "count" -> withZero(now).requireUnchanged(withZero(before));
+      case "count" -> now.orZero().requireUnchanged(before.orZero());
       default -> now.requireUnchangedString(before);
     }
-  }
-
-  private static ValidatedField withZero(ValidatedField count) {
-    return count.withValue(Value.of(count.integer().orElse(0)));
   }
 
   private static void checkSeries(ValidatedField object) {
@@ -140,8 +134,7 @@ record EventRules(boolean eventsGroup) implements KindRules {
     ValidatedField reporter =
         object.field(eventsGroup ? "reportingController" : "reportingComponent");
     reporter.requireNonEmpty();
-    NameRules.labelKey(reporter.text())
-        .forEach(error -> reporter.reportInvalid(error, FieldError.quote(reporter.text())));
+    reporter.checkString(NameRules::labelKey);
     for (String member : List.of("reportingInstance", "action", "reason")) {
       object.field(member).requireNonEmpty();
       checkLength(object.field(member), LONGEST_WORD);

@@ -39,11 +39,9 @@ final class NodeRules implements KindRules {
   /// Validates the swap capacity. Upstream reports its error on a path that does not exist in the
   /// object.
   private static void checkSwap(ValidatedField capacity) {
-    if (capacity.isPresent() && capacity.integer().orElse(0) <= 0) {
-      capacity
-          .withPath("metadata.nodeSwapStatus.capacity")
-          .reportInvalid("must be greater than zero");
-    }
+    capacity
+        .withPath("metadata.nodeSwapStatus.capacity")
+        .requireAtLeast(1, "must be greater than zero");
   }
 
   @Override

@@ -135,9 +135,7 @@ final class ContainerStatusRules {
           && NameRules.bytes(message.text()) > LONGEST_MESSAGE) {
         message.reportTooLong(LONGEST_MESSAGE);
       }
-      if (!ids.add(device.field("resourceID").text())) {
-        device.field("resourceID").reportDuplicate();
-      }
+      device.field("resourceID").requireUnique(ids);
     }
   }
 }

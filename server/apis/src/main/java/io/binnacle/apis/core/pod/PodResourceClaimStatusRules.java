@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.pod;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -37,9 +36,7 @@ final class PodResourceClaimStatusRules {
       if (!known.contains(name.text())) {
         name.reportInvalidString("must match the name of an entry in `spec.resourceClaims`");
       }
-      if (!seen.add(name.text())) {
-        name.reportDuplicate();
-      }
+      name.requireUnique(seen);
       ValidatedField claim = status.field("resourceClaimName");
       (claim.has(VersionChange.CLAIM_NAME_ERROR_PATH) ? claim : claim.withPath(name.path()))
           .checkIfPresent(NameRules::dnsSubdomain);
@@ -55,9 +52,7 @@ final class PodResourceClaimStatusRules {
       }
     }
     ValidatedField mappings = extended.field("requestMappings");
-    if (mappings.size() == 0) {
-      mappings.reportRequired("at least one request mapping is required");
-    }
+    mappings.requireNonEmpty("at least one request mapping is required");
     Set<ListValue> seen = new HashSet<>();
     for (ValidatedField mapping : mappings.items()) {
       ValidatedField container = mapping.field("containerName");
@@ -75,8 +70,7 @@ final class PodResourceClaimStatusRules {
       }
       // Upstream's path has no index here.
       ValidatedField reported = request.withPath(extended.path() + ".requestName");
-      NameRules.dnsLabel(request.text())
-          .forEach(error -> reported.reportInvalid(error, FieldError.quote(request.text())));
+      reported.checkText(request.text(), NameRules::dnsLabel);
       if (!seen.add(
           ListValue.of(
               Value.of(container.text()), Value.of(resource.text()), Value.of(request.text())))) {

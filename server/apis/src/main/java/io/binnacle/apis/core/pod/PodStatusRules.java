@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -28,19 +27,13 @@ final class PodStatusRules {
       ValidatedField type = condition.field("type");
       checkGeneration(condition.field("observedGeneration"));
       if (!SYSTEM_CONDITIONS.contains(type.text())) {
-        for (String error : NameRules.labelKey(type.text())) {
-          // Upstream's path has the Go name of the field.
-          type.withPath(condition.path() + ".Type")
-              .reportInvalid(error, FieldError.quote(type.text()));
-        }
+        // Upstream's path has the Go name of the field.
+        type.withPath(condition.path() + ".Type").checkString(NameRules::labelKey);
       }
     }
     checkNominatedNode(status, old);
     checkGeneration(status.field("observedGeneration"));
-    ValidatedField qosClass = status.field("qosClass");
-    if (!qosClass.is(old.field("status", "qosClass").text())) {
-      qosClass.reportInvalidString("field is immutable");
-    }
+    status.field("qosClass").requireUnchangedString(old.field("status", "qosClass"));
     for (String list : List.of("containers", "initContainers")) {
       String statuses = list.equals("containers") ? "containerStatuses" : "initContainerStatuses";
       checkTransitions(

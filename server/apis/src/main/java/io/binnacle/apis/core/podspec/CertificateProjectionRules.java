@@ -76,12 +76,8 @@ record CertificateProjectionRules(ValidatedField volume, Set<String> paths) {
   private static void checkLifetime(ValidatedField seconds, String signer) {
     long least = PodCertificateRules.MIN_LIFETIME.toSeconds();
     long most = PodCertificateRules.maxLifetime(signer).toSeconds();
-    long requested = seconds.integer().orElse(least);
-    if (requested < least) {
-      seconds.reportInvalid("if provided, maxExpirationSeconds must be >= " + least);
-    } else if (requested > most) {
-      seconds.reportInvalid("if provided, maxExpirationSeconds must be <= " + most);
-    }
+    seconds.requireAtLeast(least, "if provided, maxExpirationSeconds must be >= " + least);
+    seconds.requireAtMost(most, "if provided, maxExpirationSeconds must be <= " + most);
   }
 
   private void checkPath(ValidatedField path) {

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -56,9 +55,7 @@ final class DnsRules {
         continue;
       }
       String domain = search.text().replaceFirst("\\.$", "");
-      for (String error : Formats.underscoredSubdomain(domain)) {
-        search.reportInvalid(error, FieldError.quote(domain));
-      }
+      search.checkText(domain, Formats::underscoredSubdomain);
     }
   }
 

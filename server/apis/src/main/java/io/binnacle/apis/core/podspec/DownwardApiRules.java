@@ -120,9 +120,7 @@ final class DownwardApiRules {
       case "metadata.annotations", "metadata.labels" -> {
         // An annotation's key is case-insensitive.
         String name = path.endsWith("labels") ? key : key.toLowerCase(Locale.ROOT);
-        for (String error : NameRules.labelKey(name)) {
-          reference.reportInvalid(error, FieldError.quote(name));
-        }
+        reference.checkText(name, NameRules::labelKey);
       }
       default ->
           reference

@@ -26,22 +26,12 @@ final class EnvironmentRules {
   }
 
   private static void checkValueFrom(ValidatedField from, ValidatedField value) {
-    int sources = 0;
-    for (String kind :
-        List.of("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef")) {
-      ValidatedField source = from.field(kind);
-      if (!source.isPresent()) {
-        continue;
-      }
-      sources++;
-      switch (kind) {
-        case "fieldRef" -> DownwardApiRules.checkVariableFieldRef(source);
-        case "resourceFieldRef" -> DownwardApiRules.checkVariableResourceFieldRef(source);
-        case "fileKeyRef" -> checkFileKeyRef(source);
-        default -> checkKeyRef(source);
-      }
-    }
-    if (sources == 0) {
+    from.field("fieldRef").ifPresent(DownwardApiRules::checkVariableFieldRef);
+    from.field("resourceFieldRef").ifPresent(DownwardApiRules::checkVariableResourceFieldRef);
+    from.field("configMapKeyRef").ifPresent(EnvironmentRules::checkKeyRef);
+    from.field("secretKeyRef").ifPresent(EnvironmentRules::checkKeyRef);
+    from.field("fileKeyRef").ifPresent(EnvironmentRules::checkFileKeyRef);
+    if (from.isEmpty()) {
       from.reportInvalid(
           "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`"
               + (from.isEnabled(FeatureGate.ENV_FILES)
@@ -50,7 +40,7 @@ final class EnvironmentRules {
           ValidatedField.NO_VALUE);
     } else if (!value.isEmpty()) {
       from.reportInvalid("may not be specified when `value` is not empty", ValidatedField.NO_VALUE);
-    } else if (sources > 1) {
+    } else if (from.size() > 1) {
       from.reportInvalid(
           "may not have more than one field specified at a time", ValidatedField.NO_VALUE);
     }
@@ -58,9 +48,7 @@ final class EnvironmentRules {
 
   private static void checkKeyRef(ValidatedField source) {
     ValidatedField name = source.field("name");
-    for (String error : NameRules.dnsSubdomain(name.text())) {
-      name.reportInvalidString(error);
-    }
+    name.checkString(NameRules::dnsSubdomain);
     source.field("key").checkRequired(Formats::configKey);
   }
 
@@ -79,11 +67,8 @@ final class EnvironmentRules {
       for (String kind : List.of("configMapRef", "secretRef")) {
         if (source.field(kind).isPresent()) {
           found++;
-          ValidatedField name = source.field(kind, "name");
-          if (name.requireNonEmpty()) {
-            // A trailing dash is valid, since upstream validates the name as a prefix here.
-            name.check(ObjectNameRule.DNS_SUBDOMAIN::prefixErrors);
-          }
+          // A trailing dash is valid, since upstream validates the name as a prefix here.
+          source.field(kind, "name").checkRequired(ObjectNameRule.DNS_SUBDOMAIN::prefixErrors);
         }
       }
       if (found == 0) {

@@ -21,12 +21,8 @@ final class PodResourceClaimRules {
         names.add(name.text());
         continue;
       }
-      if (name.requireNonEmpty()) {
-        if (!names.add(name.text())) {
-          name.reportDuplicate();
-        } else {
-          name.check(NameRules::dnsLabel);
-        }
+      if (name.requireNonEmpty() && name.requireUnique(names)) {
+        name.check(NameRules::dnsLabel);
       }
       checkSource(claim);
     }

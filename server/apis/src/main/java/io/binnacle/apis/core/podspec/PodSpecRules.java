@@ -147,9 +147,7 @@ public final class PodSpecRules {
     if (spec.field("hostNetwork").isTrue()) {
       override.reportForbidden("may not be specified when hostNetwork is true");
     }
-    if (override.text().length() > MAX_HOSTNAME_OVERRIDE_LENGTH) {
-      override.reportTooLong(MAX_HOSTNAME_OVERRIDE_LENGTH);
-    }
+    override.requireMaxLength(MAX_HOSTNAME_OVERRIDE_LENGTH);
     override.check(NameRules::dnsSubdomain);
   }
 

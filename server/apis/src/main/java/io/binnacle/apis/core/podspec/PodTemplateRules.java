@@ -53,8 +53,6 @@ public final class PodTemplateRules implements KindRules {
     ValidatedField policy = template.field("spec", "restartPolicy");
     policy.requireOneOf(List.of("Always"));
     ValidatedField deadline = template.field("spec", "activeDeadlineSeconds");
-    if (deadline.isPresent()) {
-      deadline.reportForbidden("activeDeadlineSeconds in " + kind + " is not Supported");
-    }
+    deadline.forbidIfPresent("activeDeadlineSeconds in " + kind + " is not Supported");
   }
 }

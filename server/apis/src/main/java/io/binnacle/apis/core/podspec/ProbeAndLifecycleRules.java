@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PortRules;
@@ -107,9 +106,7 @@ final class ProbeAndLifecycleRules {
     get.field("scheme").requireOneOf(List.of("HTTP", "HTTPS"));
     for (ValidatedField header : get.field("httpHeaders").items()) {
       String name = header.field("name").text();
-      for (String error : Formats.headerName(name)) {
-        get.field("httpHeaders").reportInvalid(error, FieldError.quote(name));
-      }
+      get.field("httpHeaders").checkText(name, Formats::headerName);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.podspec;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -89,10 +88,7 @@ public final class RestartPolicyRules {
   static void checkResizePolicies(ValidatedField policies, String podRestartPolicy) {
     Set<String> resources = new HashSet<>();
     for (ValidatedField policy : policies.items()) {
-      String resource = policy.field("resourceName").text();
-      if (!resources.add(resource)) {
-        policy.report(FieldError.duplicate(policy.path(), FieldError.quote(resource)));
-      }
+      policy.field("resourceName").withPath(policy.path()).requireUnique(resources);
       policy
           .field("resourceName")
           .withPath(policies.path())

@@ -71,14 +71,12 @@ public final class SecurityContextRules {
     WindowsRules.checkOptions(context.field("windowsOptions"));
     checkAppArmor(context.field("appArmorProfile"));
     context.field("supplementalGroupsPolicy").checkEnumIfPresent(List.of("Merge", "Strict"));
-    if (context.field("seLinuxChangePolicy").isPresent()) {
-      context
-          .field("seLinuxChangePolicy")
-          .requireOneOf(
-              context.isEnabled(FeatureGate.SELINUX_MOUNT) || options.allowAnySelinuxPolicy()
-                  ? List.of("MountOption", "Recursive")
-                  : List.of("Recursive"));
-    }
+    context
+        .field("seLinuxChangePolicy")
+        .checkEnumIfPresent(
+            context.isEnabled(FeatureGate.SELINUX_MOUNT) || options.allowAnySelinuxPolicy()
+                ? List.of("MountOption", "Recursive")
+                : List.of("Recursive"));
     if (isSharingInSpec) {
       checkProcessSharing(sharing, spec);
     }
@@ -146,8 +144,6 @@ public final class SecurityContextRules {
     } else if (text.isEmpty()) {
       path.reportRequired("must be set when AppArmor type is Localhost");
     }
-    if (text.length() > MAX_PROFILE_LENGTH) {
-      path.reportTooLong(MAX_PROFILE_LENGTH);
-    }
+    path.requireMaxLength(MAX_PROFILE_LENGTH);
   }
 }

@@ -23,7 +23,7 @@ final class TopologySpreadRules {
     for (int i = 0; i < items.size(); i++) {
       ValidatedField constraint = items.get(i);
       ValidatedField skew = constraint.field("maxSkew");
-      requireGreaterThanZero(skew, skew.integer().orElse(0));
+      skew.orZero().requireAtLeast(1, "must be greater than zero");
       constraint.field("topologyKey").requireNonEmpty("can not be empty");
       constraint
           .field("whenUnsatisfiable")
@@ -40,12 +40,6 @@ final class TopologySpreadRules {
       if (!options.allowInvalidSpreadSelectors()) {
         SelectorRules.check(constraint.field("labelSelector"));
       }
-    }
-  }
-
-  private static void requireGreaterThanZero(ValidatedField field, long value) {
-    if (value <= 0) {
-      field.reportInvalid("must be greater than zero", Long.toString(value));
     }
   }
 
@@ -77,7 +71,7 @@ final class TopologySpreadRules {
     if (!domains.isPresent()) {
       return;
     }
-    requireGreaterThanZero(domains, domains.integer().orElse(0));
+    domains.orZero().requireAtLeast(1, "must be greater than zero");
     String action = constraint.field("whenUnsatisfiable").text();
     if (!action.equals(DO_NOT_SCHEDULE)) {
       domains.reportInvalid(

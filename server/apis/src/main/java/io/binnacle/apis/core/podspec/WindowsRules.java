@@ -33,9 +33,7 @@ final class WindowsRules {
     } else if (content.text().length() > MAX_CREDENTIAL_SPEC_LENGTH) {
       content.reportInvalid("gmsaCredentialSpec size must be under 64 KiB");
     }
-    if (options.field("runAsUserName").isPresent()) {
-      checkUserName(options.field("runAsUserName"));
-    }
+    options.field("runAsUserName").ifPresent(WindowsRules::checkUserName);
   }
 
   private static void checkUserName(ValidatedField name) {
@@ -188,9 +186,7 @@ final class WindowsRules {
   private static void forbidHostNamespaces(ValidatedField spec) {
     forbid(spec, NOT_ON_WINDOWS, "hostUsers");
     for (String name : List.of("hostPID", "hostIPC")) {
-      if (spec.field(name).isTrue()) {
-        spec.field(name).reportForbidden(NOT_ON_WINDOWS);
-      }
+      spec.field(name).forbidIfTrue(NOT_ON_WINDOWS);
     }
   }
 

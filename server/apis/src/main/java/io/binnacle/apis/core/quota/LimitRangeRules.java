@@ -24,9 +24,7 @@ final class LimitRangeRules implements KindRules {
     for (ValidatedField item : object.field("spec", "limits").items()) {
       ValidatedField type = item.field("type");
       checkType(type);
-      if (!types.add(type.text())) {
-        type.reportDuplicate();
-      }
+      type.requireUnique(types);
       checkItem(item);
     }
   }

@@ -42,11 +42,8 @@ final class ReplicationControllerRules implements KindRules {
       ValidatedField spec, ValidatedField template, PodValidationOptions options) {
     spec.field("minReadySeconds").requireNotNegative();
     spec.field("selector").requireNonEmpty();
-    if (spec.field("replicas").isPresent()) {
-      spec.field("replicas").requireNotNegative();
-    } else {
-      spec.field("replicas").reportRequired();
-    }
+    spec.field("replicas").requirePresent();
+    spec.field("replicas").requireNotNegative();
     if (!template.requirePresent()) {
       return;
     }

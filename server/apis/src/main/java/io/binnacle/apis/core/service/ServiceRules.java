@@ -116,8 +116,7 @@ final class ServiceRules implements KindRules {
     if (text.isEmpty()) {
       name.reportRequired();
     } else {
-      NameRules.dnsSubdomain(text)
-          .forEach(error -> name.reportInvalid(error, FieldError.quote(text)));
+      name.checkText(text, NameRules::dnsSubdomain);
     }
   }
 
@@ -131,9 +130,7 @@ final class ServiceRules implements KindRules {
       name.reportRequired();
     } else if (!name.isEmpty()) {
       name.check(NameRules::dnsLabel);
-      if (!names.add(name.text())) {
-        name.reportDuplicate();
-      }
+      name.requireUnique(names);
     }
     PortRules.checkNumber(port.field("port"));
     PortRules.checkProtocol(port.field("protocol"));

@@ -15,9 +15,7 @@ public final class CsiDriverNameRules {
     if (!name.requireNonEmpty() && name.has(VersionChange.EMPTY_DRIVER_ONLY_REQUIRED)) {
       return;
     }
-    if (name.text().length() > LONGEST) {
-      name.reportTooLong(LONGEST);
-    }
+    name.requireMaxLength(LONGEST);
     name.reportErrors(NameRules.dnsSubdomain(name.text().toLowerCase(Locale.ROOT)));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.volume;
 
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.JsonDiff;
@@ -101,12 +100,9 @@ final class PersistentVolumeClaimUpdateRules {
   }
 
   private static void checkAnnotation(ValidatedField object, ValidatedField old) {
-    ValidatedField after = annotation(object);
-    if (!after.is(annotation(old).text())) {
-      after
-          .withPath("metadata.annotations." + CLASS_ANNOTATION)
-          .reportInvalid("field is immutable", FieldError.quote(after.text()));
-    }
+    annotation(object)
+        .withPath("metadata.annotations." + CLASS_ANNOTATION)
+        .requireUnchangedString(annotation(old));
   }
 
   private static void checkSize(ValidatedField object, ValidatedField old) {

@@ -121,10 +121,8 @@ public final class PersistentVolumeRules implements KindRules {
 
   private static void checkAffinity(ValidatedField affinity, boolean allowAnyLabelValue) {
     ValidatedField required = affinity.field("required");
-    if (required.isPresent()) {
+    if (required.requirePresent("must specify required node constraints")) {
       NodeSelectorRules.check(required, allowAnyLabelValue);
-    } else {
-      required.reportRequired("must specify required node constraints");
     }
   }
 
