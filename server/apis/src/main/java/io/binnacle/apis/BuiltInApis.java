@@ -2,12 +2,10 @@ package io.binnacle.apis;
 
 import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.apis.admissionregistration.MutatingAdmissionPolicyBindingKind;
 import io.binnacle.apis.admissionregistration.MutatingAdmissionPolicyKind;
-import io.binnacle.apis.admissionregistration.MutatingWebhookConfigurationKind;
-import io.binnacle.apis.admissionregistration.ValidatingAdmissionPolicyBindingKind;
+import io.binnacle.apis.admissionregistration.PolicyBindingKind;
 import io.binnacle.apis.admissionregistration.ValidatingAdmissionPolicyKind;
-import io.binnacle.apis.admissionregistration.ValidatingWebhookConfigurationKind;
+import io.binnacle.apis.admissionregistration.WebhookConfigurationKind;
 import io.binnacle.apis.apiextensions.CustomResourceDefinitionKind;
 import io.binnacle.apis.apiregistration.ApiServiceKind;
 import io.binnacle.apis.apps.ControllerRevisionKind;
@@ -199,11 +197,11 @@ public final class BuiltInApis {
         VolumeAttributesClassKind.definition(),
         // admissionregistration.k8s.io/v1
         MutatingAdmissionPolicyKind.definition(),
-        MutatingAdmissionPolicyBindingKind.definition(),
-        MutatingWebhookConfigurationKind.definition(),
+        PolicyBindingKind.mutating(),
+        WebhookConfigurationKind.mutating(),
         ValidatingAdmissionPolicyKind.definition(),
-        ValidatingAdmissionPolicyBindingKind.definition(),
-        ValidatingWebhookConfigurationKind.definition(),
+        PolicyBindingKind.validating(),
+        WebhookConfigurationKind.validating(),
         // apiextensions.k8s.io/v1
         CustomResourceDefinitionKind.definition(features),
         // scheduling.k8s.io/v1

@@ -12,10 +12,6 @@ import java.util.List;
 final class AdmissionCells {
   private AdmissionCells() {}
 
-  static List<Value> webhooks(PrintedObject o) {
-    return row(o.name(), o.count("webhooks"), o.age());
-  }
-
   static List<Value> admissionPolicy(PrintedObject o, String rules) {
     String parameter =
         o.has("spec", "paramKind")

@@ -2,7 +2,6 @@ package io.binnacle.apis.allocation;
 
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -36,10 +35,8 @@ public final class ServiceAllocations {
       }
     }
     if (Services.mayHaveNodePorts(service)) {
-      for (Value value : service.items("spec", "ports")) {
-        if (value instanceof ObjectValue port) {
-          addNodePort(port.integer("nodePort").orElse(0L), allocations);
-        }
+      for (ObjectValue port : service.objects("spec", "ports")) {
+        addNodePort(port.integer("nodePort").orElse(0L), allocations);
       }
     }
     if (Services.needsHealthCheckPort(service)) {

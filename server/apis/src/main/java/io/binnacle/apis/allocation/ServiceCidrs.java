@@ -3,7 +3,6 @@ package io.binnacle.apis.allocation;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,12 +45,8 @@ public final class ServiceCidrs {
 
   /// Returns the condition `Ready` of a ServiceCIDR.
   public static Optional<ObjectValue> readyCondition(ObjectValue serviceCidr) {
-    for (Value value : serviceCidr.items("status", "conditions")) {
-      if (value instanceof ObjectValue condition
-          && condition.text("type").equals(Optional.of("Ready"))) {
-        return Optional.of(condition);
-      }
-    }
-    return Optional.empty();
+    return serviceCidr.objects("status", "conditions").stream()
+        .filter(condition -> condition.hasTextAt("Ready", "type"))
+        .findFirst();
   }
 }

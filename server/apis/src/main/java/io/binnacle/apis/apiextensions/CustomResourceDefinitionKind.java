@@ -11,13 +11,10 @@ import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.KubernetesFeatures;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The kind CustomResourceDefinition of `apiextensions.k8s.io/v1`.
@@ -84,16 +81,8 @@ public final class CustomResourceDefinitionKind {
 
   /// Sets an empty `status.storedVersions` to the storage version.
   private static ObjectValue withStoredVersions(ObjectValue crd) {
-    if (!crd.items("status", "storedVersions").isEmpty()) {
-      return crd;
-    }
-    Optional<String> stored =
-        crd.items("spec", "versions").stream()
-            .filter(version -> version instanceof ObjectValue v && v.flag("storage"))
-            .findFirst()
-            .flatMap(version -> ((ObjectValue) version).text("name"));
-    return stored.isPresent()
-        ? crd.withAt(ListValue.of(Value.of(stored.get())), "status", "storedVersions")
+    return crd.items("status", "storedVersions").isEmpty()
+        ? CustomResourceDefinitionStrategy.withStoredVersion(crd)
         : crd;
   }
 
@@ -101,15 +90,11 @@ public final class CustomResourceDefinitionKind {
   private static ObjectValue withSpecDefaults(ObjectValue spec) {
     ObjectValue names = spec.object("names").orElse(ObjectValue.empty());
     String kind = names.text("kind").orElse("");
-    if (!kind.isEmpty()) {
-      for (Map.Entry<String, String> name :
-          List.of(
-              Map.entry("singular", kind.toLowerCase(Locale.ROOT)),
-              Map.entry("listKind", kind + "List"))) {
-        if (isZero(names, name.getKey())) {
-          names = names.with(name.getKey(), Value.of(name.getValue()));
-        }
-      }
+    if (!kind.isEmpty() && isZero(names, "singular")) {
+      names = names.with("singular", Value.of(kind.toLowerCase(Locale.ROOT)));
+    }
+    if (!kind.isEmpty() && isZero(names, "listKind")) {
+      names = names.with("listKind", Value.of(kind + "List"));
     }
     ObjectValue result = names.isEmpty() ? spec : spec.with("names", names);
     return result.has("conversion")

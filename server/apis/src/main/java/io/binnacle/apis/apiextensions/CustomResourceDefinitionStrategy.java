@@ -3,7 +3,6 @@ package io.binnacle.apis.apiextensions;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
-import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -36,11 +35,10 @@ record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
     return withStoredVersion(traits.raiseGeneration(traits.keepStatus(object, old), old));
   }
 
-  private static ObjectValue withStoredVersion(ObjectValue object) {
+  static ObjectValue withStoredVersion(ObjectValue object) {
     Optional<Value> stored =
-        object.items("spec", "versions").stream()
-            .map(version -> version instanceof ObjectValue o ? o : ObjectValue.empty())
-            .filter(v -> v.get("storage").equals(Optional.of(BoolValue.TRUE)))
+        object.objects("spec", "versions").stream()
+            .filter(version -> version.flag("storage"))
             .findFirst()
             .flatMap(version -> version.get("name"));
     List<Value> versions = new ArrayList<>(object.items("status", "storedVersions"));

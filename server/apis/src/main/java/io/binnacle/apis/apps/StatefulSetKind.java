@@ -10,16 +10,15 @@ import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.defaults.ListItems;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.printing.WorkloadCells;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.KubernetesFeatures;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The kind StatefulSet of `apps/v1`.
@@ -82,15 +81,12 @@ public final class StatefulSetKind {
 
   /// Sets `kind` and `apiVersion` of `volumeClaimTemplates`.
   private static ObjectValue withTypesOfClaimTemplates(ObjectValue spec) {
-    List<Value> templates = new ArrayList<>();
-    for (Value value : spec.items("volumeClaimTemplates")) {
-      templates.add(
-          value instanceof ObjectValue template
-              ? template
-                  .with("kind", Value.of("PersistentVolumeClaim"))
-                  .with("apiVersion", Value.of("v1"))
-              : value);
-    }
-    return templates.isEmpty() ? spec : spec.with("volumeClaimTemplates", new ListValue(templates));
+    return ListItems.mapObjectsAt(
+        spec,
+        template ->
+            template
+                .with("kind", Value.of("PersistentVolumeClaim"))
+                .with("apiVersion", Value.of("v1")),
+        "volumeClaimTemplates");
   }
 }

@@ -1,7 +1,5 @@
 package io.binnacle.apis.authentication;
 
-import static io.binnacle.kernel.operation.Verb.CREATE;
-
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 
@@ -12,7 +10,6 @@ public final class SelfSubjectReviewKind {
   public static KindBuilder definition() {
     return KindDefinition.clusterScoped(
             "authentication.k8s.io/v1", "SelfSubjectReview", "selfsubjectreviews")
-        .verbs(CREATE)
         .review(
             _ -> {},
             (reviews, request, review) -> reviews.answerSelfSubjectReview(request.user(), review));

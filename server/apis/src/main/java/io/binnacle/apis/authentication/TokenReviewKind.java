@@ -1,7 +1,5 @@
 package io.binnacle.apis.authentication;
 
-import static io.binnacle.kernel.operation.Verb.CREATE;
-
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
@@ -13,7 +11,6 @@ public final class TokenReviewKind {
 
   public static KindBuilder definition() {
     return KindDefinition.clusterScoped("authentication.k8s.io/v1", "TokenReview", "tokenreviews")
-        .verbs(CREATE)
         // As in kube-apiserver, the warnings for the token's user are dropped.
         .review(
             AccessReviewValidation::checkTokenReview,

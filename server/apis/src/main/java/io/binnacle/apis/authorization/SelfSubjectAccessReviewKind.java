@@ -1,7 +1,5 @@
 package io.binnacle.apis.authorization;
 
-import static io.binnacle.kernel.operation.Verb.CREATE;
-
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
@@ -14,7 +12,6 @@ public final class SelfSubjectAccessReviewKind {
   public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped(
             "authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
-        .verbs(CREATE)
         .review(
             review ->
                 AccessReviewValidation.checkSelfSubjectAccessReview(features.version(), review),

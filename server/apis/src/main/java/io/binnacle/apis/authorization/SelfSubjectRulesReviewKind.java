@@ -1,7 +1,5 @@
 package io.binnacle.apis.authorization;
 
-import static io.binnacle.kernel.operation.Verb.CREATE;
-
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.review.AccessReviewValidation;
@@ -13,7 +11,6 @@ public final class SelfSubjectRulesReviewKind {
   public static KindBuilder definition() {
     return KindDefinition.clusterScoped(
             "authorization.k8s.io/v1", "SelfSubjectRulesReview", "selfsubjectrulesreviews")
-        .verbs(CREATE)
         .review(
             AccessReviewValidation::checkSelfSubjectRulesReview,
             (reviews, request, review) ->

@@ -4,9 +4,8 @@ import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
-import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apis.defaults.MissingFields;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -15,9 +14,6 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Optional;
 
 /// The kind HorizontalPodAutoscaler of `autoscaling/v2` and `autoscaling/v1`.
 public final class HorizontalPodAutoscalerKind {
@@ -72,42 +68,18 @@ public final class HorizontalPodAutoscalerKind {
   /// Sets the CPU target of an `autoscaling/v1` autoscaler unless its annotation has other metrics.
   private static ObjectValue withCpuTarget(ObjectValue autoscaler) {
     boolean hasMetrics =
-        autoscaler.at("spec", CPU_TARGET).isPresent() || !annotatedMetrics(autoscaler).isEmpty();
+        autoscaler.at("spec", CPU_TARGET).isPresent()
+            || HpaConversion.hasAnnotatedMetrics(autoscaler);
     return hasMetrics
         ? autoscaler
         : autoscaler.withAt(Value.of(DEFAULT_CPU_TARGET), "spec", CPU_TARGET);
   }
 
-  private static List<Value> annotatedMetrics(ObjectValue autoscaler) {
-    Optional<String> annotation =
-        autoscaler.text("metadata", "annotations", "autoscaling.alpha.kubernetes.io/metrics");
-    try {
-      return annotation.isPresent()
-              && JsonReader.read(annotation.get().getBytes(StandardCharsets.UTF_8))
-                  instanceof ListValue metrics
-          ? metrics.items()
-          : List.of();
-    } catch (MalformedException nonsense) {
-      return List.of();
-    }
-  }
-
   /// Sets the CPU target of an `autoscaling/v2` autoscaler without metrics.
   private static ObjectValue withCpuMetric(ObjectValue spec) {
-    if (!isZero(spec, "metrics")) {
-      return spec;
-    }
-    ObjectValue target =
-        ObjectValue.builder()
-            .put("type", "Utilization")
-            .put("averageUtilization", DEFAULT_CPU_TARGET)
-            .build();
-    ObjectValue cpu =
-        ObjectValue.builder()
-            .put("type", "Resource")
-            .put("resource", ObjectValue.builder().put("name", "cpu").put("target", target).build())
-            .build();
-    return spec.with("metrics", ListValue.of(cpu));
+    return isZero(spec, "metrics")
+        ? spec.with("metrics", ListValue.of(HpaConversion.cpuMetric("target", DEFAULT_CPU_TARGET)))
+        : spec;
   }
 
   /// Completes `behavior` with the default scaling rules.
@@ -116,9 +88,7 @@ public final class HorizontalPodAutoscalerKind {
         withScalingRuleDefaults(
             behaviour.object("scaleUp").orElse(ObjectValue.empty()),
             ListValue.of(scalingPolicy("Pods", 4), scalingPolicy("Percent", 100)));
-    if (!up.has("stabilizationWindowSeconds")) {
-      up = up.with("stabilizationWindowSeconds", Value.of(0));
-    }
+    up = MissingFields.add(up, "stabilizationWindowSeconds", Value.of(0));
     ObjectValue down =
         withScalingRuleDefaults(
             behaviour.object("scaleDown").orElse(ObjectValue.empty()),
@@ -127,11 +97,8 @@ public final class HorizontalPodAutoscalerKind {
   }
 
   private static ObjectValue withScalingRuleDefaults(ObjectValue rules, ListValue policies) {
-    ObjectValue result = rules;
-    if (!result.has("selectPolicy")) {
-      result = result.with("selectPolicy", Value.of("Max"));
-    }
-    return result.has("policies") ? result : result.with("policies", policies);
+    ObjectValue result = MissingFields.add(rules, "selectPolicy", Value.of("Max"));
+    return MissingFields.add(result, "policies", policies);
   }
 
   private static ObjectValue scalingPolicy(String type, long value) {

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apis.conversion.Conversion;
+import io.binnacle.apis.defaults.ListItems;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -87,7 +88,7 @@ final class HpaConversion implements Conversion {
   }
 
   /// @param member the member with the percentage: `target` or `current`
-  private static ObjectValue cpuMetric(String member, long percent) {
+  static ObjectValue cpuMetric(String member, long percent) {
     ObjectValue.Builder value = ObjectValue.builder();
     if (member.equals("target")) {
       value.put("type", "Utilization");
@@ -181,6 +182,10 @@ final class HpaConversion implements Conversion {
     return items;
   }
 
+  static boolean hasAnnotatedMetrics(ObjectValue served) {
+    return read(served, METRICS) instanceof ListValue metrics && !metrics.isEmpty();
+  }
+
   /// Reads the JSON of an annotation. Returns a JSON null if it is malformed or missing.
   private static Value read(ObjectValue object, String[] path) {
     try {
@@ -213,10 +218,7 @@ final class HpaConversion implements Conversion {
   private static ObjectValue toInternalRules(ObjectValue rules) {
     Value policies =
         rules.get("policies").orElse(NullValue.NULL) instanceof ListValue list
-            ? new ListValue(
-                list.stream()
-                    .<Value>map(p -> p instanceof ObjectValue o ? toInternalPolicy(o) : p)
-                    .toList())
+            ? ListItems.mapObjects(list.items(), HpaConversion::toInternalPolicy)
             : NullValue.NULL;
     return ObjectValue.builder()
         .put(

@@ -11,6 +11,7 @@ import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.defaults.MissingFields;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
@@ -120,32 +121,15 @@ public final class JobKind {
     if (!spec.has("completions") && !spec.has("parallelism")) {
       spec = spec.with("completions", Value.of(1)).with("parallelism", Value.of(1));
     }
-    if (!spec.has("parallelism")) {
-      spec = spec.with("parallelism", Value.of(1));
-    }
-    if (!spec.has("backoffLimit")) {
-      spec =
-          spec.with(
-              "backoffLimit",
-              Value.of(
-                  spec.has("backoffLimitPerIndex") ? Integer.MAX_VALUE : DEFAULT_BACKOFF_LIMIT));
-    }
-    if (!spec.has("completionMode")) {
-      spec = spec.with("completionMode", Value.of("NonIndexed"));
-    }
-    if (!spec.has("suspend")) {
-      spec = spec.with("suspend", Value.of(false));
-    }
-    if (!spec.has("podReplacementPolicy")) {
-      boolean hasFailurePolicy = spec.has("podFailurePolicy");
-      spec =
-          spec.with(
-              "podReplacementPolicy",
-              Value.of(hasFailurePolicy ? "Failed" : "TerminatingOrFailed"));
-    }
-    if (!spec.has("manualSelector")) {
-      spec = spec.with("manualSelector", Value.of(false));
-    }
+    spec = MissingFields.add(spec, "parallelism", Value.of(1));
+    long backoffLimit =
+        spec.has("backoffLimitPerIndex") ? Integer.MAX_VALUE : DEFAULT_BACKOFF_LIMIT;
+    spec = MissingFields.add(spec, "backoffLimit", Value.of(backoffLimit));
+    spec = MissingFields.add(spec, "completionMode", Value.of("NonIndexed"));
+    spec = MissingFields.add(spec, "suspend", Value.of(false));
+    String replacement = spec.has("podFailurePolicy") ? "Failed" : "TerminatingOrFailed";
+    spec = MissingFields.add(spec, "podReplacementPolicy", Value.of(replacement));
+    spec = MissingFields.add(spec, "manualSelector", Value.of(false));
     Optional<ObjectValue> labels = spec.object("template", "metadata", "labels");
     boolean unlabelled = job.object("metadata", "labels").filter(l -> !l.isEmpty()).isEmpty();
     ObjectValue result = job.with("spec", spec);

@@ -41,17 +41,11 @@ record JobStrategy(KindTraits traits) implements Strategy {
   /// that labels added to the template are added to the Job as well.
   private static boolean sharesLabels(ObjectValue submitted) {
     return !templateLabels(submitted).isEmpty()
-        && submitted
-            .at("metadata", "labels")
-            .filter(l -> l instanceof ObjectValue own && !own.isEmpty())
-            .isEmpty();
+        && submitted.object("metadata", "labels").orElse(ObjectValue.empty()).isEmpty();
   }
 
   private static ObjectValue templateLabels(ObjectValue job) {
-    return job.at("spec", "template", "metadata", "labels")
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast)
-        .orElse(ObjectValue.empty());
+    return job.object("spec", "template", "metadata", "labels").orElse(ObjectValue.empty());
   }
 
   @Override

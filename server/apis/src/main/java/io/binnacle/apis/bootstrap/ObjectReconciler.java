@@ -251,10 +251,8 @@ public final class ObjectReconciler {
   private Response reportStatus(ObjectValue desired, ObjectValue createdObject, String path) {
     List<Value> conditions = new ArrayList<>();
     Value created = Value.of(createdObject.text("metadata", "creationTimestamp").orElse(""));
-    for (Value value : desired.items("status", "conditions")) {
-      if (value instanceof ObjectValue condition) {
-        conditions.add(condition.with("lastTransitionTime", created));
-      }
+    for (ObjectValue condition : desired.objects("status", "conditions")) {
+      conditions.add(condition.with("lastTransitionTime", created));
     }
     ObjectValue reported =
         ObjectValue.builder()

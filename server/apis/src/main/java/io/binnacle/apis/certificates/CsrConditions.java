@@ -1,5 +1,6 @@
 package io.binnacle.apis.certificates;
 
+import io.binnacle.apis.defaults.ListItems;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -29,14 +30,11 @@ public final class CsrConditions {
         storedTimes.putIfAbsent(typeAndStatus(before), before.get(TRANSITION_TIME).orElseThrow());
       }
     }
-    List<Value> conditions = new ArrayList<>();
-    for (Value value : request.items("status", "conditions")) {
-      conditions.add(
-          value instanceof ObjectValue condition
-              ? withMissingTimes(condition, storedTimes, now)
-              : value);
-    }
-    return conditions.isEmpty() ? request : withConditions(request, conditions);
+    return ListItems.mapObjectsAt(
+        request,
+        condition -> withMissingTimes(condition, storedTimes, now),
+        "status",
+        "conditions");
   }
 
   private static ObjectValue withMissingTimes(
@@ -85,10 +83,7 @@ public final class CsrConditions {
   }
 
   private static List<ObjectValue> conditions(ObjectValue request) {
-    return request.items("status", "conditions").stream()
-        .filter(ObjectValue.class::isInstance)
-        .map(ObjectValue.class::cast)
-        .toList();
+    return request.objects("status", "conditions");
   }
 
   private static ObjectValue withConditions(ObjectValue request, List<Value> conditions) {

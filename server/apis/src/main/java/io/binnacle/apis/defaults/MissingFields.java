@@ -6,6 +6,7 @@ import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
 import java.util.function.Predicate;
 
 /// Tests whether fields are unset, as Go sees them, and adds missing ones. Pure.
@@ -27,6 +28,18 @@ public final class MissingFields {
       }
     }
     return filled.size() == object.size() ? object : filled.build();
+  }
+
+  /// Adds a field unless the object has it.
+  public static ObjectValue add(ObjectValue object, String field, Value value) {
+    return object.has(field) ? object : object.with(field, value);
+  }
+
+  /// Sets a field that is absent or zero to the value of another field, if that is present.
+  public static ObjectValue copyIfZero(ObjectValue object, String field, String source) {
+    return isZero(object, field)
+        ? object.get(source).map(value -> object.with(field, value)).orElse(object)
+        : object;
   }
 
   /// Returns whether a field is set, even if to a zero value.

@@ -13,7 +13,6 @@ import io.binnacle.apis.printing.AddressCells;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 
@@ -50,9 +49,7 @@ public final class EndpointSliceKind {
             .toList();
     List<String> addresses =
         o.children("endpoints").stream()
-            .flatMap(endpoint -> endpoint.items("addresses").stream())
-            .filter(TextValue.class::isInstance)
-            .map(address -> ((TextValue) address).text())
+            .flatMap(endpoint -> endpoint.texts("addresses").stream())
             .toList();
     return row(
         o.name(),

@@ -1,14 +1,13 @@
 package io.binnacle.apis.discovery;
 
 import io.binnacle.apimachinery.value.DeepEquality;
+import io.binnacle.apis.defaults.ListItems;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,35 +30,24 @@ record EndpointSliceStrategy(KindTraits traits) implements Strategy {
       return slice;
     }
     Set<String> storedNodes = new HashSet<>();
-    for (Value value : old.items("endpoints")) {
-      topologyNode(value).filter(name -> !name.isEmpty()).ifPresent(storedNodes::add);
+    for (ObjectValue endpoint : old.objects("endpoints")) {
+      topologyNode(endpoint).filter(name -> !name.isEmpty()).ifPresent(storedNodes::add);
     }
     return withoutTopology(slice, storedNodes);
   }
 
   private static ObjectValue withoutTopology(ObjectValue slice, Set<String> storedNodes) {
-    List<Value> endpoints = slice.items("endpoints");
-    return endpoints.isEmpty()
-        ? slice
-        : slice.with(
-            "endpoints",
-            new ListValue(
-                endpoints.stream().map(value -> withoutTopology(value, storedNodes)).toList()));
+    return ListItems.mapObjectsAt(
+        slice, endpoint -> withNodeName(endpoint, storedNodes).without(TOPOLOGY), "endpoints");
   }
 
-  private static Value withoutTopology(Value value, Set<String> storedNodes) {
-    if (!(value instanceof ObjectValue endpoint) || !endpoint.has(TOPOLOGY)) {
-      return value;
-    }
+  private static ObjectValue withNodeName(ObjectValue endpoint, Set<String> storedNodes) {
     Optional<String> node =
         topologyNode(endpoint).filter(name -> !endpoint.has(NODE) && storedNodes.contains(name));
-    ObjectValue withoutTopology = endpoint.without(TOPOLOGY);
-    return node.isPresent() ? withoutTopology.with(NODE, Value.of(node.get())) : withoutTopology;
+    return node.isPresent() ? endpoint.with(NODE, Value.of(node.get())) : endpoint;
   }
 
-  private static Optional<String> topologyNode(Value endpoint) {
-    return endpoint instanceof ObjectValue object
-        ? object.text(TOPOLOGY, "kubernetes.io/hostname")
-        : Optional.empty();
+  private static Optional<String> topologyNode(ObjectValue endpoint) {
+    return endpoint.text(TOPOLOGY, "kubernetes.io/hostname");
   }
 }

@@ -272,8 +272,7 @@ public final class BuiltInResource implements ServedResource {
   /// core group.
   @Override
   public GroupVersionKind validatedKind() {
-    GroupVersionResource validated = storageAddress();
-    return new GroupVersionKind(validated.group(), validated.version(), definition.kind().kind());
+    return storageKind();
   }
 
   @Override

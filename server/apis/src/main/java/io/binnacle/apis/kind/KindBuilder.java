@@ -200,10 +200,11 @@ public final class KindBuilder {
     ObjectValue answer(AccessReviews reviews, OperationRequest request, ObjectValue review);
   }
 
-  /// Makes the kind a review: a creation is answered, and nothing is stored.
+  /// Makes the kind a review: its only verb is `create`, and nothing is stored.
   ///
   /// @param validation throws if a review is invalid
   public KindBuilder review(Consumer<ObjectValue> validation, Review review) {
+    verbs(CREATE);
     return operation(
         CREATE,
         server ->

@@ -41,21 +41,13 @@ public final class NetworkPolicyKind {
   }
 
   private static void checkNetworkPolicy(ValidatedField policy, WarningList warnings) {
-    for (ValidatedField rule : policy.field("spec", "ingress").items()) {
-      rule.field("from").items().forEach(peer -> checkPeer(peer, warnings));
+    for (ValidatedField block : NetworkPolicyRules.ipBlocks(policy.field("spec"))) {
+      AddressWarnings.checkNetwork(block.field("cidr"), warnings);
+      block
+          .field("except")
+          .items()
+          .forEach(network -> AddressWarnings.checkNetwork(network, warnings));
     }
-    for (ValidatedField rule : policy.field("spec", "egress").items()) {
-      rule.field("to").items().forEach(peer -> checkPeer(peer, warnings));
-    }
-  }
-
-  private static void checkPeer(ValidatedField peer, WarningList warnings) {
-    ValidatedField block = peer.field("ipBlock");
-    AddressWarnings.checkNetwork(block.field("cidr"), warnings);
-    block
-        .field("except")
-        .items()
-        .forEach(network -> AddressWarnings.checkNetwork(network, warnings));
   }
 
   private static ObjectValue withPolicyTypes(ObjectValue spec) {

@@ -1,9 +1,7 @@
 package io.binnacle.apis.rbac;
 
-import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.KubernetesFeatures;
 
 /// The kind ClusterRoleBinding of `rbac.authorization.k8s.io/v1`.
@@ -11,11 +9,10 @@ public final class ClusterRoleBindingKind {
   private ClusterRoleBindingKind() {}
 
   public static KindBuilder definition(KubernetesFeatures features) {
-    return KindDefinition.clusterScoped(
-            "rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "clusterrolebindings")
-        .traits(KindTraits.plain().withCreateOnUpdate())
-        .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", RbacUpdateValidation.metadataChecks(features))
+    KindBuilder kind =
+        KindDefinition.clusterScoped(
+            "rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "clusterrolebindings");
+    return RbacKinds.withCommonParts(kind, features)
         .rules(new RoleBindingRules(/* namespaced= */ false))
         .table(ClusterRoleBindingKind.class, RoleBindingCells::roleBinding);
   }

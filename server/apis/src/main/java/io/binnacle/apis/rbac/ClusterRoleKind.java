@@ -1,9 +1,7 @@
 package io.binnacle.apis.rbac;
 
-import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.KubernetesFeatures;
 
 /// The kind ClusterRole of `rbac.authorization.k8s.io/v1`.
@@ -11,11 +9,8 @@ public final class ClusterRoleKind {
   private ClusterRoleKind() {}
 
   public static KindBuilder definition(KubernetesFeatures features) {
-    return KindDefinition.clusterScoped(
-            "rbac.authorization.k8s.io/v1", "ClusterRole", "clusterroles")
-        .traits(KindTraits.plain().withCreateOnUpdate())
-        .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", RbacUpdateValidation.metadataChecks(features))
-        .rules(new RoleRules(/* namespaced= */ false));
+    KindBuilder kind =
+        KindDefinition.clusterScoped("rbac.authorization.k8s.io/v1", "ClusterRole", "clusterroles");
+    return RbacKinds.withCommonParts(kind, features).rules(new RoleRules(/* namespaced= */ false));
   }
 }

@@ -4,10 +4,8 @@ import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 
-import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
-import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -19,23 +17,18 @@ public final class RoleBindingKind {
   private RoleBindingKind() {}
 
   public static KindBuilder definition(KubernetesFeatures features) {
-    return KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
-        .traits(KindTraits.plain().withCreateOnUpdate())
+    KindBuilder kind =
+        KindDefinition.namespaced("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings");
+    return RbacKinds.withCommonParts(kind, features)
         .defaults(
             constant("rbac.v1.RoleRef", "apiGroup", "rbac.authorization.k8s.io"),
             computed("rbac.v1.Subject", RoleBindingKind::withApiGroup))
-        .nameRule(ObjectNameRule.PATH_SEGMENT)
-        .metadataChecks("", RbacUpdateValidation.metadataChecks(features))
         .rules(new RoleBindingRules(/* namespaced= */ true))
         .table(RoleBindingKind.class, RoleBindingCells::roleBinding);
   }
 
   private static ObjectValue withApiGroup(ObjectValue subject) {
-    boolean userOrGroup =
-        switch (subject.text("kind").orElse("")) {
-          case "User", "Group" -> true;
-          default -> false;
-        };
+    boolean userOrGroup = subject.hasTextAt("User", "kind") || subject.hasTextAt("Group", "kind");
     return userOrGroup && isZero(subject, "apiGroup")
         ? subject.with("apiGroup", Value.of(RBAC_GROUP))
         : subject;

@@ -12,7 +12,6 @@ public final class AddressWarnings {
   private AddressWarnings() {}
 
   public static void checkAddress(ValidatedField address, WarningList warnings) {
-    String path = address.path();
     String text = address.text();
     Optional<IpAddress> parsed = IpAddress.parse(text);
     if (parsed.isEmpty()) {
@@ -22,13 +21,7 @@ public final class AddressWarnings {
     if (parsed.get().form() != IpAddress.Form.PLAIN) {
       warnings.add(nonStandard(address, "IP address", canonical));
     } else if (!parsed.get().isIpv4() && !canonical.equals(text)) {
-      warnings.add(
-          path
-              + ": IPv6 address \""
-              + text
-              + "\" should be in RFC 5952 canonical format (\""
-              + canonical
-              + "\")");
+      warnings.add(nonCanonical(address, "address", canonical));
     }
   }
 
@@ -61,14 +54,13 @@ public final class AddressWarnings {
       warnings.add(nonStandard(network, "CIDR value", cidr.toString()));
     }
     if (standard && !address.isIpv4() && !cidr.toString().equals(text)) {
-      warnings.add(
-          prefix
-              + "IPv6 CIDR value \""
-              + text
-              + "\" should be in RFC 5952 canonical format (\""
-              + cidr
-              + "\")");
+      warnings.add(nonCanonical(network, "CIDR value", cidr.toString()));
     }
+  }
+
+  private static String nonCanonical(ValidatedField field, String what, String canonical) {
+    return "%s: IPv6 %s \"%s\" should be in RFC 5952 canonical format (\"%s\")"
+        .formatted(field.path(), what, field.text(), canonical);
   }
 
   private static String nonStandard(ValidatedField field, String what, String canonical) {

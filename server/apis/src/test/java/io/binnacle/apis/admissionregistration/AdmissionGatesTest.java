@@ -20,11 +20,11 @@ class AdmissionGatesTest {
   private static List<KindDefinition> kinds(KubernetesFeatures features) {
     return List.of(
         MutatingAdmissionPolicyKind.definition().build(features),
-        MutatingAdmissionPolicyBindingKind.definition().build(features),
-        MutatingWebhookConfigurationKind.definition().build(features),
+        PolicyBindingKind.mutating().build(features),
+        WebhookConfigurationKind.mutating().build(features),
         ValidatingAdmissionPolicyKind.definition().build(features),
-        ValidatingAdmissionPolicyBindingKind.definition().build(features),
-        ValidatingWebhookConfigurationKind.definition().build(features));
+        PolicyBindingKind.validating().build(features),
+        WebhookConfigurationKind.validating().build(features));
   }
 
   @ParameterizedTest

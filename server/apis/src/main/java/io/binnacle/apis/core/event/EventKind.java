@@ -23,14 +23,7 @@ public final class EventKind {
   private EventKind() {}
 
   public static KindBuilder coreV1() {
-    return KindDefinition.namespaced("v1", "Event", "events")
-        .shortNames("ev")
-        .storage(StorageTraits.shortLived())
-        .traits(
-            KindTraits.plain()
-                .withCreateOnUpdate()
-                .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
-        .strategy(EventStrategy::new)
+    return inVersion("v1")
         .nameRule(ObjectNameRule.CHECKED_LAST)
         .allowUnqualifiedFinalizers()
         .metadataChecks("")
@@ -50,19 +43,13 @@ public final class EventKind {
                 "type",
                 "metadata.namespace",
                 "metadata.name"))
-        .table(EventKind.class, EventKind::event);
+        .table(EventKind.class, EventKind::cells);
   }
 
   public static KindBuilder eventsV1() {
-    return KindDefinition.namespaced("events.k8s.io/v1", "Event", "events")
-        .shortNames("ev")
-        .storage(StorageTraits.shortLived())
-        .conversion(new EventConversion())
-        .traits(
-            KindTraits.plain()
-                .withCreateOnUpdate()
-                .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
-        .strategy(EventStrategy::new)
+    EventConversion conversion = new EventConversion();
+    return inVersion("events.k8s.io/v1")
+        .conversion(conversion)
         .rules(EventRules.OF_EVENTS_GROUP)
         .fieldLabels(
             FieldLabels.of(
@@ -78,7 +65,20 @@ public final class EventKind {
                 "type",
                 "metadata.namespace",
                 "metadata.name"))
-        .table(EventKind.class, EventKind::eventOfEventsGroup);
+        .table(
+            EventKind.class,
+            o -> cells(new PrintedObject(conversion.toStorage(o.object()), o.ageFormat())));
+  }
+
+  private static KindBuilder inVersion(String apiVersion) {
+    return KindDefinition.namespaced(apiVersion, "Event", "events")
+        .shortNames("ev")
+        .storage(StorageTraits.shortLived())
+        .traits(
+            KindTraits.plain()
+                .withCreateOnUpdate()
+                .withDefaultPropagation(DefaultPropagation.UNSUPPORTED))
+        .strategy(EventStrategy::new);
   }
 
   /// Whether the objects of a resource are Events, of either group.
@@ -86,58 +86,26 @@ public final class EventKind {
     return resource.storagePath().equals("events") && resource.kind().kind().equals("Event");
   }
 
-  private static List<Value> event(PrintedObject o) {
-    return event(
-        o,
-        "involvedObject",
-        "firstTimestamp",
-        "lastTimestamp",
-        "count",
-        "source",
-        "reportingComponent",
-        "message");
-  }
-
-  private static List<Value> eventOfEventsGroup(PrintedObject o) {
-    return event(
-        o,
-        "regarding",
-        "deprecatedFirstTimestamp",
-        "deprecatedLastTimestamp",
-        "deprecatedCount",
-        "deprecatedSource",
-        "reportingController",
-        "note");
-  }
-
-  private static List<Value> event(
-      PrintedObject o,
-      String target,
-      String firstField,
-      String lastField,
-      String countField,
-      String source,
-      String controller,
-      String message) {
-    String first = o.has(firstField) ? o.since(firstField) : o.since("eventTime");
-    String last = o.has(lastField) ? o.since(lastField) : first;
-    long count = Math.max(1, o.number(countField));
+  private static List<Value> cells(PrintedObject o) {
+    String first = o.has("firstTimestamp") ? o.since("firstTimestamp") : o.since("eventTime");
+    String last = o.has("lastTimestamp") ? o.since("lastTimestamp") : first;
+    long count = Math.max(1, o.number("count"));
     if (o.has("series")) {
       last = o.since("series", "lastObservedTime");
       count = o.number("series", "count");
     }
-    String kind = o.text(target, "kind").toLowerCase(Locale.ROOT);
-    String name = o.text(target, "name");
-    String component = o.textOr(o.text(controller), source, "component");
-    String instance = o.textOr(o.text("reportingInstance"), source, "host");
+    String kind = o.text("involvedObject", "kind").toLowerCase(Locale.ROOT);
+    String name = o.text("involvedObject", "name");
+    String component = o.textOr(o.text("reportingComponent"), "source", "component");
+    String instance = o.textOr(o.text("reportingInstance"), "source", "host");
     return row(
         last,
         o.text("type"),
         o.text("reason"),
         name.isEmpty() ? kind : kind + "/" + name,
-        o.text(target, "fieldPath"),
+        o.text("involvedObject", "fieldPath"),
         instance.isEmpty() ? component : component + ", " + instance,
-        o.text(message).strip(),
+        o.text("message").strip(),
         first,
         count,
         o.name());

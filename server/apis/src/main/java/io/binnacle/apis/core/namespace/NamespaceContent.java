@@ -3,8 +3,6 @@ package io.binnacle.apis.core.namespace;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,11 +81,9 @@ record NamespaceContent(
       byResource.put(resource, objects.size());
       boolean hasFinalizers = false;
       for (ObjectValue object : objects) {
-        for (Value finalizer : object.items("metadata", "finalizers")) {
-          if (finalizer instanceof TextValue text) {
-            byFinalizer.merge(text.text(), 1, Integer::sum);
-            hasFinalizers = true;
-          }
+        for (String finalizer : object.texts("metadata", "finalizers")) {
+          byFinalizer.merge(finalizer, 1, Integer::sum);
+          hasFinalizers = true;
         }
       }
       long seconds = graceSeconds(resource, objects);

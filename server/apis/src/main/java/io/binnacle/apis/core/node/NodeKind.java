@@ -25,7 +25,6 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -118,11 +117,7 @@ public final class NodeKind {
   /// Keeps `podCIDR` equal to the first item of `podCIDRs`; `podCIDR` takes precedence.
   private static ObjectValue withMatchingPodCidrs(ObjectValue spec) {
     String single = spec.text("podCIDR").orElse("");
-    String first =
-        spec.items("podCIDRs").stream()
-            .findFirst()
-            .flatMap(v -> v instanceof TextValue text ? Optional.of(text.text()) : Optional.empty())
-            .orElse("");
+    String first = spec.texts("podCIDRs").stream().findFirst().orElse("");
     if (single.equals(first)) {
       return spec;
     }

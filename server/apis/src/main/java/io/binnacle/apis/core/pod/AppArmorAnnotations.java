@@ -1,6 +1,6 @@
 package io.binnacle.apis.core.pod;
 
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.apis.defaults.ListItems;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -28,18 +28,9 @@ final class AppArmorAnnotations {
     }
     ObjectValue result = pod;
     for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
-      List<Value> containers = pod.items("spec", list);
-      if (!containers.isEmpty()) {
-        result =
-            result.withAt(
-                new ListValue(
-                    containers.stream()
-                        .<Value>map(
-                            c -> c instanceof ObjectValue o ? copyToFields(o, pod, warnings) : c)
-                        .toList()),
-                "spec",
-                list);
-      }
+      result =
+          ListItems.mapObjectsAt(
+              result, container -> copyToFields(container, pod, warnings), "spec", list);
     }
     return result;
   }

@@ -3,7 +3,6 @@ package io.binnacle.apis.core.pod;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,10 +37,8 @@ final class ContainerSelection {
   }
 
   private static List<String> names(ObjectValue pod, String field) {
-    List<String> names = new ArrayList<>();
-    for (Value container : pod.items("spec", field)) {
-      names.add(container instanceof ObjectValue named ? named.text("name").orElse("") : "");
-    }
-    return names;
+    return pod.objects("spec", field).stream()
+        .map(container -> container.text("name").orElse(""))
+        .toList();
   }
 }

@@ -36,12 +36,10 @@ public final class PodLevelResources {
   }
 
   private static ObjectValue withHugePages(ObjectValue spec) {
-    ObjectValue limits = podLevelAmounts(spec, "limits");
     ObjectValue requests = podLevelAmounts(spec, "requests");
     return withMissingAmounts(
         spec,
         "limits",
-        limits,
         PodResources.ofContainers(spec, "limits").toValue(),
         name -> name.startsWith(HUGE_PAGES) && !requests.has(name));
   }
@@ -52,15 +50,10 @@ public final class PodLevelResources {
         withMissingAmounts(
             spec,
             "requests",
-            podLevelAmounts(spec, "requests"),
             PodResources.ofContainers(spec, "requests").toValue(),
             name -> name.equals("cpu") || name.equals("memory"));
     return withMissingAmounts(
-        withContainerRequests,
-        "requests",
-        podLevelAmounts(withContainerRequests, "requests"),
-        limits,
-        PodLevelResources::isSupported);
+        withContainerRequests, "requests", limits, PodLevelResources::isSupported);
   }
 
   private static ObjectValue withLimits(ObjectValue spec) {
@@ -69,7 +62,6 @@ public final class PodLevelResources {
     return withMissingAmounts(
         spec,
         "limits",
-        podLevelAmounts(spec, "limits"),
         sums.max(requests.only(sums.names())).toValue(),
         name -> isSupported(name) && requests.has(name) && isLimitedInEveryContainer(spec, name));
   }
@@ -88,16 +80,13 @@ public final class PodLevelResources {
     return spec.object("resources", kind).orElse(ObjectValue.empty());
   }
 
-  /// Adds the amounts of `source` that are missing in `existing` and whose resource names match.
+  /// Adds the amounts of `source` that are missing in the pod and whose resource names match.
   ///
   /// @param kind `limits` or `requests`
   private static ObjectValue withMissingAmounts(
-      ObjectValue spec,
-      String kind,
-      ObjectValue existing,
-      ObjectValue source,
-      Predicate<String> matches) {
-    ObjectValue result = MissingFields.add(existing, source, matches);
+      ObjectValue spec, String kind, ObjectValue source, Predicate<String> matches) {
+
+    ObjectValue result = MissingFields.add(podLevelAmounts(spec, kind), source, matches);
     return result.isEmpty() ? spec : spec.withAt(result, "resources", kind);
   }
 }

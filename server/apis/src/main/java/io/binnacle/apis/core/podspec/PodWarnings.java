@@ -5,18 +5,13 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.warning.AddressWarnings;
 import io.binnacle.apis.warning.FractionalByteWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
+import io.binnacle.apis.warning.VolumeSourceWarnings;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Warns of deprecated fields and likely mistakes in a pod or a pod template. Pure.
 public final class PodWarnings {
-  private static final Map<String, String> DEPRECATED_ANNOTATIONS = annotationWarnings();
-  private static final Map<String, String> VOLUME_SOURCES = volumeWarnings();
-
   private final ValidatedField spec;
   private final ValidatedField annotations;
   private final boolean isTemplate;
@@ -29,36 +24,6 @@ public final class PodWarnings {
     this.warnings = warnings;
   }
 
-  private static Map<String, String> annotationWarnings() {
-    Map<String, String> deprecations = new LinkedHashMap<>();
-    deprecations.put(
-        "scheduler.alpha.kubernetes.io/critical-pod",
-        "non-functional in v1.16+; use the \"priorityClassName\" field instead");
-    deprecations.put(
-        "security.alpha.kubernetes.io/sysctls",
-        "non-functional in v1.11+; use the \"sysctls\" field instead");
-    deprecations.put(
-        "security.alpha.kubernetes.io/unsafe-sysctls",
-        "non-functional in v1.11+; use the \"sysctls\" field instead");
-    return deprecations;
-  }
-
-  /// Returns why each volume source is deprecated, in the order of the warnings.
-  private static Map<String, String> volumeWarnings() {
-    Map<String, String> deprecations = new LinkedHashMap<>();
-    deprecations.put("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+");
-    deprecations.put("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+");
-    deprecations.put("scaleIO", "deprecated in v1.16, non-functional in v1.22+");
-    deprecations.put("flocker", "deprecated in v1.22, non-functional in v1.25+");
-    deprecations.put("storageos", "deprecated in v1.22, non-functional in v1.25+");
-    deprecations.put("quobyte", "deprecated in v1.22, non-functional in v1.25+");
-    deprecations.put("glusterfs", "deprecated in v1.25, non-functional in v1.26+");
-    deprecations.put("ephemeral", ""); // Not deprecated: only its claim template is checked.
-    deprecations.put("cephfs", "deprecated in v1.28, non-functional in v1.31+");
-    deprecations.put("rbd", "deprecated in v1.28, non-functional in v1.31+");
-    return deprecations;
-  }
-
   public static void checkPod(ValidatedField pod, WarningList warnings) {
     new PodWarnings(pod, /* isTemplate= */ false, warnings).check();
   }
@@ -69,12 +34,9 @@ public final class PodWarnings {
 
   private void check() {
     checkPlacement();
-    DEPRECATED_ANNOTATIONS.forEach(
-        (key, why) -> {
-          if (annotations.entry(key).isPresent()) {
-            warnings.add(annotations.entry(key).path() + ": " + why);
-          }
-        });
+    checkReplaced("scheduler.alpha.kubernetes.io/critical-pod", "v1.16", "priorityClassName");
+    checkReplaced("security.alpha.kubernetes.io/sysctls", "v1.11", "sysctls");
+    checkReplaced("security.alpha.kubernetes.io/unsafe-sysctls", "v1.11", "sysctls");
     spec.field("volumes").items().forEach(this::checkVolume);
     VolumePathConflictWarnings.check(spec.field("volumes").items(), warnings);
     warnOfDuplicates(spec.field("hostAliases"), "ip");
@@ -87,7 +49,7 @@ public final class PodWarnings {
     FractionalByteWarnings.check(spec.field("overhead"), "memory", warnings);
     FractionalByteWarnings.check(spec.field("overhead"), "ephemeral-storage", warnings);
     checkSeccomp(spec, "seccomp.security.alpha.kubernetes.io/pod");
-    List<ValidatedField> containers = containers();
+    List<ValidatedField> containers = Containers.all(spec);
     for (ValidatedField container : containers) {
       checkSeccomp(
           container,
@@ -102,21 +64,13 @@ public final class PodWarnings {
           gracePeriod.path()
               + ": must be >= 0; negative values are invalid and will be treated as 1");
     }
-    for (String kind : List.of("podAffinity", "podAntiAffinity")) {
-      checkAffinity(spec.field("affinity", kind));
-    }
+    AffinityRules.podTerms(spec.field("affinity")).forEach(this::warnOfNullSelector);
     for (ValidatedField server : spec.field("dnsConfig", "nameservers").items()) {
       AddressWarnings.checkAddress(server, warnings);
     }
     for (ValidatedField alias : spec.field("hostAliases").items()) {
       AddressWarnings.checkAddress(alias.field("ip"), warnings);
     }
-  }
-
-  private List<ValidatedField> containers() {
-    return Stream.of("initContainers", "containers", "ephemeralContainers")
-        .flatMap(list -> spec.field(list).items().stream())
-        .toList();
   }
 
   /// Checks the fields that decide on which node the pod runs.
@@ -152,32 +106,20 @@ public final class PodWarnings {
     }
   }
 
-  private void checkAffinity(ValidatedField affinity) {
-    affinity
-        .field("requiredDuringSchedulingIgnoredDuringExecution")
-        .items()
-        .forEach(this::warnOfNullSelector);
-    for (ValidatedField preference :
-        affinity.field("preferredDuringSchedulingIgnoredDuringExecution").items()) {
-      warnOfNullSelector(preference.field("podAffinityTerm"));
-    }
-  }
-
   private void checkVolume(ValidatedField volume) {
-    VOLUME_SOURCES.forEach(
-        (source, why) -> {
-          if (!why.isEmpty() && volume.field(source).isPresent()) {
-            // Upstream's message spells this field differently.
-            String path =
-                source.equals("storageos")
-                    ? volume.path() + ".storageOS"
-                    : volume.field(source).path();
-            warnings.add(path + ": " + why);
-          } else if (source.equals("ephemeral")) {
-            FractionalByteWarnings.checkClaim(
-                volume.field("ephemeral", "volumeClaimTemplate", "spec"), warnings);
-          }
-        });
+    VolumeSourceWarnings.check(
+        volume,
+        warnings,
+        "photonPersistentDisk",
+        "gitRepo",
+        "scaleIO",
+        "flocker",
+        "storageos",
+        "quobyte",
+        "glusterfs");
+    FractionalByteWarnings.checkClaim(
+        volume.field("ephemeral", "volumeClaimTemplate", "spec"), warnings);
+    VolumeSourceWarnings.check(volume, warnings, "cephfs", "rbd");
   }
 
   private void warnOfDuplicates(ValidatedField list, String member) {
@@ -191,11 +133,18 @@ public final class PodWarnings {
   }
 
   private void checkSeccomp(ValidatedField owner, String key) {
-    if (!owner.field("securityContext", "seccompProfile").isPresent()
-        && annotations.entry(key).isPresent()) {
+    if (!owner.field("securityContext", "seccompProfile").isPresent()) {
+      checkReplaced(key, "v1.27", "seccompProfile");
+    }
+  }
+
+  /// Warns of an annotation that a field has replaced.
+  private void checkReplaced(String key, String since, String field) {
+    ValidatedField annotation = annotations.entry(key);
+    if (annotation.isPresent()) {
       warnings.add(
-          annotations.entry(key).path()
-              + ": non-functional in v1.27+; use the \"seccompProfile\" field instead");
+          "%s: non-functional in %s+; use the \"%s\" field instead"
+              .formatted(annotation.path(), since, field));
     }
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.apis.core.service;
 
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.Services;
+import io.binnacle.apis.defaults.ListItems;
 import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
@@ -11,7 +12,6 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,25 +103,21 @@ final class ServiceStrategy implements Strategy {
 
   private static ObjectValue withNodePortsOf(ObjectValue service, ObjectValue old) {
     Map<String, Long> oldNodePorts = new HashMap<>();
-    for (Value value : old.items("spec", "ports")) {
-      if (value instanceof ObjectValue port) {
-        oldNodePorts.put(port.text("name").orElse(""), port.integer("nodePort").orElse(0L));
-      }
+    for (ObjectValue port : old.objects("spec", "ports")) {
+      oldNodePorts.put(port.text("name").orElse(""), port.integer("nodePort").orElse(0L));
     }
     Set<Long> givenNodePorts = nodePorts(service);
-    List<Value> ports = new ArrayList<>();
-    for (Value value : service.items("spec", "ports")) {
-      if (value instanceof ObjectValue port && port.integer("nodePort").orElse(0L) == 0) {
-        long oldNodePort = oldNodePorts.getOrDefault(port.text("name").orElse(""), 0L);
-        ports.add(
-            oldNodePort != 0 && !givenNodePorts.contains(oldNodePort)
-                ? port.with("nodePort", NumberValue.of(oldNodePort))
-                : port);
-      } else {
-        ports.add(value);
-      }
-    }
-    return ports.isEmpty() ? service : service.withAt(new ListValue(ports), "spec", "ports");
+    return ListItems.mapObjectsAt(
+        service,
+        port -> {
+          long oldNodePort = oldNodePorts.getOrDefault(port.text("name").orElse(""), 0L);
+          boolean isFree = oldNodePort != 0 && !givenNodePorts.contains(oldNodePort);
+          return isFree && port.integer("nodePort").orElse(0L) == 0
+              ? port.with("nodePort", NumberValue.of(oldNodePort))
+              : port;
+        },
+        "spec",
+        "ports");
   }
 
   private static Set<Long> nodePorts(ObjectValue service) {
@@ -143,7 +139,7 @@ final class ServiceStrategy implements Strategy {
     if (Services.mayHaveNodePorts(old)
         && !Services.mayHaveNodePorts(service)
         && nodePorts(old).containsAll(nodePorts(service))) {
-      service = withoutNodePorts(service);
+      service = ListItems.mapObjectsAt(service, port -> port.without("nodePort"), "spec", "ports");
     }
     if (Services.needsHealthCheckPort(old) && !Services.needsHealthCheckPort(service)) {
       service = withoutUnchanged(service, old, "healthCheckNodePort");
@@ -170,14 +166,6 @@ final class ServiceStrategy implements Strategy {
                 .isPresent()
         ? service.withoutAt("spec", "internalTrafficPolicy")
         : service;
-  }
-
-  private static ObjectValue withoutNodePorts(ObjectValue service) {
-    List<Value> ports = new ArrayList<>();
-    for (Value value : service.items("spec", "ports")) {
-      ports.add(value instanceof ObjectValue port ? port.without("nodePort") : value);
-    }
-    return ports.isEmpty() ? service : service.withAt(new ListValue(ports), "spec", "ports");
   }
 
   private static ObjectValue copySpecField(ObjectValue service, ObjectValue old, String member) {

@@ -10,11 +10,13 @@ import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.defaults.MissingFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.apis.warning.AnnotationWarnings;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.apis.warning.NodeLabelWarnings;
+import io.binnacle.apis.warning.VolumeSourceWarnings;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -89,30 +91,15 @@ public final class PersistentVolumeKind {
         spec.field("nodeAffinity", "required", "nodeSelectorTerms").items()) {
       NodeLabelWarnings.checkKeys(term, warnings);
     }
-    checkVolumeSource(
-        spec, "cephfs", "cephfs", "deprecated in v1.28, non-functional in v1.31+", warnings);
-    checkVolumeSource(
+    VolumeSourceWarnings.check(
         spec,
+        warnings,
+        "cephfs",
         "photonPersistentDisk",
-        "photonPersistentDisk",
-        "deprecated in v1.11, non-functional in v1.16+",
-        warnings);
-    checkVolumeSource(
-        spec, "scaleIO", "scaleIO", "deprecated in v1.16, non-functional in v1.22+", warnings);
-    checkVolumeSource(
-        spec, "storageos", "storageOS", "deprecated in v1.22, non-functional in v1.25+", warnings);
-    checkVolumeSource(
-        spec, "glusterfs", "glusterfs", "deprecated in v1.25, non-functional in v1.26+", warnings);
-    checkVolumeSource(
-        spec, "rbd", "rbd", "deprecated in v1.28, non-functional in v1.31+", warnings);
-  }
-
-  /// @param reportedField the name of the field as upstream's message spells it
-  private static void checkVolumeSource(
-      ValidatedField spec, String field, String reportedField, String why, WarningList warnings) {
-    if (spec.field(field).isPresent()) {
-      warnings.add(spec.path() + "." + reportedField + ": " + why);
-    }
+        "scaleIO",
+        "storageos",
+        "glusterfs",
+        "rbd");
   }
 
   /// Sets defaults in the specification of a PersistentVolume. The specifications of volumes in
@@ -122,9 +109,7 @@ public final class PersistentVolumeKind {
     if (isZero(spec, "persistentVolumeReclaimPolicy")) {
       spec = spec.with("persistentVolumeReclaimPolicy", Value.of("Retain"));
     }
-    if (!spec.has("volumeMode")) {
-      spec = spec.with("volumeMode", Value.of("Filesystem"));
-    }
+    spec = MissingFields.add(spec, "volumeMode", Value.of("Filesystem"));
     return volume.with("spec", spec);
   }
 }
