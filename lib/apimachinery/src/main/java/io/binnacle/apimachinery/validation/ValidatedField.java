@@ -9,10 +9,8 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesFeatures;
-import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -31,19 +29,14 @@ import java.util.stream.Stream;
 /// are reported on it are collected for the whole object, so that a client gets all of them at
 /// once. Used by one thread.
 ///
-/// Error messages may print another value than the one that is validated: the server drops empty
-/// lists and maps that Go omits from JSON, but Go still prints them in messages.
-///
 /// Go prints a value of type `string` by `%q`, but one of a named string type, such as the enum
 /// `v1.Protocol`, as JSON. Names of methods tell the two apart as *string* and *enum*.
-public final class ValidatedField {
+public final class ValidatedField extends FieldContent {
   /// What a message prints as the invalid value where upstream passes an empty string instead.
   public static final String NO_VALUE = "\"\"";
 
   private final Validation validation;
   private final FieldPath path;
-  private final Optional<Value> value;
-  private final Optional<Value> shown;
 
   /// Whether messages print the value that is validated, which is usual and saves a second search
   /// for each member.
@@ -64,10 +57,9 @@ public final class ValidatedField {
       Optional<Value> value,
       Optional<Value> shown,
       boolean shownAsIs) {
+    super(value, shown);
     this.validation = validation;
     this.path = path;
-    this.value = value;
-    this.shown = shown;
     this.shownAsIs = shownAsIs;
   }
 
@@ -242,13 +234,6 @@ public final class ValidatedField {
     return items;
   }
 
-  /// The keys of a map in their order; none when the map is absent.
-  public List<String> keys() {
-    return value.orElse(NullValue.NULL) instanceof ObjectValue map
-        ? List.copyOf(map.names())
-        : List.of();
-  }
-
   /// This field with another value for one of its members.
   public ValidatedField withField(String name, Value newValue) {
     return new ValidatedField(
@@ -283,39 +268,6 @@ public final class ValidatedField {
     return path.toString();
   }
 
-  public Optional<Value> value() {
-    return value;
-  }
-
-  /// Whether the field has a value; an empty one counts unless Go omits it from JSON.
-  public boolean isPresent() {
-    return value.isPresent();
-  }
-
-  /// Whether the field is not nil in Go. Unlike [#isPresent], this is also true for an empty list
-  /// or map that the client sent and Go omits from JSON.
-  public boolean isNotNil() {
-    return shown.isPresent();
-  }
-
-  /// Whether the value is Go's zero value: absent, an empty string, list or map, 0 or false.
-  public boolean isEmpty() {
-    return value.isEmpty()
-        || switch (value.get()) {
-          case TextValue text -> text.text().isEmpty();
-          case ListValue list -> list.isEmpty();
-          case ObjectValue object -> object.isEmpty();
-          case NumberValue number -> number.asDouble() == 0;
-          case BoolValue bool -> bool.equals(BoolValue.FALSE);
-          case NullValue _ -> true;
-        };
-  }
-
-  /// The string; empty when the field is absent or no string.
-  public String text() {
-    return value.orElse(NullValue.NULL) instanceof TextValue text ? text.text() : "";
-  }
-
   /// The first item of a list with each `name`.
   public Map<String, ValidatedField> itemsByName() {
     return HashTables.firstBy(items(), item -> item.field("name").text());
@@ -324,61 +276,6 @@ public final class ValidatedField {
   /// The strings of a list; none when the list is absent.
   public List<String> texts() {
     return items().stream().map(ValidatedField::text).toList();
-  }
-
-  /// Whether the value is this string.
-  public boolean is(String text) {
-    return text().equals(text);
-  }
-
-  public boolean isOneOf(String... texts) {
-    return List.of(texts).contains(text());
-  }
-
-  /// Whether the value is the boolean `true`.
-  public boolean isTrue() {
-    return value.equals(Optional.of(BoolValue.TRUE));
-  }
-
-  public OptionalLong integer() {
-    return value.orElse(NullValue.NULL) instanceof NumberValue.IntegerNumber integer
-        ? OptionalLong.of(integer.number())
-        : OptionalLong.empty();
-  }
-
-  /// The object; an empty one when the field is absent.
-  public ObjectValue object() {
-    return value.orElse(NullValue.NULL) instanceof ObjectValue object
-        ? object
-        : ObjectValue.empty();
-  }
-
-  /// The object that error messages print; an empty one when it is absent.
-  public ObjectValue shownObject() {
-    return shownValue() instanceof ObjectValue object ? object : ObjectValue.empty();
-  }
-
-  /// The value that error messages print; null when it is absent.
-  public Value shownValue() {
-    return shown.orElse(NullValue.NULL);
-  }
-
-  /// The number of items or entries.
-  public int size() {
-    return switch (value.orElse(NullValue.NULL)) {
-      case ListValue list -> list.size();
-      case ObjectValue object -> object.size();
-      default -> 0;
-    };
-  }
-
-  /// The value as Go prints it: strings quoted, objects and lists as JSON, an absent value as
-  /// `null`.
-  public String goText() {
-    return switch (shownValue()) {
-      case TextValue text -> FieldError.quote(text.text());
-      case Value other -> JsonWriter.text(other);
-    };
   }
 
   /// The string as JSON, as Go prints an enum; an empty one when the field is absent.
