@@ -32,7 +32,8 @@ final class GnosticEncoder {
       scalarIf(value -> value instanceof NumberValue number && number.asDouble() != 0);
   static final Type INTEGER = GnosticEncoder::writeInteger;
 
-  static final Type TEXTS = repeated(scalarIf(TextValue.class::isInstance));
+  static final Type TEXT_ITEM = scalarIf(TextValue.class::isInstance);
+  static final Type TEXTS = repeated(TEXT_ITEM);
 
   /// Any value as YAML, of which JSON is a subset.
   static final Message ANY = (out, value) -> writeText(out, 2, JsonWriter.text(value) + "\n");
@@ -82,6 +83,24 @@ final class GnosticEncoder {
   static Message required(String name, int number, Message type) {
     return (out, object) ->
         type.write(out, number, ((ObjectValue) object).object(name).orElse(ObjectValue.empty()));
+  }
+
+  /// Like [#field], but skips a member that is no object.
+  static Message optional(String name, int number, Message type) {
+    return (out, object) ->
+        ((ObjectValue) object).object(name).ifPresent(member -> type.write(out, number, member));
+  }
+
+  /// Writes the items of a member; none if it is no list.
+  static Message list(String name, int number, Type itemType) {
+    return (out, object) ->
+        ((ObjectValue) object).items(name).forEach(item -> itemType.write(out, number, item));
+  }
+
+  /// Writes a value that is no object as an empty one.
+  static Message orEmpty(Message type) {
+    return (out, value) ->
+        type.writeFields(out, value instanceof ObjectValue ? value : ObjectValue.empty());
   }
 
   /// Writes fields in the order of the table.

@@ -7,11 +7,15 @@ import static io.binnacle.discovery.GnosticEncoder.FLAG;
 import static io.binnacle.discovery.GnosticEncoder.INTEGER;
 import static io.binnacle.discovery.GnosticEncoder.TEXT;
 import static io.binnacle.discovery.GnosticEncoder.TEXTS;
+import static io.binnacle.discovery.GnosticEncoder.TEXT_ITEM;
 import static io.binnacle.discovery.GnosticEncoder.byValue;
 import static io.binnacle.discovery.GnosticEncoder.extensions;
 import static io.binnacle.discovery.GnosticEncoder.field;
+import static io.binnacle.discovery.GnosticEncoder.list;
 import static io.binnacle.discovery.GnosticEncoder.message;
 import static io.binnacle.discovery.GnosticEncoder.named;
+import static io.binnacle.discovery.GnosticEncoder.optional;
+import static io.binnacle.discovery.GnosticEncoder.orEmpty;
 import static io.binnacle.discovery.GnosticEncoder.orFlag;
 import static io.binnacle.discovery.GnosticEncoder.orReference;
 import static io.binnacle.discovery.GnosticEncoder.repeated;
@@ -82,6 +86,7 @@ record OpenApi2Protobuf() implements OpenApi2Encoding {
           field("description", 3, TEXT),
           field("name", 4, TEXT));
 
+  /// The additional field `allowEmptyValue` shifts the field numbers after it by one.
   private static final Message QUERY_PARAMETER =
       message(URL_PARAMETER, field("type", 6, TEXT), field("uniqueItems", 20, FLAG));
 
@@ -93,31 +98,31 @@ record OpenApi2Protobuf() implements OpenApi2Encoding {
   private static final Message PARAMETER_ITEM = orReference(PARAMETER, field("$ref", 1, TEXT));
 
   private static final Message RESPONSE =
-      message(field("description", 1, TEXT), field("schema", 2, wrap(1, SCHEMA)));
+      message(field("description", 1, TEXT), optional("schema", 2, wrap(1, SCHEMA)));
 
   private static final Message OPERATION =
       message(
-          field("tags", 1, TEXTS),
+          list("tags", 1, TEXT_ITEM),
           field("description", 3, TEXT),
           field("operationId", 5, TEXT),
-          field("produces", 6, TEXTS),
-          field("consumes", 7, TEXTS),
-          field("parameters", 8, repeated(PARAMETER_ITEM)),
+          list("produces", 6, TEXT_ITEM),
+          list("consumes", 7, TEXT_ITEM),
+          list("parameters", 8, PARAMETER_ITEM),
           required("responses", 9, named(1, wrap(1, RESPONSE))),
-          field("schemes", 10, TEXTS),
+          list("schemes", 10, TEXT_ITEM),
           extensions(13));
 
   private static final Message PATH_ITEM =
       message(
           sparse(
-              field("get", 2, OPERATION),
-              field("put", 3, OPERATION),
-              field("post", 4, OPERATION),
-              field("delete", 5, OPERATION),
-              field("options", 6, OPERATION),
-              field("head", 7, OPERATION),
-              field("patch", 8, OPERATION)),
-          field("parameters", 9, repeated(PARAMETER_ITEM)));
+              field("get", 2, orEmpty(OPERATION)),
+              field("put", 3, orEmpty(OPERATION)),
+              field("post", 4, orEmpty(OPERATION)),
+              field("delete", 5, orEmpty(OPERATION)),
+              field("options", 6, orEmpty(OPERATION)),
+              field("head", 7, orEmpty(OPERATION)),
+              field("patch", 8, orEmpty(OPERATION))),
+          list("parameters", 9, PARAMETER_ITEM));
 
   private static final Message API_KEY =
       message(
