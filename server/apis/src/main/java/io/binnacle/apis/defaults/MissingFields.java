@@ -35,13 +35,6 @@ public final class MissingFields {
     return object.has(field) ? object : object.with(field, value);
   }
 
-  /// Sets a field that is absent or zero to the value of another field, if that is present.
-  public static ObjectValue copyIfZero(ObjectValue object, String field, String source) {
-    return isZero(object, field)
-        ? object.get(source).map(value -> object.with(field, value)).orElse(object)
-        : object;
-  }
-
   /// Returns whether a field is set, even if to a zero value.
   static boolean isSet(ObjectValue object, String field) {
     return object.get(field).filter(value -> value != NullValue.NULL).isPresent();

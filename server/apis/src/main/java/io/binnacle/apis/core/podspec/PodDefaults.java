@@ -1,6 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
-import static io.binnacle.apis.defaults.ListItems.mapObjectsAt;
+import static io.binnacle.apis.defaults.ListItems.mapObjects;
 import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
@@ -128,20 +128,21 @@ public final class PodDefaults {
   private static ObjectValue withPodDefaults(ObjectValue pod, KubernetesFeatures features) {
     ObjectValue spec = pod.object("spec").orElse(ObjectValue.empty());
     for (String list : CONTAINER_LISTS) {
-      spec = mapObjectsAt(spec, PodDefaults::withRequestsFromLimits, list);
-      if (spec.flag("hostNetwork")) {
-        spec = mapObjectsAt(spec, PodDefaults::withHostPorts, list);
+      if (!spec.items(list).isEmpty()) {
+        spec = spec.with(list, mapObjects(spec.items(list), PodDefaults::withRequestsFromLimits));
       }
     }
     if (!FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING.isEnabledIn(features)) {
       spec = PodLevelResources.completeBeforeAdmission(spec);
     }
-    spec = MissingFields.add(spec, "enableServiceLinks", Value.of(true));
+    if (!spec.has("enableServiceLinks")) {
+      spec = spec.with("enableServiceLinks", Value.of(true));
+    }
     // Old objects can have a negative grace period: it becomes one second.
     if (spec.integer("terminationGracePeriodSeconds").orElse(0L) < 0) {
       spec = spec.with("terminationGracePeriodSeconds", Value.of(1));
     }
-    return withoutInitContainerAnnotations(pod).with("spec", spec);
+    return withoutInitContainerAnnotations(pod).with("spec", withHostPorts(spec));
   }
 
   private static ObjectValue withRequestsFromLimits(ObjectValue container) {
@@ -153,10 +154,36 @@ public final class PodDefaults {
     return container.withAt(MissingFields.add(requests, limits.get()), "resources", "requests");
   }
 
-  /// Sets a missing `hostPort` to `containerPort`, for pods on the host's network.
-  private static ObjectValue withHostPorts(ObjectValue container) {
-    return mapObjectsAt(
-        container, port -> MissingFields.copyIfZero(port, "hostPort", "containerPort"), "ports");
+  /// Sets a missing `hostPort` to `containerPort` for pods on the host's network.
+  private static ObjectValue withHostPorts(ObjectValue spec) {
+    if (!spec.flag("hostNetwork")) {
+      return spec;
+    }
+    ObjectValue result = spec;
+    for (String list : CONTAINER_LISTS) {
+      if (result.has(list)) {
+        result =
+            result.with(
+                list, mapObjects(result.items(list), PodDefaults::withHostPortsInContainer));
+      }
+    }
+    return result;
+  }
+
+  private static ObjectValue withHostPortsInContainer(ObjectValue container) {
+    if (!container.has("ports")) {
+      return container;
+    }
+    return container.with(
+        "ports",
+        mapObjects(
+            container.items("ports"),
+            port -> {
+              Optional<Value> number = port.get("containerPort");
+              return isZero(port, "hostPort") && number.isPresent()
+                  ? port.with("hostPort", number.get())
+                  : port;
+            }));
   }
 
   /// Removes the annotations in which old Kubernetes versions kept init containers, so that no

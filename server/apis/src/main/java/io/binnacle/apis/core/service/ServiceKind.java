@@ -11,7 +11,6 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
-import io.binnacle.apis.defaults.MissingFields;
 import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindBuilder;
@@ -23,6 +22,7 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,9 +48,7 @@ public final class ServiceKind {
             constant("core.v1.ServicePort", "protocol", "TCP"),
             computed("core.v1.Service", ServiceKind::withIpModes),
             computed("core.v1.ServiceSpec", ServiceKind::withServiceSpecDefaults),
-            computed(
-                "core.v1.ServicePort",
-                port -> MissingFields.copyIfZero(port, "targetPort", "port")))
+            computed("core.v1.ServicePort", ServiceKind::withTargetPort))
         .nameRule(
             FeatureGate.RELAXED_SERVICE_NAME_VALIDATION.isEnabledIn(features)
                 ? ObjectNameRule.DNS_LABEL
@@ -147,5 +145,12 @@ public final class ServiceKind {
       result = result.with("allocateLoadBalancerNodePorts", Value.of(true));
     }
     return result;
+  }
+
+  private static ObjectValue withTargetPort(ObjectValue port) {
+    Optional<Value> number = port.get("port");
+    return isZero(port, "targetPort") && number.isPresent()
+        ? port.with("targetPort", number.get())
+        : port;
   }
 }
