@@ -1,13 +1,13 @@
 package io.binnacle.apis.admissionregistration;
 
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
-/// The kinds MutatingAdmissionPolicyBinding and ValidatingAdmissionPolicyBinding of
-/// `admissionregistration.k8s.io/v1`.
 
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 
+/// The kinds MutatingAdmissionPolicyBinding and ValidatingAdmissionPolicyBinding of
+/// `admissionregistration.k8s.io/v1`.
 public final class PolicyBindingKind {
   private PolicyBindingKind() {}
 

@@ -1,8 +1,6 @@
 package io.binnacle.apis.admissionregistration;
 
 import static io.binnacle.apimachinery.table.PrintedObject.row;
-/// The kinds MutatingWebhookConfiguration and ValidatingWebhookConfiguration of
-/// `admissionregistration.k8s.io/v1`.
 import static io.binnacle.apis.defaults.TypeDefault.constant;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
@@ -11,6 +9,8 @@ import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.spi.value.ObjectValue;
 
+/// The kinds MutatingWebhookConfiguration and ValidatingWebhookConfiguration of
+/// `admissionregistration.k8s.io/v1`.
 public final class WebhookConfigurationKind {
   private static final String TYPES = "admissionregistration.v1.";
 

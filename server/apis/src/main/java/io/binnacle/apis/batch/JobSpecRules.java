@@ -116,7 +116,9 @@ final class JobSpecRules {
   }
 
   private static void checkAtMost(ValidatedField number, long most, String when) {
-    number.requireAtMost(most, "must be less than or equal to " + most + when);
+    if (number.integer().orElse(0) > most) {
+      number.reportInvalid("must be less than or equal to " + most + when);
+    }
   }
 
   /// Reports an error on a field without printing its value.

@@ -102,14 +102,25 @@ final class EndpointSliceRules implements KindRules {
 
   private static void checkAddress(
       ValidatedField addresses, ValidatedField address, String type, boolean allowLoopback) {
-    if (type.equals("FQDN")) {
-      checkDomainName(address);
-    } else if ((type.equals("IPv4") && AddressRules.checkLegacyIp(address, Set.of()))
-        || (type.equals("IPv6") && AddressRules.checkCanonicalIp(address))) {
-      if (AddressRules.isIpv6(address.text()) != type.equals("IPv6")) {
-        addresses.reportInvalid("must be an " + type + " address", address.goText());
+    switch (type) {
+      case "IPv4" -> {
+        if (AddressRules.checkLegacyIp(address, Set.of())) {
+          if (AddressRules.isIpv6(address.text())) {
+            addresses.reportInvalid("must be an IPv4 address", address.goText());
+          }
+          AddressRules.checkEndpointIp(address, allowLoopback);
+        }
       }
-      AddressRules.checkEndpointIp(address, allowLoopback);
+      case "IPv6" -> {
+        if (AddressRules.checkCanonicalIp(address)) {
+          if (!AddressRules.isIpv6(address.text())) {
+            addresses.reportInvalid("must be an IPv6 address", address.goText());
+          }
+          AddressRules.checkEndpointIp(address, allowLoopback);
+        }
+      }
+      case "FQDN" -> checkDomainName(address);
+      default -> {}
     }
   }
 

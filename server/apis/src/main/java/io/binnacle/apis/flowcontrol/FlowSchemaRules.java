@@ -13,7 +13,6 @@ import java.util.Set;
 /// Validates FlowSchemas, as `ValidateFlowSchema` of Kubernetes does.
 final class FlowSchemaRules implements KindRules {
   private static final int MAX_PRECEDENCE = 10000;
-  private static final List<String> SUBJECT_KINDS = List.of("ServiceAccount", "User", "Group");
   private static final List<String> VERBS =
       List.of(
           "create",
@@ -85,29 +84,44 @@ final class FlowSchemaRules implements KindRules {
   }
 
   private static void checkSubject(ValidatedField subject) {
-    String kind = subject.field("kind").text();
-    if (!SUBJECT_KINDS.contains(kind)) {
-      subject.field("kind").requireOneOf(SUBJECT_KINDS.stream().sorted().toList());
-      return;
-    }
-    ValidatedField own = subject.field(fieldOf(kind));
-    if (!own.isPresent()) {
-      own.reportRequired(fieldOf(kind) + " is required when subject kind is '" + kind + "'");
-    } else if (kind.equals("ServiceAccount")) {
-      checkServiceAccount(own);
-    } else {
-      own.field("name").requireNonEmpty();
-    }
-    for (String other : SUBJECT_KINDS) {
-      if (!other.equals(kind)) {
-        String detail = fieldOf(other) + " is forbidden when subject kind is not '" + other + "'";
-        subject.field(fieldOf(other)).forbidIfPresent(detail);
+    ValidatedField account = subject.field("serviceAccount");
+    ValidatedField user = subject.field("user");
+    ValidatedField group = subject.field("group");
+    switch (subject.field("kind").text()) {
+      case "ServiceAccount" -> {
+        if (requirePresent(account, "serviceAccount", "ServiceAccount")) {
+          checkServiceAccount(account);
+        }
+        forbidPresent(user, "user", "User");
+        forbidPresent(group, "group", "Group");
       }
+      case "User" -> {
+        if (requirePresent(user, "user", "User")) {
+          user.field("name").requireNonEmpty();
+        }
+        forbidPresent(account, "serviceAccount", "ServiceAccount");
+        forbidPresent(group, "group", "Group");
+      }
+      case "Group" -> {
+        if (requirePresent(group, "group", "Group")) {
+          group.field("name").requireNonEmpty();
+        }
+        forbidPresent(account, "serviceAccount", "ServiceAccount");
+        forbidPresent(user, "user", "User");
+      }
+      default -> subject.field("kind").requireOneOf(List.of("Group", "ServiceAccount", "User"));
     }
   }
 
-  private static String fieldOf(String subjectKind) {
-    return Character.toLowerCase(subjectKind.charAt(0)) + subjectKind.substring(1);
+  private static boolean requirePresent(ValidatedField part, String name, String kind) {
+    part.requirePresent(name + " is required when subject kind is '" + kind + "'");
+    return part.isPresent();
+  }
+
+  private static void forbidPresent(ValidatedField part, String name, String kind) {
+    if (part.isPresent()) {
+      part.reportForbidden(name + " is forbidden when subject kind is not '" + kind + "'");
+    }
   }
 
   private static void checkServiceAccount(ValidatedField account) {

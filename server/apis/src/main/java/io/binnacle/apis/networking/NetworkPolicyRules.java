@@ -104,11 +104,22 @@ final class NetworkPolicyRules implements KindRules {
 
   private static void checkPeer(
       ValidatedField peer, Set<String> storedCidrs, boolean allowAnyLabelValue) {
-    SelectorRules.check(peer.field("podSelector"), allowAnyLabelValue);
-    SelectorRules.check(peer.field("namespaceSelector"), allowAnyLabelValue);
-    peer.field("ipBlock").ifPresent(block -> checkIpBlock(block, storedCidrs));
-    peer.requireNonEmpty("must specify a peer");
-    if (peer.size() > 1 && peer.field("ipBlock").isPresent()) {
+    int kinds = 0;
+    for (String member : List.of("podSelector", "namespaceSelector")) {
+      ValidatedField selector = peer.field(member);
+      if (selector.isPresent()) {
+        kinds++;
+        SelectorRules.check(selector, allowAnyLabelValue);
+      }
+    }
+    ValidatedField block = peer.field("ipBlock");
+    if (block.isPresent()) {
+      kinds++;
+      checkIpBlock(block, storedCidrs);
+    }
+    if (kinds == 0) {
+      peer.reportRequired("must specify a peer");
+    } else if (kinds > 1 && block.isPresent()) {
       peer.reportForbidden("may not specify both ipBlock and another peer");
     }
   }

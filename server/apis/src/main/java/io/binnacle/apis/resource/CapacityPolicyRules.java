@@ -28,13 +28,18 @@ final class CapacityPolicyRules {
       return;
     }
     Optional<Quantity> defaultValue = quantity(policy.field("default"));
-    if (defaultValue.isEmpty() && (values.size() > 0 || range.isPresent())) {
-      String defined = range.isPresent() ? "validRange" : "validValues";
-      policy.field("default").reportRequired("required when " + defined + " is defined");
-    } else if (values.size() > 0) {
-      checkValues(values, defaultValue.orElseThrow(), capacity);
+    if (values.size() > 0) {
+      if (defaultValue.isEmpty()) {
+        policy.field("default").reportRequired("required when validValues is defined");
+      } else {
+        checkValues(values, defaultValue.get(), capacity);
+      }
     } else if (range.isPresent()) {
-      checkRange(range, defaultValue.orElseThrow(), capacity);
+      if (defaultValue.isEmpty()) {
+        policy.field("default").reportRequired("required when validRange is defined");
+      } else {
+        checkRange(range, defaultValue.get(), capacity);
+      }
     }
   }
 

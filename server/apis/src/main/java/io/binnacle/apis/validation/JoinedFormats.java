@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 
 /// Formats of names for the fields where upstream reports all problems of a name as one error.
-
 public final class JoinedFormats {
   private JoinedFormats() {}
 

@@ -1,9 +1,9 @@
 package io.binnacle.apis.warning;
 
 import io.binnacle.apimachinery.error.WarningList;
-/// Warns of deprecated volume sources in pods and PersistentVolumes. Pure.
 import io.binnacle.apimachinery.validation.ValidatedField;
 
+/// Warns of deprecated volume sources in pods and PersistentVolumes. Pure.
 public final class VolumeSourceWarnings {
   private VolumeSourceWarnings() {}
 

@@ -59,13 +59,21 @@ record NamespaceStrategy(KindTraits traits) implements Strategy {
       ObjectValue object, ObjectValue old, WriteContext context) {
     String phase = object.text("status", "phase").orElse("");
     boolean deleting = object.text("metadata", "deletionTimestamp").isPresent();
-    String expected = deleting ? "Terminating" : "Active";
-    String detail =
-        "may only be '%s' if `deletionTimestamp` is %s"
-            .formatted(expected, deleting ? "not empty" : "empty");
-    return phase.equals(expected)
-        ? List.of()
-        : List.of(FieldError.invalid("status.Phase", FieldError.quote(phase), detail));
+    if (!deleting && !phase.equals("Active")) {
+      return List.of(
+          FieldError.invalid(
+              "status.Phase",
+              FieldError.quote(phase),
+              "may only be 'Active' if `deletionTimestamp` is empty"));
+    }
+    if (deleting && !phase.equals("Terminating")) {
+      return List.of(
+          FieldError.invalid(
+              "status.Phase",
+              FieldError.quote(phase),
+              "may only be 'Terminating' if `deletionTimestamp` is not empty"));
+    }
+    return List.of();
   }
 
   @Override

@@ -26,12 +26,22 @@ final class EnvironmentRules {
   }
 
   private static void checkValueFrom(ValidatedField from, ValidatedField value) {
-    from.field("fieldRef").ifPresent(DownwardApiRules::checkVariableFieldRef);
-    from.field("resourceFieldRef").ifPresent(DownwardApiRules::checkVariableResourceFieldRef);
-    from.field("configMapKeyRef").ifPresent(EnvironmentRules::checkKeyRef);
-    from.field("secretKeyRef").ifPresent(EnvironmentRules::checkKeyRef);
-    from.field("fileKeyRef").ifPresent(EnvironmentRules::checkFileKeyRef);
-    if (from.isEmpty()) {
+    int sources = 0;
+    for (String kind :
+        List.of("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef")) {
+      ValidatedField source = from.field(kind);
+      if (!source.isPresent()) {
+        continue;
+      }
+      sources++;
+      switch (kind) {
+        case "fieldRef" -> DownwardApiRules.checkVariableFieldRef(source);
+        case "resourceFieldRef" -> DownwardApiRules.checkVariableResourceFieldRef(source);
+        case "fileKeyRef" -> checkFileKeyRef(source);
+        default -> checkKeyRef(source);
+      }
+    }
+    if (sources == 0) {
       from.reportInvalid(
           "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`"
               + (from.isEnabled(FeatureGate.ENV_FILES)
@@ -40,7 +50,7 @@ final class EnvironmentRules {
           ValidatedField.NO_VALUE);
     } else if (!value.isEmpty()) {
       from.reportInvalid("may not be specified when `value` is not empty", ValidatedField.NO_VALUE);
-    } else if (from.size() > 1) {
+    } else if (sources > 1) {
       from.reportInvalid(
           "may not have more than one field specified at a time", ValidatedField.NO_VALUE);
     }

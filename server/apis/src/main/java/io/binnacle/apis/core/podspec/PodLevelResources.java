@@ -85,7 +85,6 @@ public final class PodLevelResources {
   /// @param kind `limits` or `requests`
   private static ObjectValue withMissingAmounts(
       ObjectValue spec, String kind, ObjectValue source, Predicate<String> matches) {
-
     ObjectValue result = MissingFields.add(podLevelAmounts(spec, kind), source, matches);
     return result.isEmpty() ? spec : spec.withAt(result, "resources", kind);
   }

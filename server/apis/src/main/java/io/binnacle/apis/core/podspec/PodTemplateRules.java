@@ -51,8 +51,12 @@ public final class PodTemplateRules implements KindRules {
   /// @param kind the kind of the object that contains the template
   public static void requireAlwaysRestart(ValidatedField template, String kind) {
     ValidatedField policy = template.field("spec", "restartPolicy");
-    policy.requireOneOf(List.of("Always"));
+    if (!policy.is("Always")) {
+      policy.requireOneOf(List.of("Always"));
+    }
     ValidatedField deadline = template.field("spec", "activeDeadlineSeconds");
-    deadline.forbidIfPresent("activeDeadlineSeconds in " + kind + " is not Supported");
+    if (deadline.isPresent()) {
+      deadline.reportForbidden("activeDeadlineSeconds in " + kind + " is not Supported");
+    }
   }
 }

@@ -7,7 +7,6 @@ import io.binnacle.apis.validation.NodeSelectorRules;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.SelectorRules;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Selects the invalid values that are accepted because the stored object already has them, like
@@ -55,18 +54,14 @@ public record PodValidationOptions(
     boolean allowSysAdminWithoutEscalation,
     boolean allowRestartAllContainers) {
 
-  private static final ValidatedField NOTHING = ValidatedField.ignoringErrors(ObjectValue.empty());
-  private static final PodValidationOptions NEW_POD = forPodUpdate(NOTHING);
-  private static final PodValidationOptions NEW_TEMPLATE = forTemplateUpdate(NOTHING);
-
   /// Returns the options for a new pod.
   public static PodValidationOptions forNewPod() {
-    return NEW_POD;
+    return acceptingNothingInvalid(/* isPod= */ true);
   }
 
   /// Returns the options for a new pod template.
   public static PodValidationOptions forNewTemplate() {
-    return NEW_TEMPLATE;
+    return acceptingNothingInvalid(/* isPod= */ false);
   }
 
   /// Returns the options for a changed pod.
@@ -77,6 +72,26 @@ public record PodValidationOptions(
   /// Returns the options for a changed pod template.
   public static PodValidationOptions forTemplateUpdate(ValidatedField old) {
     return acceptingInvalidValuesOf(old, /* isPod= */ false);
+  }
+
+  private static PodValidationOptions acceptingNothingInvalid(boolean isPod) {
+    return new PodValidationOptions(
+        isPod,
+        /* allowInvalidSelectorValues= */ false,
+        /* allowInvalidNodeValues= */ false,
+        /* allowInvalidSpreadSelectors= */ false,
+        /* allowPartialHugePages= */ false,
+        /* allowInvalidTokenPaths= */ false,
+        /* allowHostSysctls= */ false,
+        /* allowLtAndGtTolerations= */ false,
+        /* allowAnySelinuxPolicy= */ false,
+        /* allowBlockDevices= */ false,
+        /* allowHostNetwork= */ false,
+        /* allowInvalidDeletionCost= */ false,
+        /* allowRestartOnResize= */ false,
+        /* allowEmptyImageReference= */ false,
+        /* allowSysAdminWithoutEscalation= */ false,
+        /* allowRestartAllContainers= */ false);
   }
 
   private static PodValidationOptions acceptingInvalidValuesOf(ValidatedField old, boolean isPod) {
@@ -114,7 +129,9 @@ public record PodValidationOptions(
         spec.field("volumes").items().stream()
             .map(volume -> volume.field("image"))
             .anyMatch(image -> image.isPresent() && image.field("reference").isEmpty()),
-        Containers.all(spec).stream().anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation),
+        old.has(VersionChange.STORED_SYS_ADMIN_ALLOWED)
+            && Containers.all(spec).stream()
+                .anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation),
         RestartPolicyRules.needsRestartAllGate(spec));
   }
 
@@ -144,8 +161,7 @@ public record PodValidationOptions(
 
   private static boolean hasSysAdminWithoutEscalation(ValidatedField container) {
     ValidatedField context = container.field("securityContext");
-    return container.has(VersionChange.STORED_SYS_ADMIN_ALLOWED)
-        && !context.field("allowPrivilegeEscalation").isTrue()
+    return !context.field("allowPrivilegeEscalation").isTrue()
         && context.field("capabilities", "add").texts().contains("CAP_SYS_ADMIN");
   }
 }

@@ -20,16 +20,34 @@ final class ProjectedVolumeRules {
     Set<String> paths = new HashSet<>();
     CertificateProjectionRules certificates = new CertificateProjectionRules(volume, paths);
     for (ValidatedField source : volume.field("sources").items()) {
-      source.field("secret").ifPresent(secret -> checkKeys(volume, secret, paths));
-      source.field("configMap").ifPresent(map -> checkKeys(volume, map, paths));
-      for (ValidatedField file : source.field("downwardAPI", "items").items()) {
-        DownwardApiRules.checkFile(file.withPath(source.path() + ".downwardAPI"));
-        requireUniquePath(volume, file.field("path").text(), file.field("path").text(), paths);
+      int kinds = 0;
+      for (String kind : new String[] {"secret", "configMap"}) {
+        ValidatedField projection = source.field(kind);
+        if (projection.isPresent()) {
+          kinds++;
+          checkKeys(volume, projection, paths);
+        }
       }
-      source.field("serviceAccountToken").ifPresent(token -> checkToken(volume, token, options));
-      source.field("clusterTrustBundle").ifPresent(certificates::checkTrustBundle);
-      source.field("podCertificate").ifPresent(certificates::checkPodCertificate);
-      if (source.size() > 1) {
+      if (source.field("downwardAPI").isPresent()) {
+        kinds++;
+        for (ValidatedField file : source.field("downwardAPI", "items").items()) {
+          DownwardApiRules.checkFile(file.withPath(source.path() + ".downwardAPI"));
+          requireUniquePath(volume, file.field("path").text(), file.field("path").text(), paths);
+        }
+      }
+      if (source.field("serviceAccountToken").isPresent()) {
+        kinds++;
+        checkToken(volume, source.field("serviceAccountToken"), options);
+      }
+      if (source.field("clusterTrustBundle").isPresent()) {
+        kinds++;
+        certificates.checkTrustBundle(source.field("clusterTrustBundle"));
+      }
+      if (source.field("podCertificate").isPresent()) {
+        kinds++;
+        certificates.checkPodCertificate(source.field("podCertificate"));
+      }
+      if (kinds > 1) {
         source.reportForbidden("may not specify more than 1 volume type per source");
       }
     }
@@ -56,10 +74,14 @@ final class ProjectedVolumeRules {
   private static void checkToken(
       ValidatedField volume, ValidatedField token, PodValidationOptions options) {
     ValidatedField expiry = token.field("expirationSeconds");
-    expiry
-        .orZero()
-        .requireAtLeast(MIN_TOKEN_SECONDS, "may not specify a duration less than 10 minutes");
-    expiry.requireAtMost(MAX_TOKEN_SECONDS, "may not specify a duration larger than 2^32 seconds");
+    long seconds = expiry.integer().orElse(0);
+    if (seconds < MIN_TOKEN_SECONDS) {
+      expiry.reportInvalid(
+          "may not specify a duration less than 10 minutes", Long.toString(seconds));
+    }
+    if (seconds > MAX_TOKEN_SECONDS) {
+      expiry.reportInvalid("may not specify a duration larger than 2^32 seconds");
+    }
     // Upstream reports errors of the token's path at the volume.
     ValidatedField path = token.field("path").withPath(volume.path() + ".path");
     if (path.requireNonEmpty() && !options.allowInvalidTokenPaths()) {

@@ -36,7 +36,13 @@ public final class ReplicaCountRules {
       ValidatedField status, String maximum, String shown, String... counts) {
     long bound = status.field(maximum).integer().orElse(0);
     for (String count : counts) {
-      status.field(count).orZero().requireAtMost(bound, "cannot be greater than " + shown);
+      if (status.field(count).integer().orElse(0) > bound) {
+        status
+            .field(count)
+            .reportInvalid(
+                "cannot be greater than " + shown,
+                Long.toString(status.field(count).integer().orElse(0)));
+      }
     }
   }
 }

@@ -71,12 +71,14 @@ public final class SecurityContextRules {
     WindowsRules.checkOptions(context.field("windowsOptions"));
     checkAppArmor(context.field("appArmorProfile"));
     context.field("supplementalGroupsPolicy").checkEnumIfPresent(List.of("Merge", "Strict"));
-    context
-        .field("seLinuxChangePolicy")
-        .checkEnumIfPresent(
-            context.isEnabled(FeatureGate.SELINUX_MOUNT) || options.allowAnySelinuxPolicy()
-                ? List.of("MountOption", "Recursive")
-                : List.of("Recursive"));
+    if (context.field("seLinuxChangePolicy").isPresent()) {
+      context
+          .field("seLinuxChangePolicy")
+          .requireOneOf(
+              context.isEnabled(FeatureGate.SELINUX_MOUNT) || options.allowAnySelinuxPolicy()
+                  ? List.of("MountOption", "Recursive")
+                  : List.of("Recursive"));
+    }
     if (isSharingInSpec) {
       checkProcessSharing(sharing, spec);
     }

@@ -38,15 +38,7 @@ final class EndpointsRules implements KindRules {
           .forEach(address -> checkAddress(address, allowLoopback));
     }
     List<ValidatedField> ports = subset.field("ports").items();
-    for (ValidatedField port : ports) {
-      if (ports.size() > 1) {
-        port.field("name").requireNonEmpty();
-      }
-      port.field("name").checkIfNotEmpty(NameRules::dnsLabel);
-      PortRules.checkNumber(port.field("port"));
-      PortRules.checkProtocol(port.field("protocol"));
-      port.field("appProtocol").checkIfPresent(NameRules::labelKey);
-    }
+    ports.forEach(port -> checkPort(port, ports.size() > 1));
   }
 
   private static void checkAddress(ValidatedField address, boolean allowLoopback) {
@@ -55,5 +47,19 @@ final class EndpointsRules implements KindRules {
     address.field("hostname").checkIfNotEmpty(NameRules::dnsLabel);
     address.field("nodeName").checkIfPresent(NameRules::dnsSubdomain);
     AddressRules.checkEndpointIp(ip, allowLoopback);
+  }
+
+  private static void checkPort(ValidatedField port, boolean nameRequired) {
+    ValidatedField name = port.field("name");
+    if (name.isEmpty()) {
+      if (nameRequired) {
+        name.reportRequired();
+      }
+    } else {
+      name.check(NameRules::dnsLabel);
+    }
+    PortRules.checkNumber(port.field("port"));
+    PortRules.checkProtocol(port.field("protocol"));
+    port.field("appProtocol").checkIfPresent(NameRules::labelKey);
   }
 }
