@@ -12,8 +12,6 @@ import io.binnacle.cli.command.cluster.NodeTokenCommand;
 import io.binnacle.cli.command.cluster.ReencryptCommand;
 import io.binnacle.cli.command.cluster.ScrubCommand;
 import io.binnacle.cli.command.cluster.StatusCommand;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 
 /// The commands that inspect and maintain a running cluster.
@@ -37,8 +35,7 @@ final class ClusterCommandTable {
                 "Check a cluster or a stopped data directory for problems. Prints how to fix each"
                     + " one. The exit code is 3 for warnings and 4 for critical problems.",
                 CommandSettings.DOCTOR,
-                (configuration, arguments, environment) ->
-                    DoctorCommand.run(configuration, arguments, environment, Clock.systemUTC()),
+                DoctorCommand::run,
                 DoctorCommand.PARAMETERS)
             .withExample("Check the local server and its cluster", "binnacle doctor")
             .withExample("Print why a rollout has failed", "binnacle doctor --workloads -n shop"),
@@ -46,128 +43,118 @@ final class ClusterCommandTable {
                 "defragment",
                 "Release unused disk space in a running server's store.",
                 CommandSettings.CLIENT,
-                (configuration, _, environment) ->
-                    StatusCommand.defragment(configuration, environment))
+                StatusCommand::defragment)
             .withExample("Defragment the local server", "binnacle defragment"),
         command(
                 "scrub",
                 "Check the files of a running server's store for damage. Prints each damaged file,"
                     + " and the server starts to repair it. The exit code is 1 if a file is damaged.",
                 CommandSettings.CLIENT,
-                (configuration, _, environment) -> ScrubCommand.run(configuration, environment))
+                ScrubCommand::run)
             .withExample("Check the files of the local server", "binnacle scrub"),
         group(
             "secrets",
             "Manage encryption at rest.",
-            List.of(
-                command(
-                        "reencrypt",
-                        "Re-encrypt all stored objects with the current key. Also removes their"
-                            + " earlier values from the files of all servers.",
-                        CommandSettings.CLIENT,
-                        (configuration, _, environment) ->
-                            ReencryptCommand.run(configuration, environment))
-                    .withExample(
-                        "Re-encrypt after a key rotation", "binnacle secrets reencrypt"))));
+            command(
+                    "reencrypt",
+                    "Re-encrypt all stored objects with the current key. Also removes their"
+                        + " earlier values from the files of all servers.",
+                    CommandSettings.CLIENT,
+                    ReencryptCommand::run)
+                .withExample("Re-encrypt after a key rotation", "binnacle secrets reencrypt")));
   }
 
   static CommandDefinition member() {
     return group(
         "member",
         "List, add and remove cluster members.",
-        List.of(
-            command(
-                    "list",
-                    "List the cluster members. Prints each member's name, role, address, applied"
-                        + " index, lag and version. The lag is \"unreachable\" if the member does"
-                        + " not respond.",
-                    CommandSettings.CLIENT,
-                    MemberCommands::list,
-                    FormatFlag.PARAMETER)
-                .withExample("List the members", "binnacle member list")
-                .withExample("List the members as JSON", "binnacle member list -o json"),
-            command(
-                    "promote",
-                    "Promote a learner to a voter. The learner must have caught up with the"
-                        + " leader.",
-                    CommandSettings.CLIENT,
-                    MemberCommands::promote,
-                    MemberCommands.NAME)
-                .withExample("Promote member d", "binnacle member promote d"),
-            command(
-                    "remove",
-                    "Remove a member permanently.",
-                    CommandSettings.CLIENT,
-                    MemberCommands::remove,
-                    MemberCommands.NAME)
-                .withExample("Remove member c", "binnacle member remove c"),
-            command(
-                    "move-leader",
-                    "Transfer leadership to another voter.",
-                    CommandSettings.CLIENT,
-                    MemberCommands::moveLeader,
-                    MemberCommands.NAME)
-                .withExample("Make member b the leader", "binnacle member move-leader b"),
-            command(
-                    "token",
-                    "Create a join token for a new member. Prints the token and the hash of the"
-                        + " cluster CA on one line: TOKEN sha256:HASH.",
-                    CommandSettings.CLIENT,
-                    new JoinTokenCommand(Clock.systemUTC(), new SecureRandom()),
-                    JoinTokenCommand.TTL)
-                .withExample("Create a token that is valid for an hour", "binnacle member token")
-                .withExample(
-                    "Create a token that is valid for ten minutes",
-                    "binnacle member token --ttl 10m")));
+        command(
+                "list",
+                "List the cluster members. Prints each member's name, role, address, applied"
+                    + " index, lag and version. The lag is \"unreachable\" if the member does"
+                    + " not respond.",
+                CommandSettings.CLIENT,
+                MemberCommands::list,
+                FormatFlag.PARAMETER)
+            .withExample("List the members", "binnacle member list")
+            .withExample("List the members as JSON", "binnacle member list -o json"),
+        command(
+                "promote",
+                "Promote a learner to a voter. The learner must have caught up with the"
+                    + " leader.",
+                CommandSettings.CLIENT,
+                MemberCommands::promote,
+                MemberCommands.NAME)
+            .withExample("Promote member d", "binnacle member promote d"),
+        command(
+                "remove",
+                "Remove a member permanently.",
+                CommandSettings.CLIENT,
+                MemberCommands::remove,
+                MemberCommands.NAME)
+            .withExample("Remove member c", "binnacle member remove c"),
+        command(
+                "move-leader",
+                "Transfer leadership to another voter.",
+                CommandSettings.CLIENT,
+                MemberCommands::moveLeader,
+                MemberCommands.NAME)
+            .withExample("Make member b the leader", "binnacle member move-leader b"),
+        command(
+                "token",
+                "Create a join token for a new member. Prints the token and the hash of the"
+                    + " cluster CA on one line: TOKEN sha256:HASH.",
+                CommandSettings.CLIENT,
+                JoinTokenCommand::run,
+                JoinTokenCommand.TTL)
+            .withExample("Create a token that is valid for an hour", "binnacle member token")
+            .withExample(
+                "Create a token that is valid for ten minutes", "binnacle member token --ttl 10m"));
   }
 
   static CommandDefinition node() {
     return group(
         "node",
         "Add real nodes to the cluster.",
-        List.of(
-            command(
-                    "token",
-                    "Create a bootstrap token and print the kubeadm join command. The server must"
-                        + " run with --real-nodes.",
-                    CommandSettings.CLIENT,
-                    new NodeTokenCommand(Clock.systemUTC(), new SecureRandom()),
-                    NodeTokenCommand.TTL)
-                .withExample("Print a join command that is valid for a day", "binnacle node token")
-                .withExample(
-                    "Print one that is valid for ten minutes", "binnacle node token --ttl 10m")));
+        command(
+                "token",
+                "Create a bootstrap token and print the kubeadm join command. The server must"
+                    + " run with --real-nodes.",
+                CommandSettings.CLIENT,
+                NodeTokenCommand::run,
+                NodeTokenCommand.TTL)
+            .withExample("Print a join command that is valid for a day", "binnacle node token")
+            .withExample(
+                "Print one that is valid for ten minutes", "binnacle node token --ttl 10m"));
   }
 
   static CommandDefinition logLevel() {
     return group(
         "log-level",
         "Show or change the log levels of a running server.",
-        List.of(
-            command(
-                    "list",
-                    "Show the default log level and the loggers that override it.",
-                    CommandSettings.CLIENT,
-                    (configuration, _, environment) ->
-                        LogLevelCommands.list(configuration, environment))
-                .withExample("Show the log levels", "binnacle log-level list"),
-            command(
-                    "set",
-                    "Set the default log level, or one logger's level, until the server stops.",
-                    CommandSettings.CLIENT,
-                    LogLevelCommands::set,
-                    LogLevelCommands.LEVEL,
-                    LogLevelCommands.LOGGER)
-                .withExample("Enable debug logging", "binnacle log-level set debug")
-                .withExample(
-                    "Enable debug logging for Raft only",
-                    "binnacle log-level set debug --logger raft"),
-            command(
-                    "reset",
-                    "Restore the startup log levels, or reset one logger to the default level.",
-                    CommandSettings.CLIENT,
-                    LogLevelCommands::reset,
-                    LogLevelCommands.LOGGER)
-                .withExample("Restore all levels", "binnacle log-level reset")
-                .withExample("Reset one logger", "binnacle log-level reset --logger raft")));
+        command(
+                "list",
+                "Show the default log level and the loggers that override it.",
+                CommandSettings.CLIENT,
+                LogLevelCommands::list)
+            .withExample("Show the log levels", "binnacle log-level list"),
+        command(
+                "set",
+                "Set the default log level, or one logger's level, until the server stops.",
+                CommandSettings.CLIENT,
+                LogLevelCommands::set,
+                LogLevelCommands.LEVEL,
+                LogLevelCommands.LOGGER)
+            .withExample("Enable debug logging", "binnacle log-level set debug")
+            .withExample(
+                "Enable debug logging for Raft only", "binnacle log-level set debug --logger raft"),
+        command(
+                "reset",
+                "Restore the startup log levels, or reset one logger to the default level.",
+                CommandSettings.CLIENT,
+                LogLevelCommands::reset,
+                LogLevelCommands.LOGGER)
+            .withExample("Restore all levels", "binnacle log-level reset")
+            .withExample("Reset one logger", "binnacle log-level reset --logger raft"));
   }
 }

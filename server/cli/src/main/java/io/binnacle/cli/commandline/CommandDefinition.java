@@ -25,8 +25,8 @@ record CommandDefinition(
   record Example(String purpose, String line) {}
 
   /// Returns a group, which borrows its examples from its first commands.
-  static CommandDefinition group(
-      String name, String description, List<CommandDefinition> subcommands) {
+  static CommandDefinition group(String name, String description, CommandDefinition... commands) {
+    List<CommandDefinition> subcommands = List.of(commands);
     List<Example> examples =
         subcommands.stream()
             .map(subcommand -> subcommand.examples().getFirst())

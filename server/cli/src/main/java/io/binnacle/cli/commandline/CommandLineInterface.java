@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -9,6 +10,8 @@ import io.binnacle.settings.Setting;
 import io.binnacle.settings.UnknownVariables;
 import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.spi.SpiException;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,10 +51,13 @@ public final class CommandLineInterface {
       String message = String.valueOf(e.getMessage());
       environment.err().println("binnacle: " + message.replaceAll("\\s*\\R\\s*", " "));
       return ExitStatus.of(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return ExitStatus.FAILURE;
     }
   }
 
-  private int execute(Invocation invocation) throws SpiException {
+  private int execute(Invocation invocation) throws SpiException, InterruptedException {
     UnknownVariables.of(environment.variables()).forEach(environment::warn);
     Configuration configuration = invocation.settings().configuration(environment.variables());
     ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
@@ -59,7 +65,14 @@ public final class CommandLineInterface {
       ErrorStreamLogging.useJson();
     }
     ClusterFlagCheck.check(invocation, configuration, environment);
-    return invocation.command().run(configuration, invocation.arguments(), environment);
+    CommandCall call =
+        new CommandCall(
+            configuration,
+            invocation.arguments(),
+            environment,
+            Clock.systemUTC(),
+            new SecureRandom());
+    return invocation.command().run(call);
   }
 
   /// Adds the default command if the arguments name none, and turns `help COMMAND` into `COMMAND

@@ -43,7 +43,7 @@ final class CommandTable {
         CommandDefinition.withoutSettings(
                 "version",
                 "Print the versions of Binnacle, the Kubernetes API, the SPI and Java.",
-                (_, _, environment) -> VersionCommand.run(environment))
+                call -> VersionCommand.run(call.environment()))
             .withExample("Print the versions", "binnacle version"));
     all.add(
         command(
@@ -55,7 +55,9 @@ final class CommandTable {
             .withExample(
                 "Enable completion in the current shell", "source <(binnacle completion bash)"));
     return group(
-            PROGRAM, "Binnacle is a Kubernetes control plane in one Java jar.", List.copyOf(all))
+            PROGRAM,
+            "Binnacle is a Kubernetes control plane in one Java jar.",
+            all.toArray(CommandDefinition[]::new))
         .withFirstExampleOnly();
   }
 
@@ -91,7 +93,7 @@ final class CommandTable {
             "List the plugins and their extensions. Shows each plugin's version and source,"
                 + " which extensions are active, and which plugins failed to load.",
             CommandSettings.PLUGINS,
-            (configuration, _, environment) -> PluginsCommand.run(configuration, environment))
+            PluginsCommand::run)
         .withExample("List the plugins", "binnacle plugins")
         .withExample(
             "Load plugins from another directory",
@@ -114,25 +116,21 @@ final class CommandTable {
     return group(
         "config",
         "Print or validate the configuration.",
-        List.of(
-            command(
-                    "print",
-                    "Print the effective configuration and the source of each value.",
-                    CommandSettings.ALL,
-                    (configuration, _, environment) ->
-                        ConfigCommands.print(configuration, environment))
-                .withExample(
-                    "Turn flags into a configuration file",
-                    "binnacle config print --secure-port 7443 --nodes 3 > binnacle.yaml"),
-            command(
-                    "check",
-                    "Validate the configuration, including plugin sections, without starting a"
-                        + " server.",
-                    CommandSettings.ALL,
-                    (configuration, _, environment) ->
-                        ConfigCommands.check(configuration, environment))
-                .withExample(
-                    "Validate a configuration file",
-                    "binnacle config check --config binnacle.yaml")));
+        command(
+                "print",
+                "Print the effective configuration and the source of each value.",
+                CommandSettings.ALL,
+                ConfigCommands::print)
+            .withExample(
+                "Turn flags into a configuration file",
+                "binnacle config print --secure-port 7443 --nodes 3 > binnacle.yaml"),
+        command(
+                "check",
+                "Validate the configuration, including plugin sections, without starting a"
+                    + " server.",
+                CommandSettings.ALL,
+                ConfigCommands::check)
+            .withExample(
+                "Validate a configuration file", "binnacle config check --config binnacle.yaml"));
   }
 }

@@ -1,12 +1,10 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.AutoComplete;
@@ -28,17 +26,16 @@ final class CompletionCommand implements Command {
   }
 
   @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws ConfigurationException {
-    String shell = arguments.get(SHELL.name());
+  public int run(CommandCall call) throws ConfigurationException {
+    String shell = call.arguments().get(SHELL.name());
     if (!SHELLS.contains(shell)) {
       throw new ConfigurationException(
           SHELL.name(),
           "\"" + shell + "\" is not supported; use one of: " + String.join(", ", SHELLS));
     }
     CommandLine root = commands.get();
-    environment.out().print(AutoComplete.bash(root.getCommandName(), root));
-    environment.out().flush();
+    call.out().print(AutoComplete.bash(root.getCommandName(), root));
+    call.out().flush();
     return ExitStatus.CLEAN;
   }
 }

@@ -10,8 +10,6 @@ import io.binnacle.cli.command.credentials.CreateKubeconfigCommand;
 import io.binnacle.cli.command.credentials.CreateTokenCommand;
 import io.binnacle.cli.command.credentials.EtcdClientCertificateCommand;
 import io.binnacle.cli.command.credentials.KubeconfigCommand;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 
 /// The commands that create and manage kubeconfigs, tokens and certificates.
@@ -24,8 +22,7 @@ final class CredentialCommandTable {
                 "kubeconfig",
                 "Print the admin kubeconfig, or create a kubeconfig for a user.",
                 CommandSettings.FILES,
-                (configuration, _, environment) ->
-                    KubeconfigCommand.run(configuration, environment))
+                KubeconfigCommand::run)
             .withExample("Print the admin kubeconfig", "binnacle kubeconfig")
             .withExample(
                 "Print the admin kubeconfig of another data directory",
@@ -35,7 +32,7 @@ final class CredentialCommandTable {
                         "create",
                         "Create a kubeconfig with a client certificate for a user.",
                         CommandSettings.FILES,
-                        new CreateKubeconfigCommand(Clock.systemUTC()),
+                        CreateKubeconfigCommand::run,
                         CreateKubeconfigCommand.PARAMETERS)
                     .withExample(
                         "Give a user access for a year",
@@ -57,101 +54,92 @@ final class CredentialCommandTable {
         group(
             "token",
             "Create bearer tokens for users and service accounts.",
-            List.of(
-                command(
-                        "create",
-                        "Create a service account token, or a static token for a user.",
-                        CommandSettings.TOKENS,
-                        new CreateTokenCommand(new SecureRandom()),
-                        CreateTokenCommand.PARAMETERS)
-                    .withExample(
-                        "Request a short-lived service account token",
-                        "binnacle token create --service-account default/builder --duration 10m")
-                    .withExample(
-                        "Add a static token to a token file",
-                        "binnacle token create --user ann --group devs --token-auth-file"
-                            + " tokens.csv"))));
+            command(
+                    "create",
+                    "Create a service account token, or a static token for a user.",
+                    CommandSettings.TOKENS,
+                    CreateTokenCommand::run,
+                    CreateTokenCommand.PARAMETERS)
+                .withExample(
+                    "Request a short-lived service account token",
+                    "binnacle token create --service-account default/builder --duration 10m")
+                .withExample(
+                    "Add a static token to a token file",
+                    "binnacle token create --user ann --group devs --token-auth-file"
+                        + " tokens.csv")));
   }
 
   static CommandDefinition certs() {
     return group(
         "certs",
         "List, renew and create certificates, and rotate the CAs.",
-        List.of(
-            command(
-                    "list",
-                    "List the certificates with their subject, expiry date and days left.",
-                    CommandSettings.FILES,
-                    (configuration, _, environment) ->
-                        CertsCommands.list(configuration, environment, Clock.systemUTC()))
-                .withExample("Check when the certificates expire", "binnacle certs list"),
-            command(
-                    "renew",
-                    "Renew all certificates except the CAs. A running server reloads them.",
-                    CommandSettings.FILES,
-                    (configuration, _, environment) ->
-                        CertsCommands.renew(configuration, environment, Clock.systemUTC()))
-                .withExample("Renew the certificates", "binnacle certs renew"),
-            command(
-                    "etcd-client",
-                    "Create a client certificate and key for the etcd API. The certificate cannot"
-                        + " be revoked and is not renewed.",
-                    CommandSettings.FILES,
-                    new EtcdClientCertificateCommand(Clock.systemUTC()),
-                    EtcdClientCertificateCommand.PARAMETERS)
-                .withExample(
-                    "Create certs/coredns.crt and certs/coredns.key",
-                    "binnacle certs etcd-client coredns --out-dir certs")
-                .withExample(
-                    "Let a client read Kubernetes objects as they are stored",
-                    "binnacle certs etcd-client auditor --out-dir certs --objects stored --duration"
-                        + " 720h"),
-            rotate()));
+        command(
+                "list",
+                "List the certificates with their subject, expiry date and days left.",
+                CommandSettings.FILES,
+                CertsCommands::list)
+            .withExample("Check when the certificates expire", "binnacle certs list"),
+        command(
+                "renew",
+                "Renew all certificates except the CAs. A running server reloads them.",
+                CommandSettings.FILES,
+                CertsCommands::renew)
+            .withExample("Renew the certificates", "binnacle certs renew"),
+        command(
+                "etcd-client",
+                "Create a client certificate and key for the etcd API. The certificate cannot"
+                    + " be revoked and is not renewed.",
+                CommandSettings.FILES,
+                EtcdClientCertificateCommand::run,
+                EtcdClientCertificateCommand.PARAMETERS)
+            .withExample(
+                "Create certs/coredns.crt and certs/coredns.key",
+                "binnacle certs etcd-client coredns --out-dir certs")
+            .withExample(
+                "Let a client read Kubernetes objects as they are stored",
+                "binnacle certs etcd-client auditor --out-dir certs --objects stored --duration"
+                    + " 720h"),
+        rotate());
   }
 
   private static CommandDefinition rotate() {
     return group(
         "rotate",
         "Rotate the CAs of a running cluster: start, switch, then finish.",
-        List.of(
-            command(
-                    "start",
-                    "Create new CAs, which all servers trust alongside the old ones.",
-                    CommandSettings.CLIENT,
-                    (configuration, _, environment) ->
-                        RotateCommands.start(configuration, environment))
-                .withExample("Start a rotation", "binnacle certs rotate start"),
-            command(
-                    "switch",
-                    "Reissue all certificates from the new CAs. Certificates from the old CAs stay"
-                        + " valid.",
-                    CommandSettings.CLIENT,
-                    (configuration, _, environment) ->
-                        RotateCommands.switchOver(configuration, environment))
-                .withExample("Switch to the new CAs", "binnacle certs rotate switch"),
-            command(
-                    "finish",
-                    "Remove the old CAs. Certificates that they issued are rejected from then on.",
-                    CommandSettings.CLIENT,
-                    RotateCommands::finish,
-                    RotateCommands.UNUSED_FOR)
-                .withExample("Finish the rotation", "binnacle certs rotate finish")
-                .withExample(
-                    "Finish even if clients still use old certificates",
-                    "binnacle certs rotate finish --unused-for 0s"),
-            command(
-                    "cancel",
-                    "Cancel a rotation before the switch, and remove the new CAs.",
-                    CommandSettings.CLIENT,
-                    (configuration, _, environment) ->
-                        RotateCommands.cancel(configuration, environment))
-                .withExample("Cancel the rotation", "binnacle certs rotate cancel"),
-            command(
-                    "status",
-                    "Show the rotation phase, each server's progress, and clients of the old CA.",
-                    CommandSettings.CLIENT,
-                    (configuration, _, environment) ->
-                        RotateCommands.status(configuration, environment))
-                .withExample("Check the progress of a rotation", "binnacle certs rotate status")));
+        command(
+                "start",
+                "Create new CAs, which all servers trust alongside the old ones.",
+                CommandSettings.CLIENT,
+                RotateCommands::start)
+            .withExample("Start a rotation", "binnacle certs rotate start"),
+        command(
+                "switch",
+                "Reissue all certificates from the new CAs. Certificates from the old CAs stay"
+                    + " valid.",
+                CommandSettings.CLIENT,
+                RotateCommands::switchOver)
+            .withExample("Switch to the new CAs", "binnacle certs rotate switch"),
+        command(
+                "finish",
+                "Remove the old CAs. Certificates that they issued are rejected from then on.",
+                CommandSettings.CLIENT,
+                RotateCommands::finish,
+                RotateCommands.UNUSED_FOR)
+            .withExample("Finish the rotation", "binnacle certs rotate finish")
+            .withExample(
+                "Finish even if clients still use old certificates",
+                "binnacle certs rotate finish --unused-for 0s"),
+        command(
+                "cancel",
+                "Cancel a rotation before the switch, and remove the new CAs.",
+                CommandSettings.CLIENT,
+                RotateCommands::cancel)
+            .withExample("Cancel the rotation", "binnacle certs rotate cancel"),
+        command(
+                "status",
+                "Show the rotation phase, each server's progress, and clients of the old CA.",
+                CommandSettings.CLIENT,
+                RotateCommands::status)
+            .withExample("Check the progress of a rotation", "binnacle certs rotate status"));
   }
 }

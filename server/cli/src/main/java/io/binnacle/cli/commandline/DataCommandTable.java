@@ -16,8 +16,6 @@ import io.binnacle.cli.command.data.RestoreCommand;
 import io.binnacle.cli.command.data.VerifyCommand;
 import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.settings.Setting;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 
 /// The commands that back up, restore and move data.
@@ -26,11 +24,11 @@ final class DataCommandTable {
 
   /// Keeps what a store logs at its start out of a command's output, unless a level is set.
   private static Command quiet(Command command) {
-    return (configuration, arguments, environment) -> {
-      if (!configuration.isSet(Setting.LOG_LEVEL)) {
+    return call -> {
+      if (!call.configuration().isSet(Setting.LOG_LEVEL)) {
         ErrorStreamLogging.setLevel("warn");
       }
-      return command.run(configuration, arguments, environment);
+      return command.run(call);
     };
   }
 
@@ -112,7 +110,7 @@ final class DataCommandTable {
                 "Import an etcd snapshot into an empty data directory. With --store-only, all keys"
                     + " are imported unchanged, including those below /registry/.",
                 CommandSettings.IMPORT.withEtcdStore(),
-                quiet(new ImportCommand(Clock.systemUTC(), new SecureRandom())),
+                quiet(ImportCommand::run),
                 ImportCommand.PARAMETERS)
             .withExample(
                 "Import a kubeadm cluster with its CAs and keys",

@@ -13,7 +13,6 @@ import io.binnacle.cli.localcluster.SnapshotCommands;
 import io.binnacle.cli.localcluster.TerminalSession;
 import io.binnacle.settings.Setting;
 import java.time.Clock;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,86 +31,77 @@ final class LocalClusterCommandTable {
     return group(
         "cluster",
         "Create and manage named local clusters that run in the background.",
-        List.of(
-            CommandDefinition.command(
-                    "create",
-                    "Create and start a cluster, and add its context to your kubeconfig. The"
-                        + " cluster keeps its server flags and its port.",
-                    CREATE,
-                    ClusterCommand.of(LifecycleCommands::create),
-                    ClusterCommand.NAME,
-                    LifecycleCommands.KUBECONFIG,
-                    LifecycleCommands.SECURE_PORT)
-                .withExample("Create the cluster \"default\"", "binnacle cluster create")
-                .withExample(
-                    "Create another one with three nodes",
-                    "binnacle cluster create --name staging --nodes 3"),
-            CommandDefinition.command(
-                    "list",
-                    "List the clusters.",
-                    CommandSettings.NONE,
-                    ClusterCommand.of(InspectionCommands::list),
-                    FormatFlag.PARAMETER)
-                .withExample("List the clusters", "binnacle cluster list"),
-            command("stop", "Stop a cluster and keep its data.", LifecycleCommands::stop)
-                .withExample("Stop a cluster", "binnacle cluster stop --name staging"),
-            command("start", "Start a stopped cluster.", LifecycleCommands::start)
-                .withExample("Start a cluster", "binnacle cluster start --name staging"),
-            command(
-                    "delete",
-                    "Delete a cluster with its data, snapshots and kubeconfig entries.",
-                    LifecycleCommands::delete,
-                    LifecycleCommands.ALL,
-                    LifecycleCommands.KUBECONFIG)
-                .withExample("Delete a cluster", "binnacle cluster delete --name staging"),
-            command(
-                    "scale",
-                    "Change the number of hollow nodes. Restarts a running server.",
-                    LifecycleCommands::scale,
-                    LifecycleCommands.NODES)
-                .withExample("Scale to ten nodes", "binnacle cluster scale --nodes 10"),
-            command(
-                    "logs",
-                    "Print the log of a cluster's server.",
-                    InspectionCommands::logs,
-                    InspectionCommands.FOLLOW)
-                .withExample("Follow the log", "binnacle cluster logs --name staging --follow"),
-            command(
-                    "kubeconfig",
-                    "Print a kubeconfig for a cluster.",
-                    InspectionCommands::kubeconfig)
-                .withExample(
-                    "Write a kubeconfig",
-                    "binnacle cluster kubeconfig --name staging > staging.kubeconfig"),
-            snapshot()));
+        CommandDefinition.command(
+                "create",
+                "Create and start a cluster, and add its context to your kubeconfig. The"
+                    + " cluster keeps its server flags and its port.",
+                CREATE,
+                ClusterCommand.of(LifecycleCommands::create),
+                ClusterCommand.NAME,
+                LifecycleCommands.KUBECONFIG,
+                LifecycleCommands.SECURE_PORT)
+            .withExample("Create the cluster \"default\"", "binnacle cluster create")
+            .withExample(
+                "Create another one with three nodes",
+                "binnacle cluster create --name staging --nodes 3"),
+        CommandDefinition.command(
+                "list",
+                "List the clusters.",
+                CommandSettings.NONE,
+                ClusterCommand.of(InspectionCommands::list),
+                FormatFlag.PARAMETER)
+            .withExample("List the clusters", "binnacle cluster list"),
+        command("stop", "Stop a cluster and keep its data.", LifecycleCommands::stop)
+            .withExample("Stop a cluster", "binnacle cluster stop --name staging"),
+        command("start", "Start a stopped cluster.", LifecycleCommands::start)
+            .withExample("Start a cluster", "binnacle cluster start --name staging"),
+        command(
+                "delete",
+                "Delete a cluster with its data, snapshots and kubeconfig entries.",
+                LifecycleCommands::delete,
+                LifecycleCommands.ALL,
+                LifecycleCommands.KUBECONFIG)
+            .withExample("Delete a cluster", "binnacle cluster delete --name staging"),
+        command(
+                "scale",
+                "Change the number of hollow nodes. Restarts a running server.",
+                LifecycleCommands::scale,
+                LifecycleCommands.NODES)
+            .withExample("Scale to ten nodes", "binnacle cluster scale --nodes 10"),
+        command(
+                "logs",
+                "Print the log of a cluster's server.",
+                InspectionCommands::logs,
+                InspectionCommands.FOLLOW)
+            .withExample("Follow the log", "binnacle cluster logs --name staging --follow"),
+        command("kubeconfig", "Print a kubeconfig for a cluster.", InspectionCommands::kubeconfig)
+            .withExample(
+                "Write a kubeconfig",
+                "binnacle cluster kubeconfig --name staging > staging.kubeconfig"),
+        snapshot());
   }
 
   private static CommandDefinition snapshot() {
     return group(
         "snapshot",
         "Save and restore the objects of a cluster.",
-        List.of(
-            command(
-                    "save",
-                    "Save a snapshot of a cluster.",
-                    request -> SnapshotCommands.save(request, Clock.systemUTC()),
-                    SnapshotCommands.SNAPSHOT)
-                .withExample("Save a snapshot", "binnacle cluster snapshot save baseline"),
-            command(
-                    "restore",
-                    "Replace all objects with those of a snapshot. Restarts a running server;"
-                        + " kubeconfigs stay valid.",
-                    SnapshotCommands::restore,
-                    SnapshotCommands.SNAPSHOT)
-                .withExample("Restore a snapshot", "binnacle cluster snapshot restore baseline"),
-            command("list", "List the snapshots of a cluster.", SnapshotCommands::list)
-                .withExample("List the snapshots", "binnacle cluster snapshot list --name staging"),
-            command(
-                    "delete",
-                    "Delete a snapshot.",
-                    SnapshotCommands::delete,
-                    SnapshotCommands.SNAPSHOT)
-                .withExample("Delete a snapshot", "binnacle cluster snapshot delete baseline")));
+        command(
+                "save",
+                "Save a snapshot of a cluster.",
+                request -> SnapshotCommands.save(request, Clock.systemUTC()),
+                SnapshotCommands.SNAPSHOT)
+            .withExample("Save a snapshot", "binnacle cluster snapshot save baseline"),
+        command(
+                "restore",
+                "Replace all objects with those of a snapshot. Restarts a running server;"
+                    + " kubeconfigs stay valid.",
+                SnapshotCommands::restore,
+                SnapshotCommands.SNAPSHOT)
+            .withExample("Restore a snapshot", "binnacle cluster snapshot restore baseline"),
+        command("list", "List the snapshots of a cluster.", SnapshotCommands::list)
+            .withExample("List the snapshots", "binnacle cluster snapshot list --name staging"),
+        command("delete", "Delete a snapshot.", SnapshotCommands::delete, SnapshotCommands.SNAPSHOT)
+            .withExample("Delete a snapshot", "binnacle cluster snapshot delete baseline"));
   }
 
   /// Returns a command for the cluster that `--name` selects.
@@ -128,14 +118,14 @@ final class LocalClusterCommandTable {
   /// Adds to the command `dev` what it needs as the server of a named cluster, and a warning for
   /// users who expect `--name` to select one.
   static Command withNamedClusters(Command dev) {
-    return (configuration, arguments, environment) -> {
+    return call -> {
       TerminalSession.leaveIfRequested();
-      if (configuration.isFlag(Setting.NAME)) {
-        environment.warn(
+      if (call.configuration().isFlag(Setting.NAME)) {
+        call.warn(
             "--name: does not select a separate cluster; use \"binnacle cluster create --name"
                 + " NAME\"");
       }
-      return dev.run(configuration, arguments, environment);
+      return dev.run(call);
     };
   }
 }

@@ -8,7 +8,7 @@ import io.binnacle.spi.SpiVersion;
 
 /// Prints the version.
 final class VersionCommand {
-  /// The Kubernetes version of the API.
+
   private VersionCommand() {}
 
   static int run(CommandEnvironment environment) {

@@ -1,6 +1,7 @@
 package io.binnacle.cli.jvm;
 
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -10,7 +11,6 @@ import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -34,17 +34,17 @@ public final class AotCacheCommand {
 
   private AotCacheCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
     if (File.separatorChar != '/') {
       throw new StartException(ErrorKind.CALLER, "the AOT cache is not supported on Windows");
     }
-    boolean isShortLived = configuration.isTrue(Setting.EPHEMERAL);
+    boolean isShortLived = call.configuration().isTrue(Setting.EPHEMERAL);
     long heapBytes = AotCache.heapBytes();
-    boolean hasOutput = arguments.explicitFlags().contains(OUTPUT.name());
+    boolean hasOutput = call.arguments().explicitFlags().contains(OUTPUT.name());
     Path cache =
-        hasOutput ? output(arguments) : cacheOfServers(isShortLived, heapBytes, environment);
+        hasOutput
+            ? output(call.arguments())
+            : cacheOfServers(isShortLived, heapBytes, call.environment());
     List<String> overrides =
         hasOutput
             ? headerOption(ManagementFactory.getRuntimeMXBean().getInputArguments())
@@ -54,7 +54,7 @@ public final class AotCacheCommand {
       if (hasOutput) {
         builder.build();
       } else {
-        buildIfMissing(cache, builder, environment);
+        buildIfMissing(cache, builder, call.environment());
       }
     } catch (IOException e) {
       throw new StartException(
@@ -63,7 +63,7 @@ public final class AotCacheCommand {
       Thread.currentThread().interrupt();
       throw new StartException(ErrorKind.UNAVAILABLE, "the training run was stopped", e);
     }
-    environment.out().println(cache);
+    call.print(cache.toString());
     return ExitStatus.CLEAN;
   }
 

@@ -22,21 +22,20 @@ public interface ClusterCommand {
 
   /// Returns a command that runs `action` in the directory of the clusters.
   static Command of(ClusterCommand action) {
-    return (configuration, arguments, environment) -> {
+    return call -> {
       if (File.separatorChar != '/') {
         throw SpiException.misconfigured(
             "named clusters need Linux or macOS; use WSL, or \"binnacle dev\"");
       }
-      Path location = NamedClusters.location(environment);
+      Path location = NamedClusters.location(call.environment());
       try (ClustersDirectory home = ClustersDirectory.open(location)) {
-        action.run(new ClusterCommandContext(home, configuration, arguments, environment));
+        action.run(
+            new ClusterCommandContext(
+                home, call.configuration(), call.arguments(), call.environment()));
         return ExitStatus.CLEAN;
       } catch (IOException e) {
         throw new StartException(
             ErrorKind.UNAVAILABLE, location + ": " + FileErrors.reason(e, location), e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return ExitStatus.FAILURE;
       }
     };
   }

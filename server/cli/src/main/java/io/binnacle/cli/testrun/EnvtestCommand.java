@@ -1,14 +1,13 @@
 package io.binnacle.cli.testrun;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.envtest.assets.AssetsFolder;
 import io.binnacle.embeddedserver.ServerProvider;
 import io.binnacle.embeddedserver.control.HostedControlPlanes;
 import io.binnacle.embeddedserver.envtest.SharedHost;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.logging.ErrorStreamLogging;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,13 +32,11 @@ public final class EnvtestCommand implements TestFixture {
   }
 
   /// Returns the exit status of the command, or of its first run that failed.
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    TestRuns runs = new TestRuns(configuration, arguments, environment, new ServerProvider());
+  public static int run(CommandCall call) throws SpiException, InterruptedException {
+    TestRuns runs = new TestRuns(call, new ServerProvider());
     // A kube-apiserver with --v must not make the control planes of the control API verbose.
     ErrorStreamLogging.separateLevel();
-    return runs.run(new EnvtestCommand(environment, runs.planes()));
+    return runs.run(new EnvtestCommand(call.environment(), runs.planes()));
   }
 
   @Override

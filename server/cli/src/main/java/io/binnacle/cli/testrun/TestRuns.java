@@ -1,7 +1,7 @@
 package io.binnacle.cli.testrun;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.envtest.assets.KubernetesVariables;
 import io.binnacle.embedded.ControlPlaneProvider;
@@ -10,7 +10,6 @@ import io.binnacle.embeddedserver.control.ControlPlaneFlags;
 import io.binnacle.embeddedserver.control.HostedControlPlanes;
 import io.binnacle.files.FileErrors;
 import io.binnacle.process.CommandEnvironment;
-import io.binnacle.process.ExitStatus;
 import io.binnacle.process.LauncherMonitor;
 import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.server.lifecycle.StartException;
@@ -42,21 +41,16 @@ public final class TestRuns {
   private final HostedControlPlanes planes = new HostedControlPlanes();
 
   /// @throws SpiException if the command cannot run
-  TestRuns(
-      Configuration configuration,
-      Arguments arguments,
-      CommandEnvironment environment,
-      ControlPlaneProvider provider)
-      throws SpiException {
+  TestRuns(CommandCall call, ControlPlaneProvider provider) throws SpiException {
     if (File.separatorChar != '/') {
       throw new StartException(
           ErrorKind.UNAVAILABLE,
           "this command needs shell scripts, which Windows can run only in WSL");
     }
-    this.configuration = configuration;
-    this.environment = environment;
-    this.command = TestCommand.of(arguments.words(COMMAND.name()), environment);
-    this.matrix = VersionMatrix.of(configuration);
+    this.configuration = call.configuration();
+    this.environment = call.environment();
+    this.command = TestCommand.of(call.arguments().words(COMMAND.name()), call.environment());
+    this.matrix = VersionMatrix.of(call.configuration());
     this.provider = provider;
   }
 
@@ -75,20 +69,16 @@ public final class TestRuns {
   }
 
   /// Returns the exit status of the command, or of its first run that failed.
-  int run(TestFixture fixture) throws SpiException {
+  int run(TestFixture fixture) throws SpiException, InterruptedException {
     LauncherMonitor.start();
-    try {
-      if (!matrix.isEmpty()) {
-        return runEach(fixture);
-      }
-      TestCommandResult result =
-          runOnce(fixture, KubernetesSettings.release(configuration, environment::warn));
-      planes.prepareExit();
-      return result.status();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return ExitStatus.FAILURE;
+
+    if (!matrix.isEmpty()) {
+      return runEach(fixture);
     }
+    TestCommandResult result =
+        runOnce(fixture, KubernetesSettings.release(configuration, environment::warn));
+    planes.prepareExit();
+    return result.status();
   }
 
   /// Reports on standard error, because a program may parse the command's output.

@@ -1,7 +1,7 @@
 package io.binnacle.cli.testrun;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
@@ -10,7 +10,6 @@ import io.binnacle.embeddedserver.control.ControlPlaneFlags;
 import io.binnacle.embeddedserver.control.HostedControlPlanes;
 import io.binnacle.files.DurableFile;
 import io.binnacle.manifests.StartupManifests;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ServerPreload;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -39,17 +38,15 @@ public final class WithClusterCommand implements TestFixture {
   }
 
   /// Returns the exit status of the command, or of its first run that failed.
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException, InterruptedException {
     ControlPlaneProvider provider = new ServerProvider();
-    TestRuns runs = new TestRuns(configuration, arguments, environment, provider);
+    TestRuns runs = new TestRuns(call, provider);
     if (runs.hasSeveralVersions()
-        && configuration.list(Setting.MANIFESTS).contains(StartupManifests.STANDARD_INPUT)) {
-      throw configuration.error(
-          Setting.MANIFESTS, "cannot read standard input for several versions; use a file");
+        && call.configuration().list(Setting.MANIFESTS).contains(StartupManifests.STANDARD_INPUT)) {
+      throw call.configuration()
+          .error(Setting.MANIFESTS, "cannot read standard input for several versions; use a file");
     }
-    return runs.run(new WithClusterCommand(configuration, provider, runs.planes()));
+    return runs.run(new WithClusterCommand(call.configuration(), provider, runs.planes()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.cluster;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
 import io.binnacle.cli.datadirectory.StoppedStore;
@@ -10,12 +11,10 @@ import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
@@ -33,14 +32,12 @@ import java.util.stream.Stream;
 
 final class DirectoryChecks {
   private final Configuration configuration;
-  private final CommandEnvironment environment;
-  private final Instant now;
+  private final CommandCall call;
   private final Path data;
 
-  DirectoryChecks(Configuration configuration, CommandEnvironment environment, Instant now) {
-    this.configuration = configuration;
-    this.environment = environment;
-    this.now = now;
+  DirectoryChecks(CommandCall call) {
+    this.call = call;
+    this.configuration = call.configuration();
     this.data = configuration.dataDirectory();
   }
 
@@ -82,13 +79,14 @@ final class DirectoryChecks {
                 Setting.KUBELETS.clientCertificate)
             .flatMap(setting -> configuration.path(setting).stream())
             .toList();
-    List<Finding> findings = new ArrayList<>(FileChecks.of(data, certificates, now));
+    List<Finding> findings =
+        new ArrayList<>(FileChecks.of(data, certificates, call.clock().instant()));
     configuration.path(Setting.BACKUP_DIR).flatMap(this::backups).ifPresent(findings::add);
     return findings;
   }
 
   private List<Finding> ofStore() throws SpiException {
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
+    try (PluginRegistry plugins = call.loadPlugins();
         StoppedStore stopped = StoppedStore.open(configuration, plugins);
         OfflineStore store = OfflineStore.of(data, stopped.store(), plugins)) {
       return store.verify().stream().map(DirectoryChecks::damage).toList();
@@ -137,7 +135,9 @@ final class DirectoryChecks {
       return times.isEmpty()
           ? Optional.of(Check.BACKUP.warning("there is no backup in " + directory, remedy))
           : FileChecks.backupAge(
-              Collections.max(times), configuration.duration(Setting.BACKUP_INTERVAL), now);
+              Collections.max(times),
+              configuration.duration(Setting.BACKUP_INTERVAL),
+              call.clock().instant());
     } catch (IOException e) {
       return Optional.of(
           Check.BACKUP.warning("cannot read " + directory + ": " + FileErrors.reason(e), remedy));

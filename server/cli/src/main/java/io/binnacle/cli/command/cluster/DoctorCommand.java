@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
@@ -16,7 +17,6 @@ import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ownership.DirectoryTrust;
@@ -24,7 +24,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,13 +57,12 @@ public final class DoctorCommand {
 
   private DoctorCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment, Clock clock)
-      throws SpiException {
-    boolean isJson = FormatFlag.isJson(arguments);
-    String namespace = namespace(arguments);
-    if (arguments.isTrue(WORKLOADS.name())) {
-      return checkWorkloads(configuration, environment, namespace, isJson, clock);
+  public static int run(CommandCall call) throws SpiException {
+    Configuration configuration = call.configuration();
+    boolean isJson = FormatFlag.isJson(call.arguments());
+    String namespace = namespace(call.arguments());
+    if (call.arguments().isTrue(WORKLOADS.name())) {
+      return checkWorkloads(call, namespace, isJson);
     }
     Path data =
         TargetServer.isExplicit(configuration)
@@ -72,14 +70,14 @@ public final class DoctorCommand {
             : DirectoryTrust.dataDirectory(configuration);
     boolean isLocal = !TargetServer.isExplicit(configuration) && DirectoryChecks.hasData(data);
     boolean isStopped = isLocal && !DataDirectory.isLocked(data);
-    DirectoryChecks directory = new DirectoryChecks(configuration, environment, clock.instant());
+    DirectoryChecks directory = new DirectoryChecks(call);
     Diagnosis diagnosis;
     if (isStopped) {
-      NamedClusters.rejectNameFlag(configuration, environment);
+      NamedClusters.rejectNameFlag(configuration, call.environment());
       diagnosis = new Diagnosis(List.of(), directory.ofStoppedServer());
     } else {
       try {
-        diagnosis = request(configuration, environment);
+        diagnosis = request(call);
       } catch (SpiException e) {
         if (!isLocal || e instanceof ConfigurationException) {
           throw e;
@@ -92,10 +90,9 @@ public final class DoctorCommand {
       }
     }
     if (isJson) {
-      FormatFlag.printJson(
-          Json.tree(diagnosis).with("running", Value.of(!isStopped)), environment.out());
+      FormatFlag.printJson(Json.tree(diagnosis).with("running", Value.of(!isStopped)), call.out());
     } else {
-      DiagnosisText.print(diagnosis, isStopped, data, environment.out());
+      DiagnosisText.print(diagnosis, isStopped, data, call.out());
     }
     return exitStatus(diagnosis.worst());
   }
@@ -118,34 +115,27 @@ public final class DoctorCommand {
     return namespace;
   }
 
-  private static int checkWorkloads(
-      Configuration configuration,
-      CommandEnvironment environment,
-      String namespace,
-      boolean isJson,
-      Clock clock)
+  private static int checkWorkloads(CommandCall call, String namespace, boolean isJson)
       throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+    try (ApiClient client = call.client()) {
       WorkloadReport report = WorkloadReport.request(client, namespace);
       if (isJson) {
-        FormatFlag.printJson(report.toJson(), environment.out());
+        FormatFlag.printJson(report.toJson(), call.out());
       } else {
-        report.lines(clock.instant()).forEach(environment.out()::println);
-        environment.out().flush();
+        report.lines(call.clock().instant()).forEach(call.out()::println);
+        call.out().flush();
       }
       return exitStatus(report.worst());
     }
   }
 
-  private static Diagnosis request(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  private static Diagnosis request(CommandCall call) throws SpiException {
+    try (ApiClient client = call.client()) {
       ApiResponse response = client.post(Doctor.PATH, ObjectValue.empty());
       if (response.status() == FORBIDDEN) {
         response = client.get(Doctor.PATH);
         if (response.succeeded()) {
-          environment.warn(
-              "you may not post to " + Doctor.PATH + ", so clocks were not measured again");
+          call.warn("you may not post to " + Doctor.PATH + ", so clocks were not measured again");
         }
       }
       return switch (response.status()) {

@@ -3,54 +3,41 @@ package io.binnacle.cli.command.cluster;
 import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
-import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.cluster.join.StoredJoinTokens;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.CaHash;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /// Creates a token with which servers join the cluster, and prints it with the hash of the
 /// cluster's CA.
-public final class JoinTokenCommand implements Command {
+public final class JoinTokenCommand {
   public static final Parameter TTL =
       Parameter.flag("--ttl", "DURATION", "How long the token is valid.", "1h");
 
   private static final int NOT_FOUND = 404;
 
-  private final Clock clock;
-  private final RandomGenerator random;
+  private JoinTokenCommand() {}
 
-  /// @param random a cryptographically strong source
-  public JoinTokenCommand(Clock clock, RandomGenerator random) {
-    this.clock = clock;
-    this.random = random;
-  }
-
-  @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
     Duration ttl =
-        ConfigDuration.parse(arguments.get(TTL.name()))
+        ConfigDuration.parse(call.arguments().get(TTL.name()))
             .filter(Duration::isPositive)
             .orElseThrow(
                 () ->
                     new ConfigurationException(
                         TTL.name(),
-                        "\"" + arguments.get(TTL.name()) + "\" is not a duration such as 30m"));
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+                        "\""
+                            + call.arguments().get(TTL.name())
+                            + "\" is not a duration such as 30m"));
+    try (ApiClient client = call.client()) {
       String ca =
           client
               .ca()
@@ -63,9 +50,9 @@ public final class JoinTokenCommand implements Command {
       String hash = CaHash.of(ca);
       JoinToken token =
           TokenSecrets.create(
-              random, candidate -> store(client, candidate.toSecret(clock.instant().plus(ttl))));
-      environment.out().println(token.text() + " " + hash);
-      environment.out().flush();
+              call.random(),
+              candidate -> store(client, candidate.toSecret(call.clock().instant().plus(ttl))));
+      call.print(token.text() + " " + hash);
       return ExitStatus.CLEAN;
     }
   }

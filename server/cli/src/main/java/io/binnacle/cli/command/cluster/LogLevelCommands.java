@@ -4,13 +4,11 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.logging.LogLevelHandler;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -31,29 +29,25 @@ public final class LogLevelCommands {
 
   private LogLevelCommands() {}
 
-  public static int list(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
-      return print(client.get(LogLevelHandler.PATH), environment);
+  public static int list(CommandCall call) throws SpiException {
+    try (ApiClient client = call.client()) {
+      return print(client.get(LogLevelHandler.PATH), call);
     }
   }
 
-  public static int set(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    String path = path(arguments);
-    String body = JsonWriter.text(ObjectValue.of("level", Value.of(arguments.get(LEVEL.name()))));
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
-      return print(client.send("PUT", path, "application/json", body), environment);
+  public static int set(CommandCall call) throws SpiException {
+    String path = path(call.arguments());
+    String body =
+        JsonWriter.text(ObjectValue.of("level", Value.of(call.arguments().get(LEVEL.name()))));
+    try (ApiClient client = call.client()) {
+      return print(client.send("PUT", path, "application/json", body), call);
     }
   }
 
-  public static int reset(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    String path = path(arguments);
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
-      return print(client.delete(path), environment);
+  public static int reset(CommandCall call) throws SpiException {
+    String path = path(call.arguments());
+    try (ApiClient client = call.client()) {
+      return print(client.delete(path), call);
     }
   }
 
@@ -71,13 +65,12 @@ public final class LogLevelCommands {
         + URLEncoder.encode(logger, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private static int print(ApiResponse response, CommandEnvironment environment)
-      throws SpiException {
+  private static int print(ApiResponse response, CommandCall call) throws SpiException {
     LogLevelHandler.Levels levels = response.as(LogLevelHandler.Levels.class);
     TextTable table = new TextTable();
     table.add("*", levels.level());
     levels.loggers().forEach(table::add);
-    table.print(environment.out());
+    table.print(call.out());
     return ExitStatus.CLEAN;
   }
 }

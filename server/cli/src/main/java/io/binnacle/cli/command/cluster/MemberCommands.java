@@ -3,14 +3,11 @@ package io.binnacle.cli.command.cluster;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cluster.maintenance.MemberList;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.value.ListValue;
@@ -28,16 +25,14 @@ public final class MemberCommands {
 
   private MemberCommands() {}
 
-  public static int list(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    boolean isJson = FormatFlag.isJson(arguments);
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  public static int list(CommandCall call) throws SpiException {
+    boolean isJson = FormatFlag.isJson(call.arguments());
+    try (ApiClient client = call.client()) {
       ObjectValue members = withOwnVersion(client.get(MemberList.PATH).object());
       if (isJson) {
-        FormatFlag.printJson(members, environment.out());
+        FormatFlag.printJson(members, call.out());
       } else {
-        print(ApiResponse.bind(members, MemberList.class), environment.out());
+        print(ApiResponse.bind(members, MemberList.class), call.out());
       }
       return ExitStatus.CLEAN;
     }
@@ -78,32 +73,18 @@ public final class MemberCommands {
     table.print(out);
   }
 
-  public static int promote(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int promote(CommandCall call) throws SpiException {
     return change(
-        configuration,
-        arguments,
-        environment,
-        (client, path) -> client.post(path + "/promote", ObjectValue.empty()),
-        "is a voter");
+        call, (client, path) -> client.post(path + "/promote", ObjectValue.empty()), "is a voter");
   }
 
-  public static int remove(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    return change(configuration, arguments, environment, ApiClient::delete, "is removed");
+  public static int remove(CommandCall call) throws SpiException {
+    return change(call, ApiClient::delete, "is removed");
   }
 
-  public static int moveLeader(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int moveLeader(CommandCall call) throws SpiException {
     return change(
-        configuration,
-        arguments,
-        environment,
-        (client, path) -> client.post(path + "/lead", ObjectValue.empty()),
-        "is the leader");
+        call, (client, path) -> client.post(path + "/lead", ObjectValue.empty()), "is the leader");
   }
 
   @FunctionalInterface
@@ -111,20 +92,15 @@ public final class MemberCommands {
     ApiResponse send(ApiClient client, String path) throws ClientException;
   }
 
-  private static int change(
-      Configuration configuration,
-      Arguments arguments,
-      CommandEnvironment environment,
-      Request request,
-      String newState)
+  private static int change(CommandCall call, Request request, String newState)
       throws SpiException {
-    String name = arguments.get(NAME.name());
+    String name = call.arguments().get(NAME.name());
     String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+    try (ApiClient client = call.client()) {
       request
           .send(client, MemberList.PATH + "/" + segment)
           .object(); // Throws if the request failed.
-      environment.out().println(name + " " + newState);
+      call.print(name + " " + newState);
       return ExitStatus.CLEAN;
     }
   }

@@ -3,30 +3,25 @@ package io.binnacle.cli.command.cluster;
 import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
-import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kinds.token.BootstrapTokenSecret;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 
 /// Creates a bootstrap token and prints the `kubeadm join` command, as `kubeadm token create
 /// --print-join-command` does.
-public final class NodeTokenCommand implements Command {
+public final class NodeTokenCommand {
   public static final Parameter TTL =
       Parameter.flag("--ttl", "DURATION", "How long the token is valid; 0s means forever.", "24h");
 
@@ -36,26 +31,18 @@ public final class NodeTokenCommand implements Command {
   /// How long controllers get to write `cluster-info`. They start after the server is ready.
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  private final Clock clock;
-  private final RandomGenerator random;
+  private NodeTokenCommand() {}
 
-  /// @param random a cryptographically strong source
-  public NodeTokenCommand(Clock clock, RandomGenerator random) {
-    this.clock = clock;
-    this.random = random;
-  }
-
-  @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    Duration ttl = ttl(arguments.get(TTL.name()));
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  public static int run(CommandCall call) throws SpiException, InterruptedException {
+    Duration ttl = ttl(call.arguments().get(TTL.name()));
+    try (ApiClient client = call.client()) {
       if (awaitClusterInfo(client, _ -> true).isEmpty()) {
         throw notPrepared("the ConfigMap kube-public/cluster-info does not exist");
       }
       JoinToken token =
           TokenSecrets.create(
-              random, candidate -> client.post(TokenSecrets.PATH, secret(candidate, ttl)));
+              call.random(),
+              candidate -> client.post(TokenSecrets.PATH, secret(candidate, ttl, call.clock())));
       // The ConfigMap alone may be left from an import, or from an earlier run with --real-nodes.
       Optional<ClusterInfo> signed =
           awaitClusterInfo(client, info -> info.isSignedWith(token.id()));
@@ -64,14 +51,8 @@ public final class NodeTokenCommand implements Command {
         client.delete(TokenSecrets.PATH + "/" + secretName(token)).object();
         throw notPrepared("bootstrap-signer-controller did not sign kube-public/cluster-info");
       }
-      environment
-          .out()
-          .println(signed.get().joinCommand(token.text(), client.ca(), environment::warn));
-      environment.out().flush();
+      call.print(signed.get().joinCommand(token.text(), client.ca(), call::warn));
       return ExitStatus.CLEAN;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return ExitStatus.FAILURE;
     }
   }
 
@@ -84,16 +65,17 @@ public final class NodeTokenCommand implements Command {
                     TTL.name(), "\"" + text + "\" is not a duration such as 30m"));
   }
 
-  private Optional<ClusterInfo> awaitClusterInfo(ApiClient client, Predicate<ClusterInfo> condition)
+  private static Optional<ClusterInfo> awaitClusterInfo(
+      ApiClient client, Predicate<ClusterInfo> condition)
       throws SpiException, InterruptedException {
-    Instant deadline = clock.instant().plus(TIMEOUT);
+    Deadline deadline = Deadline.after(TIMEOUT);
     while (true) {
       ApiResponse response = client.get(ClusterInfo.PATH);
       Optional<ClusterInfo> found =
           response.status() == NOT_FOUND
               ? Optional.empty()
               : Optional.of(new ClusterInfo(response.object())).filter(condition);
-      if (found.isPresent() || clock.instant().isAfter(deadline)) {
+      if (found.isPresent() || deadline.passed()) {
         return found;
       }
       Thread.sleep(POLL_INTERVAL);
@@ -112,7 +94,7 @@ public final class NodeTokenCommand implements Command {
   /// Returns the Secret of a token with kubeadm's default usages and group.
   ///
   /// @param ttl zero for a token that never expires
-  ObjectValue secret(JoinToken token, Duration ttl) {
+  static ObjectValue secret(JoinToken token, Duration ttl, Clock clock) {
     ObjectValue.Builder data =
         ObjectValue.builder()
             .put("description", "Created by \"binnacle node token\".")

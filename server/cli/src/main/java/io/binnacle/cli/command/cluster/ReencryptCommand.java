@@ -1,14 +1,12 @@
 package io.binnacle.cli.command.cluster;
 
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cluster.maintenance.HistoryPurge;
 import io.binnacle.cluster.maintenance.ReencryptionHandler;
 import io.binnacle.cluster.maintenance.ServerStatus;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -20,12 +18,12 @@ import java.util.Optional;
 /// Has a server encrypt all stored objects again, and all servers forget the earlier values.
 public final class ReencryptCommand {
   private static final Duration PURGE_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private ReencryptCommand() {}
 
-  public static int run(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  public static int run(CommandCall call) throws SpiException, InterruptedException {
+    try (ApiClient client = call.client()) {
       requireComparisonOfKeys(client.get(ServerStatus.PATH).as(ServerStatus.class));
       long rewritten = 0;
       Optional<Long> purge = Optional.empty();
@@ -37,10 +35,9 @@ public final class ReencryptCommand {
         rewritten += pass.rewritten();
         purge = pass.purge();
       }
-      environment.out().println("re-encrypted: " + rewritten + " objects");
-      environment.out().flush();
+      call.print("re-encrypted: " + rewritten + " objects");
       awaitPurge(client, purge.get());
-      environment.out().println("removed their earlier values from the files of all servers");
+      call.print("removed their earlier values from the files of all servers");
       return ExitStatus.CLEAN;
     }
   }
@@ -61,7 +58,8 @@ public final class ReencryptCommand {
     }
   }
 
-  private static void awaitPurge(ApiClient client, long purge) throws SpiException {
+  private static void awaitPurge(ApiClient client, long purge)
+      throws SpiException, InterruptedException {
     Deadline deadline = Deadline.after(PURGE_TIMEOUT);
     while (true) {
       HistoryPurge.Progress progress =
@@ -77,7 +75,7 @@ public final class ReencryptCommand {
                 + String.join(", ", progress.waitingFor())
                 + "; each server removes them once it is running and no member is lagging");
       }
-      PollInterval.await();
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 

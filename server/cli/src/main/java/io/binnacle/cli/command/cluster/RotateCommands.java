@@ -3,17 +3,14 @@ package io.binnacle.cli.command.cluster;
 import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cluster.rotation.RotationHandler;
 import io.binnacle.cluster.rotation.RotationStatus;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
@@ -34,33 +31,28 @@ public final class RotateCommands {
           RotationHandler.DEFAULT_UNUSED_FOR);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final int NOT_FOUND = 404;
 
   private RotateCommands() {}
 
-  public static int start(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
+  public static int start(CommandCall call) throws SpiException, InterruptedException {
     return order(
         "/start",
         "all servers trust the old and the new CAs; next: binnacle certs rotate switch",
-        configuration,
-        environment);
+        call);
   }
 
-  public static int switchOver(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
+  public static int switchOver(CommandCall call) throws SpiException, InterruptedException {
     return order(
         "/switch",
         "all servers use the new CAs; give clients new certificates and ca.crt, then:"
             + " binnacle certs rotate finish",
-        configuration,
-        environment);
+        call);
   }
 
-  public static int finish(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    String text = arguments.get(UNUSED_FOR.name());
+  public static int finish(CommandCall call) throws SpiException, InterruptedException {
+    String text = call.arguments().get(UNUSED_FOR.name());
     Duration unusedFor =
         ConfigDuration.parse(text)
             .filter(duration -> !duration.isNegative())
@@ -71,32 +63,27 @@ public final class RotateCommands {
     return order(
         "/finish?" + RotationHandler.UNUSED_FOR + "=" + unusedFor,
         "all servers have removed the old CAs",
-        configuration,
-        environment);
+        call);
   }
 
-  public static int cancel(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    return order("/cancel", "all servers have removed the new CAs", configuration, environment);
+  public static int cancel(CommandCall call) throws SpiException, InterruptedException {
+    return order("/cancel", "all servers have removed the new CAs", call);
   }
 
-  public static int status(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
-      print(rotation(client.get(RotationHandler.PATH)), environment.out());
+  public static int status(CommandCall call) throws SpiException {
+    try (ApiClient client = call.client()) {
+      print(rotation(client.get(RotationHandler.PATH)), call.out());
       return ExitStatus.CLEAN;
     }
   }
 
-  private static int order(
-      String path, String success, Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  private static int order(String path, String success, CommandCall call)
+      throws SpiException, InterruptedException {
+    try (ApiClient client = call.client()) {
       RotationStatus ordered =
           rotation(client.post(RotationHandler.PATH + path, ObjectValue.empty()));
       requireAllReady(awaitServers(client, ordered));
-      environment.out().println(success);
-      environment.out().flush();
+      call.print(success);
       return ExitStatus.CLEAN;
     }
   }
@@ -111,12 +98,12 @@ public final class RotateCommands {
 
   /// Waits for the servers that run and have not answered yet.
   private static RotationStatus awaitServers(ApiClient client, RotationStatus ordered)
-      throws SpiException {
+      throws SpiException, InterruptedException {
     Deadline deadline = Deadline.after(TIMEOUT);
     RotationStatus rotation = ordered;
     while (rotation.servers().stream().anyMatch(RotationStatus.Server::pending)
         && !deadline.passed()) {
-      PollInterval.await();
+      Thread.sleep(POLL_INTERVAL);
       rotation = rotation(client.get(RotationHandler.PATH));
       if (!rotation.phase().equals(ordered.phase())) {
         throw new StartException(

@@ -3,15 +3,14 @@ package io.binnacle.cli.command.cluster;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
-import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cluster.maintenance.ScrubHandler;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,13 +18,13 @@ import java.util.TreeMap;
 /// Has a running server check all files of its store, and prints the damaged ones.
 public final class ScrubCommand {
   private static final int NOT_FOUND = 404;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private ScrubCommand() {}
 
-  public static int run(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException, InterruptedException {
     List<FileProblem> problems;
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+    try (ApiClient client = call.client()) {
       ScrubHandler.Progress scrub = start(client);
       while (!scrub.finished()) {
         scrub = poll(client, scrub.id());
@@ -33,12 +32,11 @@ public final class ScrubCommand {
       problems = scrub.problems().orElse(List.of());
     }
     if (problems.isEmpty()) {
-      environment.out().println("all files of this server's store are intact");
+      call.print("all files of this server's store are intact");
       return ExitStatus.CLEAN;
     }
     descriptionsByFile(problems)
-        .forEach(
-            (file, text) -> environment.out().println(TerminalText.escaped(file + ": " + text)));
+        .forEach((file, text) -> call.print(TerminalText.escaped(file + ": " + text)));
     return ExitStatus.FAILURE;
   }
 
@@ -51,8 +49,9 @@ public final class ScrubCommand {
     return response.as(ScrubHandler.Progress.class);
   }
 
-  private static ScrubHandler.Progress poll(ApiClient client, String id) throws ClientException {
-    PollInterval.await();
+  private static ScrubHandler.Progress poll(ApiClient client, String id)
+      throws ClientException, InterruptedException {
+    Thread.sleep(POLL_INTERVAL);
     ApiResponse response;
     try {
       response = client.get(ScrubHandler.PATH + "/" + id);

@@ -3,8 +3,7 @@ package io.binnacle.cli.command.cluster;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
-import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cluster.doctor.Diagnosis;
 import io.binnacle.cluster.doctor.Doctor;
 import io.binnacle.cluster.doctor.Finding;
@@ -12,9 +11,7 @@ import io.binnacle.cluster.doctor.ReportedVersions;
 import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.json.Json;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.PrintStream;
@@ -32,19 +29,16 @@ public final class StatusCommand {
   /// Prints the server, its store, the problems of the cluster and the members.
   ///
   /// @return the exit status: a failure when the store cannot be read
-  public static int status(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    boolean isJson = FormatFlag.isJson(arguments);
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  public static int status(CommandCall call) throws SpiException {
+    boolean isJson = FormatFlag.isJson(call.arguments());
+    try (ApiClient client = call.client()) {
       ObjectValue json = MemberCommands.withOwnVersion(client.get(ServerStatus.PATH).object());
       ServerStatus status = ApiResponse.bind(json, ServerStatus.class);
       Optional<Diagnosis> diagnosis = diagnosis(client);
       if (isJson) {
-        FormatFlag.printJson(
-            diagnosis.map(found -> with(json, found)).orElse(json), environment.out());
+        FormatFlag.printJson(diagnosis.map(found -> with(json, found)).orElse(json), call.out());
       } else {
-        print(status, diagnosis, environment.out());
+        print(status, diagnosis, call.out());
       }
       return status.health().readable() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     }
@@ -112,14 +106,13 @@ public final class StatusCommand {
   }
 
   /// Defragments the store and prints the freed space.
-  public static int defragment(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  public static int defragment(CommandCall call) throws SpiException {
+    try (ApiClient client = call.client()) {
       String before = bytesOnDisk(client);
       // Reading the object throws if the request failed.
       client.post("/binnacle/defragment", ObjectValue.empty()).object();
       String after = bytesOnDisk(client);
-      environment.out().printf("defragmented: %s bytes on disk before, %s after%n", before, after);
+      call.out().printf("defragmented: %s bytes on disk before, %s after%n", before, after);
       return ExitStatus.CLEAN;
     }
   }

@@ -3,19 +3,16 @@ package io.binnacle.cli.command.credentials;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.client.ServerContexts;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cluster.maintenance.MemberList;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
@@ -38,16 +35,14 @@ public final class AddNodesCommand {
 
   private AddNodesCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    Path file = arguments.path(FILE.name());
+  public static int run(CommandCall call) throws SpiException {
+    Path file = call.arguments().path(FILE.name());
     // A missing file is reported when it is read.
     Path target = Files.exists(file) ? editable(file) : file;
     ServerContexts contexts = ServerContexts.of(file);
     ServerContexts.Result result;
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
-      result = contexts.add(findServers(client, environment));
+    try (ApiClient client = call.client()) {
+      result = contexts.add(findServers(client, call));
     }
     if (result.contexts().isEmpty()) {
       throw new StartException(
@@ -60,8 +55,7 @@ public final class AddNodesCommand {
     }
     TextTable table = new TextTable();
     result.contexts().forEach(context -> table.add(context.getKey(), context.getValue()));
-    table.print(environment.out());
-    environment.out().flush();
+    table.print(call.out());
     return ExitStatus.CLEAN;
   }
 
@@ -79,8 +73,8 @@ public final class AddNodesCommand {
   }
 
   /// Returns the URL of each server that answers, by its name.
-  private static SequencedMap<String, String> findServers(
-      ApiClient client, CommandEnvironment environment) throws ClientException {
+  private static SequencedMap<String, String> findServers(ApiClient client, CommandCall call)
+      throws ClientException {
     List<MemberList.Item> members = client.get(MemberList.PATH).as(MemberList.class).members();
     List<Long> ports =
         client.get(ENDPOINTS).object().objects("subsets").stream()
@@ -102,7 +96,7 @@ public final class AddNodesCommand {
       if (url.isPresent()) {
         servers.put(name, url.get());
       } else {
-        environment.warn(
+        call.warn(
             "server \"%s\" is not responding at %s; run this command again when it is available"
                 .formatted(name, host));
       }

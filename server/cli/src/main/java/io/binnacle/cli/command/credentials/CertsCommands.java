@@ -1,7 +1,7 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TextTable;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
@@ -13,7 +13,6 @@ import io.binnacle.tls.CertificateFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,30 +30,28 @@ public final class CertsCommands {
   private CertsCommands() {}
 
   /// Prints one line per certificate: name, subject, expiry, days left.
-  public static int list(Configuration configuration, CommandEnvironment environment, Clock clock)
-      throws SpiException {
+  public static int list(CommandCall call) throws SpiException {
     TextTable table = new TextTable();
     for (CertificateFiles.NamedCertificate named :
-        CertificateFiles.list(directory(configuration).resolve("pki"))) {
+        CertificateFiles.list(directory(call.configuration()).resolve("pki"))) {
       X509Certificate certificate = named.certificate();
       Instant end = certificate.getNotAfter().toInstant();
       table.add(
           named.name(),
           certificate.getSubjectX500Principal().getName(X500Principal.RFC2253, ATTRIBUTE_NAMES),
           end.toString(),
-          Duration.between(clock.instant(), end).toDays() + " days");
+          Duration.between(call.clock().instant(), end).toDays() + " days");
     }
-    table.print(environment.out());
+    table.print(call.out());
     return ExitStatus.CLEAN;
   }
 
   /// Renews all certificates but those of the CAs; a running server reloads them by itself.
-  public static int renew(Configuration configuration, CommandEnvironment environment, Clock clock)
-      throws SpiException {
+  public static int renew(CommandCall call) throws SpiException {
     List<String> renewed =
-        CertificateFiles.renew(directory(configuration), clock, LONGER_THAN_ANY_VALIDITY);
-    renewed.forEach(name -> environment.out().println(name + " is renewed"));
-    environment.out().flush();
+        CertificateFiles.renew(
+            directory(call.configuration()), call.clock(), LONGER_THAN_ANY_VALIDITY);
+    renewed.forEach(name -> call.print(name + " is renewed"));
     return ExitStatus.CLEAN;
   }
 

@@ -1,22 +1,19 @@
 package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.tls.UserKubeconfig;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
 /// Creates a kubeconfig for a person, with a client certificate from the cluster's CA.
-public final class CreateKubeconfigCommand implements Command {
+public final class CreateKubeconfigCommand {
   public static final List<Parameter> PARAMETERS =
       List.of(
           Parameter.flag("--user", "NAME", "Username; required.", Parameter.NO_DEFAULT),
@@ -29,15 +26,10 @@ public final class CreateKubeconfigCommand implements Command {
               Parameter.NO_DEFAULT),
           OutputFlag.PARAMETER);
 
-  private final Clock clock;
+  private CreateKubeconfigCommand() {}
 
-  public CreateKubeconfigCommand(Clock clock) {
-    this.clock = clock;
-  }
-
-  @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Arguments arguments = call.arguments();
     String user = arguments.get("--user");
     if (user.isBlank()) {
       throw new ConfigurationException("--user", "is required; specify the username");
@@ -49,7 +41,7 @@ public final class CreateKubeconfigCommand implements Command {
           "--server", "\"" + server.get() + "\" is not https://HOST:PORT");
     }
     if (groups.contains(UserInfo.MASTERS)) {
-      environment.warn(
+      call.warn(
           "--group: members of "
               + UserInfo.MASTERS
               + " have unrestricted access, and only a CA rotation can revoke it before the"
@@ -57,14 +49,13 @@ public final class CreateKubeconfigCommand implements Command {
     }
     OutputFlag.write(
         UserKubeconfig.create(
-            DirectoryTrust.dataDirectory(configuration),
+            DirectoryTrust.dataDirectory(call.configuration()),
             user,
             groups,
             DurationFlag.read(arguments),
             server,
-            clock),
-        arguments,
-        environment);
+            call.clock()),
+        call);
     return ExitStatus.CLEAN;
   }
 }

@@ -1,23 +1,20 @@
 package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.EtcdPki;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /// Creates a certificate and a key for a client of the etcd endpoint.
-public final class EtcdClientCertificateCommand implements Command {
+public final class EtcdClientCertificateCommand {
   private static final String NAME = "NAME";
   private static final String OUT_DIR = "--out-dir";
   private static final String OBJECTS = "--objects";
@@ -41,15 +38,10 @@ public final class EtcdClientCertificateCommand implements Command {
               "none"),
           DurationFlag.of("How long the certificate is valid.", "8760h"));
 
-  private final Clock clock;
+  private EtcdClientCertificateCommand() {}
 
-  public EtcdClientCertificateCommand(Clock clock) {
-    this.clock = clock;
-  }
-
-  @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Arguments arguments = call.arguments();
     String name = arguments.get(NAME);
     if (!NAME_FORM.matcher(name).matches()) {
       throw new ConfigurationException(
@@ -61,16 +53,13 @@ public final class EtcdClientCertificateCommand implements Command {
     }
     Path output = arguments.path(OUT_DIR);
     EtcdPki.writeClient(
-        DirectoryTrust.dataDirectory(configuration).resolve("pki"),
+        DirectoryTrust.dataDirectory(call.configuration()).resolve("pki"),
         name,
         organizations(arguments.get(OBJECTS)),
         DurationFlag.read(arguments),
         output,
-        clock);
-    environment
-        .out()
-        .println(
-            "wrote " + output.resolve(name + ".crt") + " and " + output.resolve(name + ".key"));
+        call.clock());
+    call.print("wrote " + output.resolve(name + ".crt") + " and " + output.resolve(name + ".key"));
     return ExitStatus.CLEAN;
   }
 

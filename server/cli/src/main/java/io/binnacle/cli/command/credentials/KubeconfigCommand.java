@@ -1,11 +1,10 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.files.FileErrors;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.ErrorKind;
@@ -18,17 +17,17 @@ import java.nio.file.Path;
 public final class KubeconfigCommand {
   private KubeconfigCommand() {}
 
-  public static int run(Configuration configuration, CommandEnvironment environment)
-      throws StartException {
-    Path file = DirectoryTrust.dataDirectory(configuration).resolve(TargetServer.ADMIN_KUBECONFIG);
+  public static int run(CommandCall call) throws StartException {
+    Path file =
+        DirectoryTrust.dataDirectory(call.configuration()).resolve(TargetServer.ADMIN_KUBECONFIG);
     try {
-      environment.out().print(Files.readString(file));
-      environment.out().flush();
+      call.out().print(Files.readString(file));
+      call.out().flush();
       return ExitStatus.CLEAN;
     } catch (NoSuchFileException e) {
       throw new StartException(
           ErrorKind.CALLER,
-          configuration.sourceOf(Setting.DATA_DIR)
+          call.configuration().sourceOf(Setting.DATA_DIR)
               + ": there is no "
               + file
               + "; a server creates it at first startup",

@@ -1,10 +1,9 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.files.FileErrors;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -22,16 +21,15 @@ final class OutputFlag {
 
   private OutputFlag() {}
 
-  static void write(String credentials, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    if (!arguments.explicitFlags().contains(PARAMETER.name())) {
-      environment.out().print(credentials);
-      environment.out().flush();
+  static void write(String credentials, CommandCall call) throws SpiException {
+    if (!call.arguments().explicitFlags().contains(PARAMETER.name())) {
+      call.out().print(credentials);
+      call.out().flush();
       return;
     }
-    Path file = arguments.path(PARAMETER.name());
+    Path file = call.arguments().path(PARAMETER.name());
     try {
-      OutputFile.of(file).write(credentials, environment);
+      OutputFile.of(file).write(credentials, call.environment());
     } catch (IOException e) {
       throw new StartException(
           ErrorKind.CALLER,

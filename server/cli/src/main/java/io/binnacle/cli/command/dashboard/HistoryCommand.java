@@ -5,13 +5,12 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -38,9 +37,8 @@ public final class HistoryCommand {
 
   private HistoryCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Arguments arguments = call.arguments();
     boolean isJson = FormatFlag.isJson(arguments);
     String query = "?binnacleView=history&showSecrets=" + arguments.isTrue(SHOW_SECRETS.name());
     String[] object = arguments.get(OBJECT.name()).split("/", -1);
@@ -48,7 +46,7 @@ public final class HistoryCommand {
       throw new ConfigurationException(
           OBJECT.name(), "specify a kind and a name, such as deployment/web");
     }
-    try (ApiClient client = TargetServer.userClient(configuration, environment)) {
+    try (ApiClient client = TargetServer.userClient(call.configuration(), call.environment())) {
       DiscoveredResource resource = DiscoveredResource.find(client, object[0]);
       String given = arguments.get(NAMESPACE.name());
       String namespace = given.isEmpty() ? client.namespace() : given;
@@ -61,10 +59,10 @@ public final class HistoryCommand {
                 + " is not Binnacle 0.3.0 or later");
       }
       if (isJson) {
-        FormatFlag.printJson(history, environment.out());
+        FormatFlag.printJson(history, call.out());
       } else {
         HistoryText.lines(ApiResponse.bind(history, HistoryText.History.class))
-            .forEach(environment.out()::println);
+            .forEach(call.out()::println);
       }
       return ExitStatus.CLEAN;
     }

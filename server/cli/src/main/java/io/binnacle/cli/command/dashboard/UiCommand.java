@@ -4,13 +4,12 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.LauncherMonitor;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -25,21 +24,18 @@ public final class UiCommand {
 
   private UiCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    int port = port(arguments);
-    try (ApiClient client = TargetServer.userClient(configuration, environment)) {
+  public static int run(CommandCall call) throws SpiException {
+    int port = port(call.arguments());
+    try (ApiClient client = TargetServer.userClient(call.configuration(), call.environment())) {
       ApiResponse page = client.get(UiProxy.PAGE);
       if (!page.succeeded()) {
         throw new ClientException(
             "cannot open the dashboard of " + client.server() + ": " + page.message());
       }
       try (UiProxy proxy = UiProxy.start(client, port, new SecureRandom())) {
-        environment.err().println("Serving the dashboard of " + client.server() + ".");
-        environment.err().println("Open this URL, which works once. Press Ctrl-C to stop.");
-        environment.out().println(proxy.loginUrl());
-        environment.out().flush();
+        call.environment().err().println("Serving the dashboard of " + client.server() + ".");
+        call.environment().err().println("Open this URL, which works once. Press Ctrl-C to stop.");
+        call.print(proxy.loginUrl());
         LauncherMonitor.start();
         new CountDownLatch(1).await();
       }

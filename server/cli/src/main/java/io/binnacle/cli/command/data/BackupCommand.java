@@ -2,6 +2,7 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cluster.backup.BackupException;
@@ -12,7 +13,6 @@ import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.cluster.backup.RecoveryFileCollector;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.FileErrors;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -40,9 +40,8 @@ public final class BackupCommand {
 
   private BackupCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Arguments arguments = call.arguments();
     String name = arguments.get(FILE);
     Optional<BackupKey> key = BackupKeyFlag.readKey(arguments);
     if (key.isEmpty() && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {
@@ -52,17 +51,16 @@ public final class BackupCommand {
     }
     Optional<OutputFile> file =
         name.equals(STANDARD_OUTPUT) ? Optional.empty() : Optional.of(outputFile(arguments));
-    Optional<RecoveryFiles> files =
-        recoveryFiles(configuration, arguments, environment, key.isPresent());
-    try (ApiClient client = TargetServer.client(configuration, environment);
+    Optional<RecoveryFiles> files = recoveryFiles(call, key.isPresent());
+    try (ApiClient client = call.client();
         BackupInput input = openBackup(client)) {
       if (file.isEmpty()) {
-        copy(client.server(), input, environment.out(), key, files);
-        return environment.out().checkError() ? ExitStatus.FAILURE : ExitStatus.CLEAN;
+        copy(client.server(), input, call.out(), key, files);
+        return call.out().checkError() ? ExitStatus.FAILURE : ExitStatus.CLEAN;
       }
-      file.get().write(out -> copy(client.server(), input, out, key, files), environment);
+      file.get().write(out -> copy(client.server(), input, out, key, files), call.environment());
       file.get()
-          .messages(environment)
+          .messages(call.environment())
           .println(
               name
                   + ": revision "
@@ -76,14 +74,10 @@ public final class BackupCommand {
     }
   }
 
-  private static Optional<RecoveryFiles> recoveryFiles(
-      Configuration configuration,
-      Arguments arguments,
-      CommandEnvironment environment,
-      boolean isEncrypted)
+  private static Optional<RecoveryFiles> recoveryFiles(CommandCall call, boolean isEncrypted)
       throws SpiException {
-    boolean isRequired = arguments.explicitFlags().contains(IncludeKeysFlag.FLAG);
-    if (!arguments.isTrue(IncludeKeysFlag.FLAG) || (!isEncrypted && !isRequired)) {
+    boolean isRequired = call.arguments().explicitFlags().contains(IncludeKeysFlag.FLAG);
+    if (!call.arguments().isTrue(IncludeKeysFlag.FLAG) || (!isEncrypted && !isRequired)) {
       return Optional.empty();
     }
     if (!isEncrypted) {
@@ -91,7 +85,7 @@ public final class BackupCommand {
           IncludeKeysFlag.FLAG
               + ": must be set with --key-file, because unencrypted backups never contain keys");
     }
-    Optional<RecoveryFileCollector.Result> local = collectLocalFiles(configuration);
+    Optional<RecoveryFileCollector.Result> local = collectLocalFiles(call.configuration());
     List<String> problems =
         local
             .map(found -> found.skipped().stream().map(file -> "cannot include " + file).toList())
@@ -99,7 +93,7 @@ public final class BackupCommand {
     if (isRequired && !problems.isEmpty()) {
       throw SpiException.misconfigured(IncludeKeysFlag.FLAG + ": " + problems.getFirst());
     }
-    problems.forEach(environment::warn);
+    problems.forEach(call::warn);
     return local
         .map(RecoveryFileCollector.Result::files)
         .filter(files -> files.files().containsKey(RestoredFiles.CA));

@@ -3,9 +3,9 @@ package io.binnacle.cli.command.data;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
@@ -19,7 +19,6 @@ import io.binnacle.mvcc.Backup;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
@@ -42,9 +41,8 @@ public final class ExportCommand {
 
   private ExportCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Arguments arguments = call.arguments();
     if (arguments.get(BackupCommand.FILE).equals("-")) {
       throw SpiException.misconfigured(
           "-: cannot write a snapshot to standard output; specify a file");
@@ -57,11 +55,8 @@ public final class ExportCommand {
     Path file = arguments.path(BackupCommand.FILE);
     OutputFile output = BackupCommand.outputFile(arguments);
     try (ValueSpool values = new ValueSpool(output.temporaryDirectory())) {
-      Backup backup =
-          convertsFile
-              ? readFile(arguments, file, values)
-              : download(configuration, environment, values);
-      export(backup, file, output, environment);
+      Backup backup = convertsFile ? readFile(arguments, file, values) : download(call, values);
+      export(backup, file, output, call.environment());
     } catch (UncheckedIOException e) {
       throw new StartException(ErrorKind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
     }
@@ -128,10 +123,8 @@ public final class ExportCommand {
     }
   }
 
-  private static Backup download(
-      Configuration configuration, CommandEnvironment environment, ValueSpool values)
-      throws SpiException {
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  private static Backup download(CommandCall call, ValueSpool values) throws SpiException {
+    try (ApiClient client = call.client()) {
       try (BackupInput input = BackupCommand.openBackup(client)) {
         return read(client.server(), input, values);
       } catch (IOException e) {

@@ -2,7 +2,7 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.Arguments;
-import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.migration.ObjectImport;
@@ -14,7 +14,6 @@ import io.binnacle.etcd.snapshot.StoreState;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.EncryptionOptions;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.server.lifecycle.StartException;
@@ -22,7 +21,6 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.KubernetesSettings;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
@@ -30,14 +28,12 @@ import io.binnacle.tls.ImportedPki;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /// Fills an empty data directory from a snapshot of etcd. Everything is read and converted before
 /// anything is written, apart from a temporary file for the values of a large snapshot.
-public final class ImportCommand implements Command {
+public final class ImportCommand {
   private static final String SNAPSHOT = "--etcd-snapshot";
   private static final String PKI = "--pki";
 
@@ -57,18 +53,11 @@ public final class ImportCommand implements Command {
               Parameter.NO_DEFAULT),
           RestoreCommand.BUMP_PARAMETER);
 
-  private final Clock clock;
-  private final RandomGenerator random;
+  private ImportCommand() {}
 
-  /// @param random a cryptographically strong source
-  public ImportCommand(Clock clock, RandomGenerator random) {
-    this.clock = clock;
-    this.random = random;
-  }
-
-  @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Configuration configuration = call.configuration();
+    Arguments arguments = call.arguments();
     if (arguments.get(SNAPSHOT).isEmpty()) {
       throw SpiException.misconfigured(
           SNAPSHOT + " FILE is required; create a snapshot with \"etcdctl snapshot save FILE\"");
@@ -81,18 +70,16 @@ public final class ImportCommand implements Command {
         EnabledExtensions.storage(configuration, configuration.text(Setting.STORE));
     ImportTarget target = new ImportTarget(configuration, store, pki);
     target.requireEmpty();
-    ImportReport report = new ImportReport(configuration, environment, pki);
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
+    ImportReport report = new ImportReport(call, pki);
+    try (PluginRegistry plugins = call.loadPlugins();
         SnapshotReader snapshot = SnapshotReader.open(file);
         ValueSpool values = new ValueSpool(target.temporaryDirectory())) {
       if (!snapshot.hasChecksum()) {
-        environment.warn(file + ": the file has no checksum, so corrupt values cannot be detected");
+        call.warn(file + ": the file has no checksum, so corrupt values cannot be detected");
       }
       EtcdSnapshot all = snapshot.state();
       Optional<ObjectImport.Result> objects =
-          isStoreOnly
-              ? Optional.empty()
-              : Optional.of(convertObjects(all, configuration, environment, values));
+          isStoreOnly ? Optional.empty() : Optional.of(convertObjects(all, call, values));
       EtcdSnapshot ofClients =
           objects
               .map(
@@ -100,7 +87,8 @@ public final class ImportCommand implements Command {
                       new EtcdSnapshot(all.revision(), result.others(), all.leases(), all.auth()))
               .orElse(all);
       List<Entry> ofServer = objects.map(ObjectImport.Result::entries).orElse(List.of());
-      StoreState contents = SnapshotImport.toStore(ofClients, ofServer, random, values::offload);
+      StoreState contents =
+          SnapshotImport.toStore(ofClients, ofServer, call.random(), values::offload);
       target.fill(contents, bump, plugins);
       report.print(store.name(), bump, ofClients, objects);
     } catch (SnapshotException e) {
@@ -126,16 +114,12 @@ public final class ImportCommand implements Command {
         isStoreOnly ? ImportedPki.readOfEtcd(directory) : ImportedPki.read(directory));
   }
 
-  private ObjectImport.Result convertObjects(
-      EtcdSnapshot etcd,
-      Configuration configuration,
-      CommandEnvironment environment,
-      ValueSpool values)
-      throws SpiException {
+  private static ObjectImport.Result convertObjects(
+      EtcdSnapshot etcd, CommandCall call, ValueSpool values) throws SpiException {
     KubernetesRelease release =
-        KubernetesSettings.release(configuration, environment::warn)
+        KubernetesSettings.release(call.configuration(), call::warn)
             .orElse(KubernetesRelease.DEFAULT);
-    EncryptionOptions options = Setting.ENCRYPTION.read(configuration);
+    EncryptionOptions options = Setting.ENCRYPTION.read(call.configuration());
     if (options.encryptsSecrets() || options.keyProvider().isPresent()) {
       // Otherwise Secrets would be stored in plain text against the operator's wish.
       throw SpiException.misconfigured(
@@ -144,15 +128,15 @@ public final class ImportCommand implements Command {
               + " afterwards, and run \"secrets reencrypt\"");
     }
     try (OfflineEncryption encryption =
-        OfflineEncryption.open(options.configurationFile(), clock)) {
+        OfflineEncryption.open(options.configurationFile(), call.clock())) {
       ObjectImport.Result result =
           ObjectImport.convert(
               etcd.entries(),
               etcd.revision(),
               release,
               encryption.values(),
-              clock,
-              random,
+              call.clock(),
+              call.random(),
               values::offload);
       if (result.objects() == 0) {
         throw SpiException.misconfigured(

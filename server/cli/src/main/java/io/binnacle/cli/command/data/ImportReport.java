@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.data;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cluster.migration.ClusterSettings;
 import io.binnacle.cluster.migration.ObjectImport;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.tls.ImportedPki;
@@ -16,15 +16,14 @@ import java.util.Optional;
 /// Prints what an import has taken over, and which flags the server then needs.
 final class ImportReport {
   private final Configuration configuration;
-  private final CommandEnvironment environment;
+  private final CommandCall call;
   private final PrintStream out;
   private final Optional<ImportedPki> pki;
 
-  ImportReport(
-      Configuration configuration, CommandEnvironment environment, Optional<ImportedPki> pki) {
-    this.configuration = configuration;
-    this.environment = environment;
-    this.out = environment.out();
+  ImportReport(CommandCall call, Optional<ImportedPki> pki) {
+    this.call = call;
+    this.configuration = call.configuration();
+    this.out = call.out();
     this.pki = pki;
   }
 
@@ -65,7 +64,7 @@ final class ImportReport {
     }
     printFlags(objects.get().settings());
     if (pki.isEmpty()) {
-      environment.warn(
+      call.warn(
           "without --pki the server creates new CAs and keys: the cluster's kubeconfigs,"
               + " nodes and tokens will not work");
     }

@@ -1,17 +1,15 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.StoppedStore;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Salvage;
 import java.io.PrintStream;
@@ -28,19 +26,18 @@ public final class MigrateCommand {
 
   private MigrateCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    ExtensionChoice target = target(configuration, arguments);
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+  public static int run(CommandCall call) throws SpiException {
+    Configuration configuration = call.configuration();
+    ExtensionChoice target = target(call);
+    try (PluginRegistry plugins = call.loadPlugins()) {
       requireDurable(configuration.dataDirectory(), target, plugins);
       try (StoppedStore source = StoppedStore.open(configuration, plugins)) {
-        migrate(source, target, environment.out());
+        migrate(source, target, call.out());
       }
     }
     if (configuration.isSet(Setting.STORE)
         && !configuration.text(Setting.STORE).equals(target.name())) {
-      environment.warn(
+      call.warn(
           configuration.sourceOf(Setting.STORE)
               + ": change it to "
               + target.name()
@@ -77,13 +74,13 @@ public final class MigrateCommand {
     }
   }
 
-  private static ExtensionChoice target(Configuration configuration, Arguments arguments)
-      throws SpiException {
-    String name = arguments.get(TO.name());
+  private static ExtensionChoice target(CommandCall call) throws SpiException {
+    String name = call.arguments().get(TO.name());
     if (name.isEmpty()) {
       throw SpiException.misconfigured(TO.name() + " STORE is required, such as raft-mapdb or h2");
     }
-    ExtensionChoice configured = configuration.choice(ExtensionPoint.STORAGE, name, Setting.STORE);
+    ExtensionChoice configured =
+        call.configuration().choice(ExtensionPoint.STORAGE, name, Setting.STORE);
     return new ExtensionChoice(name, configured.section(), configured.path(), TO.name());
   }
 

@@ -2,15 +2,13 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.StoppedStore;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
-import io.binnacle.settings.Configuration;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.LastGoodState;
@@ -52,15 +50,14 @@ public final class RecoverCommand {
 
   private RecoverCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Arguments arguments = call.arguments();
     long bump = RestoreCommand.bumpAfterLostWrites(arguments);
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment);
-        StoppedStore store = StoppedStore.open(configuration, plugins)) {
+    try (PluginRegistry plugins = call.loadPlugins();
+        StoppedStore store = StoppedStore.open(call.configuration(), plugins)) {
       LastGoodState found = inspect(store);
       String code = code(found, store.data());
-      RecoverCommandOutput text = new RecoverCommandOutput(found, environment.out());
+      RecoverCommandOutput text = new RecoverCommandOutput(found, call.out());
       if (arguments.explicitFlags().contains(CONFIRM)) {
         requireCode(code, arguments.get(CONFIRM));
         requireOthersStopped(found.state(), arguments.list(ASSUME_STOPPED));

@@ -1,12 +1,12 @@
 package io.binnacle.cli.command.data;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cluster.backup.RecordedSettings;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ObjectFile;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -54,17 +54,13 @@ final class RestoreCheck {
   ///
   /// @param pki a directory whose files take precedence over those in the backup
   static void report(
-      VerifiedBackup backup,
-      Optional<Path> pki,
-      Configuration configuration,
-      PluginRegistry plugins,
-      CommandEnvironment environment) {
-    RestoreCheck check = new RestoreCheck(backup, pki, configuration, plugins);
+      VerifiedBackup backup, Optional<Path> pki, CommandCall call, PluginRegistry plugins) {
+    RestoreCheck check = new RestoreCheck(backup, pki, call.configuration(), plugins);
     check.run();
     for (String item : check.onlyHere) {
-      environment.out().println("note: not in the backup, but on this machine: " + item);
+      call.print("note: not in the backup, but on this machine: " + item);
     }
-    check.warnings.forEach(environment::warn);
+    check.warnings.forEach(call::warn);
   }
 
   private void run() {

@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
@@ -8,7 +9,6 @@ import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.NewlyEnforcedObjects;
@@ -16,7 +16,6 @@ import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -48,9 +47,9 @@ public final class RestoreCommand {
 
   private RestoreCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int run(CommandCall call) throws SpiException {
+    Configuration configuration = call.configuration();
+    Arguments arguments = call.arguments();
     long bump = bump(arguments.get(BUMP));
     boolean includesKeys = arguments.isTrue(IncludeKeysFlag.FLAG);
     VerifiedBackup whole =
@@ -59,7 +58,7 @@ public final class RestoreCommand {
     ExtensionChoice store = store(configuration, backup);
     Path path = configuration.dataDirectory();
     List<String> warnings = new ArrayList<>();
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+    try (PluginRegistry plugins = call.loadPlugins()) {
       // Checked before anything is written, and again once the directory is locked.
       requireNoStore(configuration, path);
       try (DataDirectory directory =
@@ -76,24 +75,17 @@ public final class RestoreCommand {
         throw new StartException(
             ErrorKind.UNAVAILABLE, path + ": cannot be written: " + FileErrors.reason(e, path), e);
       }
-      environment
-          .out()
-          .println(
-              path
-                  + ": restored revision "
-                  + backup.revision()
-                  + " as "
-                  + (backup.revision() + bump)
-                  + ", store "
-                  + store.name());
-      backup.recoveryFiles().ifPresent(files -> printFiles(files, path, environment));
-      warnings.forEach(environment::warn);
-      RestoreCheck.report(
-          backup,
-          Optional.of(path.resolve(RecoveryFiles.PKI)),
-          configuration,
-          plugins,
-          environment);
+      call.print(
+          path
+              + ": restored revision "
+              + backup.revision()
+              + " as "
+              + (backup.revision() + bump)
+              + ", store "
+              + store.name());
+      backup.recoveryFiles().ifPresent(files -> printFiles(files, path, call));
+      warnings.forEach(call::warn);
+      RestoreCheck.report(backup, Optional.of(path.resolve(RecoveryFiles.PKI)), call, plugins);
     }
     return ExitStatus.CLEAN;
   }
@@ -117,19 +109,17 @@ public final class RestoreCommand {
     return new RestoredFiles(backup.recoveryFiles().get(), data).stage(staging, overrides);
   }
 
-  private static void printFiles(RecoveryFiles files, Path data, CommandEnvironment environment) {
-    environment.out().println(data + ": restored the PKI");
+  private static void printFiles(RecoveryFiles files, Path data, CommandCall call) {
+    call.print(data + ": restored the PKI");
     if (files.settings().isPresent()) {
       boolean isMember =
           !files.settings().get().settings().getOrDefault(Setting.NAME.key(), "").isEmpty();
-      environment
-          .out()
-          .println(
-              data
-                  + ": restored the settings; review them, then run: binnacle "
-                  + (isMember ? "server" : "dev")
-                  + " --config "
-                  + data.resolve(RestoredFiles.CONFIGURATION_FILE));
+      call.print(
+          data
+              + ": restored the settings; review them, then run: binnacle "
+              + (isMember ? "server" : "dev")
+              + " --config "
+              + data.resolve(RestoredFiles.CONFIGURATION_FILE));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
@@ -8,14 +9,12 @@ import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageStatus;
@@ -37,24 +36,22 @@ public final class VerifyCommand {
 
   private VerifyCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    Path subject = arguments.path(SUBJECT);
-    Optional<Path> pki = pki(arguments);
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+  public static int run(CommandCall call) throws SpiException {
+    Path subject = call.arguments().path(SUBJECT);
+    Optional<Path> pki = pki(call.arguments());
+    try (PluginRegistry plugins = call.loadPlugins()) {
       if (Files.isDirectory(subject)) {
         if (pki.isPresent()) {
           throw SpiException.misconfigured(PKI.name() + ": applies only to a backup file");
         }
-        String summary = verifyDirectory(subject, configuration, plugins);
-        environment.out().println(subject + ": good: " + summary);
+        String summary = verifyDirectory(subject, call.configuration(), plugins);
+        call.print(subject + ": good: " + summary);
         return ExitStatus.CLEAN;
       }
-      VerifiedBackup backup = VerifiedBackup.read(subject, BackupKeyFlag.readKey(arguments));
-      String summary = verifyBackup(backup, configuration, plugins);
-      environment.out().println(subject + ": good: " + summary);
-      RestoreCheck.report(backup, pki, configuration, plugins, environment);
+      VerifiedBackup backup = VerifiedBackup.read(subject, BackupKeyFlag.readKey(call.arguments()));
+      String summary = verifyBackup(backup, call.configuration(), plugins);
+      call.print(subject + ": good: " + summary);
+      RestoreCheck.report(backup, pki, call, plugins);
       return ExitStatus.CLEAN;
     }
   }

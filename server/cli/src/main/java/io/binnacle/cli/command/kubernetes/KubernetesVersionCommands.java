@@ -3,13 +3,11 @@ package io.binnacle.cli.command.kubernetes;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.features.GateDefinition;
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.json.Json;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesFeatures;
@@ -37,8 +35,7 @@ public final class KubernetesVersionCommands {
 
   private KubernetesVersionCommands() {}
 
-  public static int versions(Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int versions(CommandCall call) throws SpiException {
     TextTable table = new TextTable();
     table.add("VERSION", "RELEASE", "DEFAULT", "LATEST");
     List<Version> items = new ArrayList<>();
@@ -50,18 +47,16 @@ public final class KubernetesVersionCommands {
       table.add(version, tag, Boolean.toString(isDefault), Boolean.toString(isLatest));
       items.add(new Version(version, tag, isDefault, isLatest));
     }
-    return print(table, new Versions(items), arguments, environment);
+    return print(table, new Versions(items), call);
   }
 
   /// Lists the gates as a new server with the same configuration would have them.
-  public static int gates(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
+  public static int gates(CommandCall call) throws SpiException {
     KubernetesRelease release =
-        KubernetesSettings.release(configuration, environment::warn)
+        KubernetesSettings.release(call.configuration(), call::warn)
             .orElse(KubernetesRelease.DEFAULT);
     KubernetesFeatures features =
-        KubernetesSettings.of(configuration).resolve(release, environment::warn);
+        KubernetesSettings.of(call.configuration()).resolve(release, call::warn);
     TextTable table = new TextTable();
     table.add("NAME", "STAGE", "DEFAULT", "ENABLED", "LOCKED", "SUPPORT");
     List<Gate> items = new ArrayList<>();
@@ -85,16 +80,14 @@ public final class KubernetesVersionCommands {
               support,
               gate.needs()));
     }
-    return print(table, new Gates(release.version().majorMinor(), items), arguments, environment);
+    return print(table, new Gates(release.version().majorMinor(), items), call);
   }
 
-  private static int print(
-      TextTable table, Record document, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    if (FormatFlag.isJson(arguments)) {
-      FormatFlag.printJson(Json.tree(document), environment.out());
+  private static int print(TextTable table, Record document, CommandCall call) throws SpiException {
+    if (FormatFlag.isJson(call.arguments())) {
+      FormatFlag.printJson(Json.tree(document), call.out());
     } else {
-      table.print(environment.out());
+      table.print(call.out());
     }
     return ExitStatus.CLEAN;
   }

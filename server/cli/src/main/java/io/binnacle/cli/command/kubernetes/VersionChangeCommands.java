@@ -6,8 +6,8 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cluster.upgrade.CompatibilityFindings;
 import io.binnacle.cluster.upgrade.PreflightFinding;
@@ -16,10 +16,8 @@ import io.binnacle.cluster.upgrade.VersionChangeHandler;
 import io.binnacle.cluster.upgrade.VersionStatus;
 import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
@@ -88,48 +86,37 @@ public final class VersionChangeCommands {
 
   private VersionChangeCommands() {}
 
-  public static int upgrade(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    return change("upgrade", configuration, arguments, environment);
+  public static int upgrade(CommandCall call) throws SpiException {
+    return change("upgrade", call);
   }
 
-  public static int rollback(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    return change("rollback", configuration, arguments, environment);
+  public static int rollback(CommandCall call) throws SpiException {
+    return change("rollback", call);
   }
 
-  public static int status(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    boolean isJson = FormatFlag.isJson(arguments);
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+  public static int status(CommandCall call) throws SpiException {
+    boolean isJson = FormatFlag.isJson(call.arguments());
+    try (ApiClient client = call.client()) {
       ObjectValue status = objectOf(client.get(PATH));
       if (isJson) {
-        FormatFlag.printJson(status, environment.out());
+        FormatFlag.printJson(status, call.out());
       } else {
-        VersionChangeText.printStatus(
-            ApiResponse.bind(status, VersionStatus.class), environment.out());
+        VersionChangeText.printStatus(ApiResponse.bind(status, VersionStatus.class), call.out());
       }
       return ExitStatus.CLEAN;
     }
   }
 
-  private static int change(
-      String action,
-      Configuration configuration,
-      Arguments arguments,
-      CommandEnvironment environment)
-      throws SpiException {
+  private static int change(String action, CommandCall call) throws SpiException {
+    Arguments arguments = call.arguments();
     String target = target(arguments);
     boolean isJson = FormatFlag.isJson(arguments);
     boolean isDryRun = arguments.isTrue(DRY_RUN.name());
     boolean isConfirmed = arguments.isTrue(YES.name());
     boolean failsOnWarnings = arguments.isTrue(FAIL_ON_WARNINGS.name());
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
-    PrintStream out = environment.out();
-    try (ApiClient client = TargetServer.client(configuration, environment)) {
+    PrintStream out = call.out();
+    try (ApiClient client = call.client()) {
       ObjectValue plan =
           objectOf(
               client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All", ObjectValue.empty()));
@@ -144,7 +131,8 @@ public final class VersionChangeCommands {
       boolean proceeds = obstacle.isEmpty() && !isDryRun;
       // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
       if (!isJson || (proceeds && !isConfirmed)) {
-        VersionChangeText.printPlan(change, scan.objects(), isJson ? environment.err() : out);
+        VersionChangeText.printPlan(
+            change, scan.objects(), isJson ? call.environment().err() : out);
       }
       if (proceeds) {
         if (!isConfirmed) {

@@ -2,11 +2,11 @@ package io.binnacle.cli.command.server;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.datadirectory.DataDirectoryCheck;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.StartCheck;
 import io.binnacle.settings.Configuration;
@@ -14,7 +14,6 @@ import io.binnacle.settings.Setting;
 import io.binnacle.settings.SettingValue;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.ExpectedVersion;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -26,20 +25,19 @@ public final class ConfigCommands {
   private ConfigCommands() {}
 
   /// Prints YAML that is a valid configuration file; comments name the source of each value.
-  public static int print(Configuration configuration, CommandEnvironment environment) {
+  public static int print(CommandCall call) {
     for (Setting<?> setting : Setting.values()) {
-      SettingValue value = configuration.value(setting);
-      environment
-          .out()
+      SettingValue value = call.configuration().value(setting);
+      call.out()
           .printf("%-50s # %s%n", setting.key() + ": " + toYaml(setting, value), value.origin());
     }
     for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
-      ObjectValue sections = configuration.sections(point);
+      ObjectValue sections = call.configuration().sections(point);
       if (!sections.isEmpty()) {
-        environment.out().printf("%-50s # %s%n", point.key() + ":", configuration.fileName());
+        call.out().printf("%-50s # %s%n", point.key() + ":", call.configuration().fileName());
         for (String name : sections.names()) {
           Value section = HiddenPasswords.in(sections.object(name).orElse(ObjectValue.empty()));
-          environment.out().println("  " + quoted(name) + ": " + JsonWriter.text(section));
+          call.print("  " + quoted(name) + ": " + JsonWriter.text(section));
         }
       }
     }
@@ -68,9 +66,9 @@ public final class ConfigCommands {
     return JsonWriter.text(Value.of(text));
   }
 
-  public static int check(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+  public static int check(CommandCall call) throws SpiException, InterruptedException {
+    Configuration configuration = call.configuration();
+    try (PluginRegistry plugins = call.loadPlugins()) {
       EnabledExtensions.checkSections(configuration, plugins);
       boolean isMember = ServerSettings.isMember(configuration);
       EnabledExtensions extensions =
@@ -81,7 +79,7 @@ public final class ConfigCommands {
         ServerCommand.check(configuration);
       }
       extensions.check(plugins);
-      ServerSettings.check(configuration, environment::warn);
+      ServerSettings.check(configuration, call::warn);
       if (isMember) {
         ServerCommand.checkStore(configuration, extensions.storage(), plugins);
       }
@@ -93,24 +91,22 @@ public final class ConfigCommands {
               isMember ? Optional.of(ServerCommand.peerSettings(configuration)) : Optional.empty(),
               extensions,
               plugins);
-      checkKubernetes(configuration, options, environment);
-      options.manifests().warnings().forEach(environment::warn);
-      StartCheck.run(options, plugins).forEach(note -> environment.out().println("note: " + note));
+      checkKubernetes(call, options);
+      options.manifests().warnings().forEach(call::warn);
+      StartCheck.run(options, plugins).forEach(note -> call.print("note: " + note));
       if (!options.manifests().isEmpty()) {
-        checkManifests(configuration, options, plugins, environment);
+        checkManifests(call, options, plugins);
       }
-      environment.out().println("the configuration is valid");
+      call.print("the configuration is valid");
       return ExitStatus.CLEAN;
     }
   }
 
-  private static void checkKubernetes(
-      Configuration configuration, ServerOptions options, CommandEnvironment environment)
-      throws SpiException {
+  private static void checkKubernetes(CommandCall call, ServerOptions options) throws SpiException {
     KubernetesRelease fitting = KubernetesRelease.of(options.kubernetes().features());
-    KubernetesRelease expected = ExpectedVersion.of(configuration);
+    KubernetesRelease expected = ExpectedVersion.of(call.configuration());
     if (!fitting.equals(expected)) {
-      environment.warn(
+      call.warn(
           ("the feature gates, APIs, manifests or --real-nodes do not fit Kubernetes %s; the server starts only if"
                   + " its store is of a version that they fit, such as %s")
               .formatted(expected, fitting));
@@ -118,19 +114,14 @@ public final class ConfigCommands {
   }
 
   private static void checkManifests(
-      Configuration configuration,
-      ServerOptions options,
-      PluginRegistry plugins,
-      CommandEnvironment environment)
-      throws SpiException {
-    if (ManifestDryRun.startsEmpty(configuration, options)) {
-      ManifestDryRun.run(configuration, options, plugins);
+      CommandCall call, ServerOptions options, PluginRegistry plugins)
+      throws SpiException, InterruptedException {
+    if (ManifestDryRun.startsEmpty(call.configuration(), options)) {
+      ManifestDryRun.run(call.configuration(), options, plugins);
     } else {
-      environment
-          .out()
-          .println(
-              "note: the cluster may already have objects, so the manifests were not checked for"
-                  + " missing Namespaces or CRDs, or against admission");
+      call.print(
+          "note: the cluster may already have objects, so the manifests were not checked for"
+              + " missing Namespaces or CRDs, or against admission");
     }
   }
 }

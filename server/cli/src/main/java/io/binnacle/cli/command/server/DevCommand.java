@@ -1,12 +1,11 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.DevHistory;
@@ -25,12 +24,11 @@ public final class DevCommand implements Command {
   }
 
   @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    EnabledExtensions extensions = enabledExtensions(configuration);
-    warnOfJoin(configuration, environment);
-    warnOfKubeconfig(configuration, environment);
-    return server.run(configuration, environment, extensions, new NoPeers());
+  public int run(CommandCall call) throws SpiException, InterruptedException {
+    EnabledExtensions extensions = enabledExtensions(call.configuration());
+    warnOfJoin(call);
+    warnOfKubeconfig(call);
+    return server.run(call, extensions, new NoPeers());
   }
 
   /// Returns the extensions of a server without a cluster. If no store is configured, the store is
@@ -43,10 +41,10 @@ public final class DevCommand implements Command {
     return extensions.withStorage(DevHistory.applyTo(extensions.storage(), configuration));
   }
 
-  private static void warnOfJoin(Configuration configuration, CommandEnvironment environment) {
-    if (configuration.isSet(Setting.JOIN)) {
-      environment.warn(
-          configuration.sourceOf(Setting.JOIN)
+  private static void warnOfJoin(CommandCall call) {
+    if (call.configuration().isSet(Setting.JOIN)) {
+      call.warn(
+          call.configuration().sourceOf(Setting.JOIN)
               + ": is ignored: \"dev\" runs a single server; use \"binnacle server\" to join a"
               + " cluster");
     }
@@ -54,18 +52,17 @@ public final class DevCommand implements Command {
 
   /// Warns users who expect the kubeconfig to be written to the file that `--kubeconfig` names, as
   /// other tools do.
-  private static void warnOfKubeconfig(
-      Configuration configuration, CommandEnvironment environment) {
-    Path ownKubeconfig = TargetServer.adminKubeconfig(configuration);
-    configuration
+  private static void warnOfKubeconfig(CommandCall call) {
+    Path ownKubeconfig = TargetServer.adminKubeconfig(call.configuration());
+    call.configuration()
         .path(Setting.KUBECONFIG)
         .filter(
             kubeconfig ->
-                configuration.isFlag(Setting.KUBECONFIG)
+                call.configuration().isFlag(Setting.KUBECONFIG)
                     && !kubeconfig.toAbsolutePath().equals(ownKubeconfig.toAbsolutePath()))
         .ifPresent(
             kubeconfig ->
-                environment.warn(
+                call.warn(
                     "--kubeconfig: selects the server that commands connect to, so "
                         + kubeconfig
                         + " is not written; the kubeconfig of this server is "

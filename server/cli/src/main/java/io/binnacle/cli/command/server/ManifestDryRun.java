@@ -50,7 +50,7 @@ final class ManifestDryRun {
 
   /// @throws SpiException with the message that startup would fail with
   static void run(Configuration configuration, ServerOptions options, PluginRegistry plugins)
-      throws SpiException {
+      throws SpiException, InterruptedException {
     if (!configuration.isSet(Setting.LOG_LEVEL)) {
       ErrorStreamLogging.setLevel("warn");
     }
@@ -65,13 +65,7 @@ final class ManifestDryRun {
                 plugins,
                 options.manifests())
             .withKubernetes(options.kubernetes());
-    try {
-      BinnacleServer.start(dryRun, plugins, ServerEnvironment.ofProcess().withoutListening())
-          .close();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw StartException.stopped();
-    }
+    BinnacleServer.start(dryRun, plugins, ServerEnvironment.ofProcess().withoutListening()).close();
   }
 
   private static Configuration temporaryConfiguration(

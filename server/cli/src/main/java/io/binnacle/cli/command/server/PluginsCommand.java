@@ -1,15 +1,13 @@
 package io.binnacle.cli.command.server;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.Configuration;
 import io.binnacle.settings.server.EnabledExtensions;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.SpiException;
 import java.util.Comparator;
 import java.util.List;
@@ -19,10 +17,9 @@ import java.util.List;
 public final class PluginsCommand {
   private PluginsCommand() {}
 
-  public static int run(Configuration configuration, CommandEnvironment environment)
-      throws SpiException {
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
-      EnabledExtensions enabledExtensions = EnabledExtensions.of(configuration);
+  public static int run(CommandCall call) throws SpiException {
+    try (PluginRegistry plugins = call.loadPlugins()) {
+      EnabledExtensions enabledExtensions = EnabledExtensions.of(call.configuration());
       TextTable table = new TextTable();
       table.add("NAME", "VERSION", "OFFERS", "SOURCE");
       for (LoadedPlugin plugin : dropInsFirst(plugins.plugins())) {
@@ -33,16 +30,16 @@ public final class PluginsCommand {
           boolean active =
               enabledExtensions.isEnabled(extension.point(), extension.name())
                   || (extension.point().equals(ExtensionPoint.ENCRYPTION)
-                      && configuration
+                      && call.configuration()
                           .section(ExtensionPoint.ENCRYPTION, extension.name())
                           .isPresent());
           String offer = extension.point() + "/" + extension.name() + (active ? " (active)" : "");
           table.add(plugin.name(), plugin.version(), offer, plugin.source());
         }
       }
-      table.print(environment.out());
+      table.print(call.out());
       for (PluginProblem problem : plugins.problems()) {
-        environment.out().println("not loaded: " + problem);
+        call.print("not loaded: " + problem);
       }
       return ExitStatus.CLEAN;
     }

@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.server;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import java.nio.file.Path;
@@ -30,11 +30,7 @@ final class ReadyNotes {
   /// Prints nothing at the log levels `warn` and `error`.
   ///
   /// @param runsDefaultControllers false for a cluster that a release without controllers created
-  static void print(
-      Configuration configuration,
-      CommandEnvironment environment,
-      ServerOptions options,
-      boolean runsDefaultControllers) {
+  static void print(CommandCall call, ServerOptions options, boolean runsDefaultControllers) {
     if (!LOG.isInfoEnabled()) {
       return;
     }
@@ -42,11 +38,12 @@ final class ReadyNotes {
     List<String> lines = new ArrayList<>();
     lines.add(
         "export KUBECONFIG=" + ShellWords.quotedIfNeeded(kubeconfig.toAbsolutePath().normalize()));
-    disabled(configuration, options.controllers(), runsDefaultControllers).ifPresent(lines::add);
-    if (configuration.text(Setting.LOGGING_FORMAT).equalsIgnoreCase("json")) {
+    disabled(call.configuration(), options.controllers(), runsDefaultControllers)
+        .ifPresent(lines::add);
+    if (call.configuration().text(Setting.LOGGING_FORMAT).equalsIgnoreCase("json")) {
       lines.forEach(LOG::info);
     } else {
-      environment.err().println(String.join(System.lineSeparator(), lines));
+      call.environment().err().println(String.join(System.lineSeparator(), lines));
     }
   }
 

@@ -1,15 +1,14 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.apimachinery.address.HostAndPort;
-import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cli.join.JoinTarget;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.AdvertisedAddress;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -39,14 +38,12 @@ public final class ServerCommand implements Command {
   }
 
   @Override
-  public int run(Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    check(configuration);
+  public int run(CommandCall call) throws SpiException, InterruptedException {
+    check(call.configuration());
     return server.run(
-        configuration,
-        environment,
-        EnabledExtensions.of(configuration),
-        new ConfiguredPeers(configuration));
+        call,
+        EnabledExtensions.of(call.configuration()),
+        new ConfiguredPeers(call.configuration()));
   }
 
   /// The network between members, as the configuration describes it.

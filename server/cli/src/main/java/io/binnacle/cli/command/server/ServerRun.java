@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.server;
 
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.files.FileErrors;
@@ -8,7 +9,6 @@ import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StartException;
@@ -16,7 +16,6 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.FreePortCheck;
-import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.ErrorKind;
@@ -62,14 +61,11 @@ final class ServerRun {
   /// Starts a server, prints the ready line, and waits until it stops.
   ///
   /// @return the exit status
-  int run(
-      Configuration configuration,
-      CommandEnvironment environment,
-      EnabledExtensions extensions,
-      PeerSettingsProvider peers)
-      throws SpiException {
+  int run(CommandCall call, EnabledExtensions extensions, PeerSettingsProvider peers)
+      throws SpiException, InterruptedException {
+    Configuration configuration = call.configuration();
     Shutdown shutdown = Shutdown.onSignal();
-    try (PluginRegistry plugins = PluginFolder.load(configuration, environment)) {
+    try (PluginRegistry plugins = call.loadPlugins()) {
       for (PluginProblem problem : plugins.problems()) {
         LOG.atWarn()
             .addKeyValue("source", problem.source())
@@ -84,7 +80,7 @@ final class ServerRun {
       }
       EnabledExtensions.checkSections(configuration, plugins);
       extensions.check(plugins);
-      ServerSettings.check(configuration, environment::warn);
+      ServerSettings.check(configuration, call::warn);
       peers.check(extensions.storage(), plugins);
       StartupManifests manifests = ServerSettings.manifests(configuration);
       for (String warning : manifests.warnings()) {
@@ -93,21 +89,21 @@ final class ServerRun {
             .log("manifests read with a warning; check the files of --manifests");
       }
       FreePortCheck.run(configuration, peers.listensForPeers());
-      return serve(configuration, environment, plugins, extensions, peers, manifests, shutdown);
+      return serve(call, plugins, extensions, peers, manifests, shutdown);
     } finally {
       shutdown.reportStopped();
     }
   }
 
   private int serve(
-      Configuration configuration,
-      CommandEnvironment environment,
+      CommandCall call,
       PluginRegistry plugins,
       EnabledExtensions extensions,
       PeerSettingsProvider peers,
       StartupManifests manifests,
       Shutdown shutdown)
-      throws SpiException {
+      throws SpiException, InterruptedException {
+    Configuration configuration = call.configuration();
     boolean ephemeral = configuration.isTrue(Setting.EPHEMERAL);
     DataDirectory directory =
         DataDirectory.open(
@@ -130,15 +126,11 @@ final class ServerRun {
         return awaitStop(server);
       }
       starter.onReady(server);
-      environment.out().println(String.join(System.lineSeparator(), readyLines(server, options)));
-      environment.out().flush();
+      call.print(String.join(System.lineSeparator(), readyLines(server, options)));
       if (options.peers().isEmpty() && !options.isStoreOnly()) {
-        ReadyNotes.print(configuration, environment, options, server.runsDefaultControllers());
+        ReadyNotes.print(call, options, server.runsDefaultControllers());
       }
       return awaitStop(server);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return ExitStatus.FAILURE;
     } catch (IOException e) {
       throw new StartException(
           ErrorKind.UNAVAILABLE, directory.path() + ": cannot release the lock: " + e, e);

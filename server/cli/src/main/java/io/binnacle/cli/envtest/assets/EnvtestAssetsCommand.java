@@ -2,14 +2,12 @@ package io.binnacle.cli.envtest.assets;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
-import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.ShellWords;
 import io.binnacle.files.FileErrors;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.settings.Configuration;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -24,38 +22,34 @@ public final class EnvtestAssetsCommand {
 
   private EnvtestAssetsCommand() {}
 
-  public static int run(
-      Configuration configuration, Arguments arguments, CommandEnvironment environment)
-      throws SpiException {
-    Path folder = arguments.path(FOLDER.name()).toAbsolutePath().normalize();
+  public static int run(CommandCall call) throws SpiException {
+    Path folder = call.arguments().path(FOLDER.name()).toAbsolutePath().normalize();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
-    warnOfUnsupportedFeatures(configuration, environment);
+    warnOfUnsupportedFeatures(call);
     try {
       Optional<Path> kubectl =
           AssetsFolder.startingJava(
-                  java, jar, KubernetesVariables.of(configuration, environment::warn))
-              .write(folder, environment.variables().getOrDefault("PATH", ""));
+                  java, jar, KubernetesVariables.of(call.configuration(), call::warn))
+              .write(folder, call.environment().variables().getOrDefault("PATH", ""));
       if (kubectl.isEmpty()) {
-        environment.warn(
-            "no kubectl in PATH, so the directory has none; only tests that call it need it");
+        call.warn("no kubectl in PATH, so the directory has none; only tests that call it need it");
       }
     } catch (IOException e) {
       throw new StartException(
           ErrorKind.UNAVAILABLE, folder + ": cannot be written: " + FileErrors.reason(e), e);
     }
-    environment.out().println("export KUBEBUILDER_ASSETS=" + ShellWords.quoted(folder));
+    call.print("export KUBEBUILDER_ASSETS=" + ShellWords.quoted(folder));
     return ExitStatus.CLEAN;
   }
 
   /// Tests rarely show the warnings of `kube-apiserver`. These are no errors, because a test can
   /// select another version.
-  private static void warnOfUnsupportedFeatures(
-      Configuration configuration, CommandEnvironment environment) throws SpiException {
-    KubernetesSelection given = KubernetesSettings.of(configuration);
+  private static void warnOfUnsupportedFeatures(CommandCall call) throws SpiException {
+    KubernetesSelection given = KubernetesSettings.of(call.configuration());
     var _ =
         new KubernetesSelection(
                 given.release(), given.featureGates(), given.runtimeConfig(), /* isLenient= */ true)
-            .resolve(given.release().orElse(KubernetesRelease.DEFAULT), environment::warn);
+            .resolve(given.release().orElse(KubernetesRelease.DEFAULT), call::warn);
   }
 }

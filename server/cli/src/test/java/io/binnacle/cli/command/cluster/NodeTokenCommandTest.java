@@ -10,7 +10,6 @@ import io.binnacle.tls.CaHash;
 import io.binnacle.tls.Pki;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,10 +37,10 @@ class NodeTokenCommandTest {
 
   @Test
   void storesATokenAsKubeadmDoes() {
-    NodeTokenCommand command = new NodeTokenCommand(CLOCK, new SecureRandom());
+
     JoinToken token = new JoinToken("abcdef", "0123456789abcdef");
 
-    ObjectValue secret = command.secret(token, Duration.ofHours(24));
+    ObjectValue secret = NodeTokenCommand.secret(token, Duration.ofHours(24), CLOCK);
 
     assertThat(secret.text("metadata", "name")).contains("bootstrap-token-abcdef");
     assertThat(secret.text("type")).contains("bootstrap.kubernetes.io/token");
@@ -53,7 +52,9 @@ class NodeTokenCommandTest {
             "usage-bootstrap-signing", "true",
             "auth-extra-groups", "system:bootstrappers:kubeadm:default-node-token")
         .forEach((key, value) -> assertThat(secret.text("stringData", key)).contains(value));
-    assertThat(command.secret(token, Duration.ZERO).text("stringData", "expiration")).isEmpty();
+    assertThat(
+            NodeTokenCommand.secret(token, Duration.ZERO, CLOCK).text("stringData", "expiration"))
+        .isEmpty();
   }
 
   @Test

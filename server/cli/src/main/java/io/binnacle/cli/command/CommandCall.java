@@ -1,0 +1,44 @@
+package io.binnacle.cli.command;
+
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.CommandEnvironment;
+import io.binnacle.settings.Configuration;
+/// One run of a [Command].
+///
+/// @param arguments the values of the command's own parameters
+/// @param random a cryptographically strong source
+import io.binnacle.settings.server.PluginFolder;
+import io.binnacle.spi.SpiException;
+import java.io.PrintStream;
+import java.time.Clock;
+import java.util.random.RandomGenerator;
+
+public record CommandCall(
+    Configuration configuration,
+    Arguments arguments,
+    CommandEnvironment environment,
+    Clock clock,
+    RandomGenerator random) {
+  /// Returns an administrator's client of the [TargetServer], which the caller closes.
+  public ApiClient client() throws SpiException {
+    return TargetServer.client(configuration, environment);
+  }
+
+  public PluginRegistry loadPlugins() throws SpiException {
+    return PluginFolder.load(configuration, environment);
+  }
+
+  public PrintStream out() {
+    return environment.out();
+  }
+
+  public void print(String line) {
+    out().println(line);
+    out().flush();
+  }
+
+  public void warn(String what) {
+    environment.warn(what);
+  }
+}
