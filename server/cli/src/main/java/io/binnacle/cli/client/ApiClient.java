@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -91,6 +92,11 @@ public final class ApiClient implements AutoCloseable {
             kubeconfig.context()));
   }
 
+  /// Percent-encodes text for a URL or a header.
+  public static String escaped(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
   /// The trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted.
   public Optional<String> ca() {
     return kubeconfig.ca();
@@ -113,12 +119,12 @@ public final class ApiClient implements AutoCloseable {
 
   /// @param path with its query, beginning with a slash
   public ApiResponse get(String path) throws ClientException {
-    return sendForText(request(path).timeout(RESPONSE_TIMEOUT).GET());
+    return sendForText(request(path).GET());
   }
 
   /// As [#get(String)], with another `Accept` header.
   public ApiResponse get(String path, String accept) throws ClientException {
-    return sendForText(request(path).timeout(RESPONSE_TIMEOUT).setHeader("Accept", accept).GET());
+    return sendForText(request(path).setHeader("Accept", accept).GET());
   }
 
   /// Sends any request, and streams the response, whose body the caller closes. The time limit only
@@ -127,24 +133,24 @@ public final class ApiClient implements AutoCloseable {
   /// @param path with its query, beginning with a slash
   public HttpResponse<InputStream> exchange(
       String method, String path, Map<String, String> headers, byte[] body) throws ClientException {
-    HttpRequest.Builder request =
-        request(path).timeout(RESPONSE_TIMEOUT).method(method, BodyPublishers.ofByteArray(body));
+    HttpRequest.Builder request = request(path).method(method, BodyPublishers.ofByteArray(body));
     headers.forEach(request::setHeader);
     return send(request, BodyHandlers.ofInputStream());
   }
 
   /// @param path with its query, beginning with a slash
   public ApiResponse post(String path, ObjectValue body) throws ClientException {
-    return sendForText(
-        request(path)
-            .timeout(RESPONSE_TIMEOUT)
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofByteArray(JsonWriter.write(body))));
+    return send("POST", path, "application/json", JsonWriter.text(body));
+  }
+
+  /// Requests an action that has no parameters in its body.
+  public ApiResponse post(String path) throws ClientException {
+    return post(path, ObjectValue.empty());
   }
 
   /// @param path with its query, beginning with a slash
   public ApiResponse delete(String path) throws ClientException {
-    return sendForText(request(path).timeout(RESPONSE_TIMEOUT).DELETE());
+    return sendForText(request(path).DELETE());
   }
 
   /// @param path with its query, beginning with a slash
@@ -153,7 +159,6 @@ public final class ApiClient implements AutoCloseable {
       throws ClientException {
     return sendForText(
         request(path)
-            .timeout(RESPONSE_TIMEOUT)
             .header("Content-Type", contentType)
             .method(method, BodyPublishers.ofString(body)));
   }
@@ -164,8 +169,7 @@ public final class ApiClient implements AutoCloseable {
   /// @param path with its query, beginning with a slash
   /// @throws ClientException with the server's message when the request failed
   public InputStream stream(String path) throws ClientException {
-    HttpResponse<InputStream> response =
-        send(request(path).timeout(RESPONSE_TIMEOUT).GET(), BodyHandlers.ofInputStream());
+    HttpResponse<InputStream> response = send(request(path).GET(), BodyHandlers.ofInputStream());
     if (response.statusCode() / 100 == 2) {
       return response.body();
     }
@@ -187,6 +191,7 @@ public final class ApiClient implements AutoCloseable {
   private HttpRequest.Builder request(String path) throws ClientException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(kubeconfig.server() + path))
+            .timeout(RESPONSE_TIMEOUT)
             .header("Accept", "application/json");
     try {
       kubeconfig

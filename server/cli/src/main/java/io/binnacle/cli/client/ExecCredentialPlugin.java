@@ -1,7 +1,6 @@
 package io.binnacle.cli.client;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.spi.SpiException;
@@ -111,11 +110,7 @@ final class ExecCredentialPlugin {
         throw exec.error("env contains a variable without a name");
       }
     }
-    process
-        .environment()
-        .put(
-            "KUBERNETES_EXEC_INFO",
-            new String(JsonWriter.write(execInfo(interactive, cluster)), StandardCharsets.UTF_8));
+    process.environment().put("KUBERNETES_EXEC_INFO", execInfo(interactive, cluster).toJson());
     try {
       Process running = process.start();
       running.getOutputStream().close();
@@ -161,9 +156,8 @@ final class ExecCredentialPlugin {
                 info.put(
                     "certificate-authority-data",
                     Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.ISO_8859_1))));
-    for (Value extension : cluster.content().items("extensions")) {
-      if (extension instanceof ObjectValue named
-          && named.text("name").orElse("").equals(CLUSTER_EXTENSION)) {
+    for (ObjectValue named : cluster.content().objects("extensions")) {
+      if (named.hasTextAt(CLUSTER_EXTENSION, "name")) {
         named.get("extension").ifPresent(config -> info.put("config", config));
       }
     }

@@ -6,8 +6,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +48,7 @@ final class RequestCredentials {
     }
     ObjectValue extra = user.content().object("as-user-extra").orElse(ObjectValue.empty());
     for (String key : extra.names()) {
-      String name =
-          "Impersonate-Extra-" + URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20");
+      String name = "Impersonate-Extra-" + ApiClient.escaped(key);
       for (Value value : extra.items(key)) {
         headers.add(new Header(name, requireText(user, "as-user-extra", value)));
       }

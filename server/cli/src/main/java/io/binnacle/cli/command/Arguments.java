@@ -1,11 +1,14 @@
 package io.binnacle.cli.command;
 
+import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.files.PathParser;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The values of a command's own [Parameter]s.
@@ -29,6 +32,19 @@ public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
       throw new IllegalArgumentException("the command has no parameter " + name);
     }
     return value;
+  }
+
+  public boolean isGiven(String flag) {
+    return explicitFlags.contains(flag);
+  }
+
+  /// @param example a valid value, for the error
+  public Duration duration(String name, Predicate<Duration> isAllowed, String example)
+      throws ConfigurationException {
+    String problem = "\"" + get(name) + "\" is not a duration such as " + example;
+    return ConfigDuration.parse(get(name))
+        .filter(isAllowed)
+        .orElseThrow(() -> new ConfigurationException(name, problem));
   }
 
   /// Returns the value of a toggle.

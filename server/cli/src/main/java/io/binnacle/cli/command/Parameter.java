@@ -18,11 +18,15 @@ public record Parameter(
     String defaultValue,
     boolean repeatable,
     Optional<String> shortName) {
-  public static final String NO_DEFAULT = "";
+  private static final String NO_DEFAULT = "";
 
   Parameter(
       String name, String label, String description, String defaultValue, boolean repeatable) {
     this(name, label, description, defaultValue, repeatable, Optional.empty());
+  }
+
+  public static Parameter flag(String name, String label, String description) {
+    return flag(name, label, description, NO_DEFAULT);
   }
 
   public static Parameter flag(String name, String label, String description, String defaultValue) {

@@ -3,11 +3,11 @@ package io.binnacle.cli.commandline;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.settings.flags.UsageErrors;
-import io.binnacle.spi.ErrorKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -113,7 +113,7 @@ final class CommandParser {
       return Optional.empty();
     }
     if (definition.command().isEmpty()) {
-      throw new StartException(ErrorKind.CALLER, UsageErrors.incomplete(parsed.commandSpec()));
+      throw CommandErrors.usage(UsageErrors.incomplete(parsed.commandSpec()));
     }
     return Optional.of(
         new Invocation(

@@ -1,5 +1,6 @@
 package io.binnacle.cli.datadirectory;
 
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.files.DurableDirectory;
@@ -10,7 +11,6 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.settings.ownership.DirectoryTrust;
-import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -73,7 +73,7 @@ public final class DataDirectory implements AutoCloseable {
     DirectoryTrust.requireNoForeignLinks(path);
     // Even in the user's own directory, which may come from an archive or a cloned repository.
     if (Files.isSymbolicLink(path.resolve(LOCK))) {
-      throw new StartException(ErrorKind.CALLER, path.resolve(LOCK) + ": is a symlink; remove it");
+      throw CommandErrors.usage(path.resolve(LOCK) + ": is a symlink; remove it");
     }
     FileChannel channel;
     try {
@@ -92,8 +92,7 @@ public final class DataDirectory implements AutoCloseable {
       FileLock lock = tryLock(channel);
       if (lock == null) {
         String owner = readProcessId(channel);
-        throw new StartException(
-            ErrorKind.UNAVAILABLE,
+        throw CommandErrors.failure(
             source + " " + path + ": in use by process " + (owner.isEmpty() ? "unknown" : owner));
       }
       channel.truncate(0);
@@ -190,8 +189,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   static StartException notEmpty(Path path, String source) {
-    return new StartException(
-        ErrorKind.CALLER,
+    return CommandErrors.usage(
         "--ephemeral: "
             + source
             + " "
@@ -247,8 +245,7 @@ public final class DataDirectory implements AutoCloseable {
     new StagedRestore(path).requireNotInterrupted();
     String existingStore = storeIn(path, store);
     if (!existingStore.equals(store)) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           source
               + " "
               + store
@@ -295,8 +292,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   static StartException unreadable(Path path, IOException e) {
-    return new StartException(
-        ErrorKind.UNAVAILABLE, path + ": cannot be used: " + FileErrors.reason(e, path), e);
+    return CommandErrors.failure(path + ": cannot be used: " + FileErrors.reason(e, path), e);
   }
 
   /// Returns the store whose data a directory contains; no lock is needed. Earlier releases did not
@@ -391,9 +387,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   public static StartException unusable(String source, Path path, IOException e) {
-    return new StartException(
-        ErrorKind.CALLER,
-        source + " " + path + ": cannot be used: " + FileErrors.reason(e, path),
-        e);
+    return CommandErrors.usage(
+        source + " " + path + ": cannot be used: " + FileErrors.reason(e, path), e);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.cli.datadirectory;
 
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.files.DurableDirectory;
@@ -58,8 +59,7 @@ public final class StagedRestore {
     try {
       finish();
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
+      throw CommandErrors.failure(
           data
               + ": the new store is complete, but cannot be moved out of "
               + ready

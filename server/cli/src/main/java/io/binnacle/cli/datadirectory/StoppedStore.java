@@ -1,5 +1,6 @@
 package io.binnacle.cli.datadirectory;
 
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupOutput;
@@ -75,8 +76,7 @@ public final class StoppedStore implements AutoCloseable {
     new StagedRestore(data).requireNotInterrupted();
     // Before the lock, which would create a misspelt directory and empty an ephemeral one.
     if (!DataDirectory.hasStore(data) || DataDirectory.isLeftover(data)) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           source + " " + data + ": there is no store in " + OfflineStore.directory(data));
     }
     DataDirectory directory = DataDirectory.open(data, source);
@@ -147,8 +147,7 @@ public final class StoppedStore implements AutoCloseable {
       new BackupIdentity(data).forgetIds();
       return revision;
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, data + ": cannot be written: " + FileErrors.reason(e, data), e);
+      throw CommandErrors.failure(data + ": cannot be written: " + FileErrors.reason(e, data), e);
     }
   }
 
@@ -236,8 +235,7 @@ public final class StoppedStore implements AutoCloseable {
     Path files = OfflineStore.directory(data);
     if (Files.isSymbolicLink(files)
         || !Files.getFileStore(files).equals(Files.getFileStore(created))) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           files
               + ": cannot replace a symlink or a mount point; run the command on a copy of "
               + data
@@ -245,8 +243,7 @@ public final class StoppedStore implements AutoCloseable {
     }
     UserPrincipal owner = Files.getOwner(files);
     if (!owner.equals(Files.getOwner(created))) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           files
               + " belongs to "
               + owner.getName()
@@ -324,13 +321,11 @@ public final class StoppedStore implements AutoCloseable {
   }
 
   private StartException notReplaced(String reason, Throwable cause) {
-    return new StartException(
-        ErrorKind.UNAVAILABLE, data + ": the store was not replaced: " + reason, cause);
+    return CommandErrors.failure(data + ": the store was not replaced: " + reason, cause);
   }
 
   private StartException unfinished(String reason, Throwable cause) {
-    return new StartException(
-        ErrorKind.UNAVAILABLE,
+    return CommandErrors.failure(
         data
             + ": the new store is complete, but it has not replaced the old one yet: "
             + reason
@@ -356,10 +351,7 @@ public final class StoppedStore implements AutoCloseable {
     try {
       directory.close();
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
-          directory.path() + ": cannot release the lock: " + FileErrors.reason(e),
-          e);
+      throw CommandErrors.fileFailure(directory.path() + ": cannot release the lock", e);
     }
   }
 }

@@ -7,12 +7,12 @@ import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.join.JoinHandler;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
-import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.NewlyEnforcedObjects;
@@ -88,7 +88,7 @@ public final class ClusterJoin {
 
   /// Returns how this server became a member: by joining, if there is a record of that, or by
   /// starting the cluster.
-  public Entrance recordedEntrance() throws JoinException {
+  public Entrance recordedEntrance() throws StartException {
     Path file = data.resolve(FILE);
     if (!Files.exists(file)) {
       return new Entrance.Init();
@@ -97,11 +97,11 @@ public final class ClusterJoin {
       if (JsonReader.read(Files.readAllBytes(file)) instanceof ObjectValue saved) {
         return entrance(saved, saved.flag("learner"));
       }
-      throw new JoinException(file + ": is not a valid join record");
+      throw CommandErrors.failure(file + ": is not a valid join record");
     } catch (MalformedException e) {
-      throw new JoinException(file + ": cannot be read: " + e.getMessage(), e);
+      throw CommandErrors.failure(file + ": cannot be read: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new JoinException(file + ": cannot be read: " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure(file + ": cannot be read", e);
     }
   }
 
@@ -120,14 +120,14 @@ public final class ClusterJoin {
     ObjectValue responseBody = requireAccepted(response, target);
     Map<String, String> files = texts(responseBody, "files");
     if (!CaHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(caHash)) {
-      throw new JoinException(
+      throw CommandErrors.failure(
           "--join: "
               + target.url()
               + " returned a CA that differs from the one in its TLS handshake");
     }
     if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
       // Servers of earlier releases do not refuse store-only servers.
-      throw new JoinException("--join: " + JoinHandler.otherSort(!applicant.storeOnly()));
+      throw CommandErrors.failure("--join: " + JoinHandler.otherSort(!applicant.storeOnly()));
     }
     Entrance.Join entrance = entrance(responseBody, applicant.learner());
     SharedPkiFiles.write(data.resolve("pki"), files);
@@ -145,7 +145,7 @@ public final class ClusterJoin {
 
   /// Returns a random key that only this server has. With it, the cluster accepts a token that this
   /// server has used before, in case the first attempt failed halfway.
-  private String serverKey() throws JoinException {
+  private String serverKey() throws StartException {
     Path file = data.resolve(KEY_FILE);
     try {
       if (Files.exists(file)) {
@@ -157,7 +157,7 @@ public final class ClusterJoin {
       DurableFile.write(file, ReadAccess.OWNER, HexFormat.of().formatHex(key));
       return HexFormat.of().formatHex(key);
     } catch (IOException e) {
-      throw new JoinException(file + ": cannot be read or written: " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure(file + ": cannot be read or written", e);
     }
   }
 
@@ -172,7 +172,7 @@ public final class ClusterJoin {
       return Files.exists(data.resolve(FILE))
           && CaHash.ofAll(Files.readString(ca, StandardCharsets.ISO_8859_1)).contains(caHash);
     } catch (IOException e) {
-      throw new JoinException(ca + ": cannot be read: " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure(ca + ": cannot be read", e);
     }
   }
 
@@ -190,15 +190,15 @@ public final class ClusterJoin {
               .put("features", TextLists.sorted(ThisRelease.get().features()))
               .build());
     } catch (ClientException e) {
-      throw new JoinException("--join: " + e.getMessage(), e);
+      throw CommandErrors.failure("--join: " + e.getMessage(), e);
     }
   }
 
   /// Returns the response of a member that accepts this server.
   private static ObjectValue requireAccepted(ApiResponse response, JoinTarget target)
-      throws JoinException {
+      throws StartException {
     if (refusesToken(response)) {
-      throw new JoinException(
+      throw CommandErrors.failure(
           "--token: "
               + target.url()
               + " rejected the token; see its log. The token may have expired or be"
@@ -207,17 +207,17 @@ public final class ClusterJoin {
     try {
       return response.object();
     } catch (ClientException e) {
-      throw new JoinException("--join: " + e.getMessage(), e);
+      throw CommandErrors.failure("--join: " + e.getMessage(), e);
     }
   }
 
   private static Entrance.Join entrance(ObjectValue responseBody, boolean learner)
-      throws JoinException {
+      throws StartException {
     Map<String, String> members = texts(responseBody, "members");
     String cluster = responseBody.text("cluster").orElse("");
     // The list of members is empty if the servers share a store.
     if (cluster.isEmpty() || responseBody.object("members").isEmpty()) {
-      throw new JoinException("--join: the response contains no cluster ID or no members");
+      throw CommandErrors.failure("--join: the response contains no cluster ID or no members");
     }
     return new Entrance.Join(cluster, members, learner);
   }
@@ -231,12 +231,12 @@ public final class ClusterJoin {
     return texts;
   }
 
-  private void saveRecord(ObjectValue entrance) throws JoinException {
+  private void saveRecord(ObjectValue entrance) throws StartException {
     Path file = data.resolve(FILE);
     try {
       DurableFile.write(file, ReadAccess.OWNER, JsonWriter.text(entrance));
     } catch (IOException e) {
-      throw new JoinException(file + ": cannot be written: " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure(file + ": cannot be written", e);
     }
   }
 }

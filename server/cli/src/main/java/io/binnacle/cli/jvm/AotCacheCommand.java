@@ -3,7 +3,7 @@ package io.binnacle.cli.jvm;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.files.FileErrors;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.ServerJvm;
@@ -12,7 +12,6 @@ import io.binnacle.process.ExitStatus;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Setting;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.File;
 import java.io.IOException;
@@ -29,18 +28,17 @@ public final class AotCacheCommand {
       Parameter.flag(
           "--output",
           "FILE",
-          "Write the cache to this file, for use with -XX:AOTCache, instead of the cache directory.",
-          Parameter.NO_DEFAULT);
+          "Write the cache to this file, for use with -XX:AOTCache, instead of the cache directory.");
 
   private AotCacheCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
     if (File.separatorChar != '/') {
-      throw new StartException(ErrorKind.CALLER, "the AOT cache is not supported on Windows");
+      throw CommandErrors.usage("the AOT cache is not supported on Windows");
     }
     boolean isShortLived = call.configuration().isTrue(Setting.EPHEMERAL);
     long heapBytes = AotCache.heapBytes();
-    boolean hasOutput = call.arguments().explicitFlags().contains(OUTPUT.name());
+    boolean hasOutput = call.arguments().isGiven(OUTPUT.name());
     Path cache =
         hasOutput
             ? output(call.arguments())
@@ -57,11 +55,10 @@ public final class AotCacheCommand {
         buildIfMissing(cache, builder, call.environment());
       }
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, "cannot build " + cache + ": " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure("cannot build " + cache, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartException(ErrorKind.UNAVAILABLE, "the training run was stopped", e);
+      throw CommandErrors.failure("the training run was stopped", e);
     }
     call.print(cache.toString());
     return ExitStatus.CLEAN;
@@ -89,8 +86,7 @@ public final class AotCacheCommand {
         new ServerJvm(
             ManagementFactory.getRuntimeMXBean().getInputArguments(), environment.variables());
     if (!jvm.mayAddOptions()) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           "servers would not use the cache: BINNACLE_FAST_START is false, or the JVM has an agent"
               + " or its own cache");
     }
@@ -100,8 +96,7 @@ public final class AotCacheCommand {
         .map(File::toPath)
         .orElseThrow(
             () ->
-                new StartException(
-                    ErrorKind.CALLER,
+                CommandErrors.usage(
                     "servers would not use the cache: other users can modify the cache directory,"
                         + " or a JVM option such as -XX:+UseZGC rules out a cache; set"
                         + " XDG_CACHE_HOME to a private directory, or remove the option"));

@@ -1,6 +1,7 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.command.NamedClusters;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.launcher.BundledRuntime;
@@ -168,8 +169,7 @@ record BackgroundServer(LocalCluster cluster) {
     lines.stream()
         .skip(Math.max(0, lines.size() - REPORTED_LINES))
         .forEach(environment.err()::println);
-    return new StartException(
-        ErrorKind.UNAVAILABLE,
+    return CommandErrors.failure(
         prefix
             + (hasExited
                 ? "the server exited with code " + process.exitValue()
@@ -186,8 +186,7 @@ record BackgroundServer(LocalCluster cluster) {
       boolean hasStopped =
           (server.destroy() && awaitExit()) || (server.destroyForcibly() && awaitExit());
       if (!hasStopped && isRunning()) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE, "cannot stop process " + server.pid() + " of " + cluster);
+        throw CommandErrors.failure("cannot stop process " + server.pid() + " of " + cluster);
       }
     }
     Files.deleteIfExists(cluster.pidFile());

@@ -3,10 +3,9 @@ package io.binnacle.cli.localcluster;
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.files.FileErrors;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.File;
 import java.io.IOException;
@@ -34,8 +33,7 @@ public interface ClusterCommand {
                 home, call.configuration(), call.arguments(), call.environment()));
         return ExitStatus.CLEAN;
       } catch (IOException e) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE, location + ": " + FileErrors.reason(e, location), e);
+        throw CommandErrors.failure(location + ": " + FileErrors.reason(e, location), e);
       }
     };
   }

@@ -1,13 +1,12 @@
 package io.binnacle.cli.localcluster;
 
 import io.binnacle.cli.command.NamedClusters;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.process.CommandEnvironment;
-import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.ownership.DirectoryTrust;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -68,7 +67,7 @@ public final class ClustersDirectory implements AutoCloseable {
   /// @throws SpiException listing the clusters that exist
   void requireExists(LocalCluster cluster) throws IOException, SpiException {
     if (!cluster.exists()) {
-      throw new StartException(ErrorKind.CALLER, notFound(cluster));
+      throw CommandErrors.usage(notFound(cluster));
     }
   }
 

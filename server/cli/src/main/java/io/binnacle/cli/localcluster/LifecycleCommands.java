@@ -20,14 +20,12 @@ public final class LifecycleCommands {
       Parameter.flag(
           Setting.KUBECONFIG.flag(),
           "FILE",
-          "Kubeconfig for the cluster's context. Defaults to KUBECONFIG or ~/.kube/config.",
-          Parameter.NO_DEFAULT);
+          "Kubeconfig for the cluster's context. Defaults to KUBECONFIG or ~/.kube/config.");
   public static final Parameter SECURE_PORT =
       Parameter.flag(
           Setting.SECURE_PORT.flag(), "PORT", "HTTPS port of the API; 0 picks a free port.", "0");
   public static final Parameter NODES =
-      Parameter.flag(
-          Setting.NODES.flag(), "N", "Number of hollow nodes; required.", Parameter.NO_DEFAULT);
+      Parameter.flag(Setting.NODES.flag(), "N", "Number of hollow nodes; required.");
   public static final Parameter ALL = Parameter.toggle("--all", "Delete all clusters.");
 
   private LifecycleCommands() {}
@@ -150,7 +148,7 @@ public final class LifecycleCommands {
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags(Setting.KUBECONFIG);
     boolean deletesAll = request.arguments().isTrue(ALL.name());
-    if (deletesAll && request.arguments().explicitFlags().contains(ClusterCommand.NAME.name())) {
+    if (deletesAll && request.arguments().isGiven(ClusterCommand.NAME.name())) {
       throw new ConfigurationException(ALL.name(), "cannot be combined with --name");
     }
     for (LocalCluster cluster :

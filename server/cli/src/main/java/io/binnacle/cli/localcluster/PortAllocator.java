@@ -1,8 +1,8 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Setting;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -49,8 +49,7 @@ record PortAllocator(Map<Integer, LocalCluster> reserved, RandomGenerator random
         return port;
       }
     }
-    throw new StartException(
-        ErrorKind.UNAVAILABLE,
+    throw CommandErrors.failure(
         "no port from %d to %d is free; specify --secure-port"
             .formatted(FIRST_PORT, FIRST_PORT + PORT_COUNT - 1));
   }

@@ -1,7 +1,7 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
@@ -16,7 +16,7 @@ public final class TerminalSession {
   /// nor closing the terminal sends it a signal.
   public static void leaveIfRequested() throws StartException {
     if (System.getProperty(BackgroundServer.TOKEN_PROPERTY) != null && setsid() < 0) {
-      throw new StartException(ErrorKind.UNAVAILABLE, "cannot detach the server from the terminal");
+      throw CommandErrors.failure("cannot detach the server from the terminal");
     }
   }
 

@@ -34,7 +34,7 @@ record UserKubeconfigs(List<Path> files) {
       throws ConfigurationException {
     String flag = Setting.KUBECONFIG.flag();
     List<Path> files =
-        arguments.explicitFlags().contains(flag)
+        arguments.isGiven(flag)
             ? List.of(arguments.path(flag))
             : TargetServer.kubectlKubeconfigs(environment);
     return new UserKubeconfigs(files.stream().map(Path::toAbsolutePath).distinct().toList());

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.envtest.assets.KubernetesVariables;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embeddedserver.control.ControlApi;
 import io.binnacle.embeddedserver.control.ControlPlaneFlags;
@@ -16,7 +17,6 @@ import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.KubernetesSettings;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.File;
 import java.io.IOException;
@@ -43,8 +43,7 @@ public final class TestRuns {
   /// @throws SpiException if the command cannot run
   TestRuns(CommandCall call, ControlPlaneProvider provider) throws SpiException {
     if (File.separatorChar != '/') {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
+      throw CommandErrors.failure(
           "this command needs shell scripts, which Windows can run only in WSL");
     }
     this.configuration = call.configuration();
@@ -125,8 +124,7 @@ public final class TestRuns {
           hasControlPlane,
           Duration.ofNanos(System.nanoTime() - start));
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
+      throw CommandErrors.failure(
           "cannot create temporary files in "
               + temporary
               + ": "
@@ -141,10 +139,8 @@ public final class TestRuns {
     try {
       return ControlApi.open(planes, provider, inherited, new SecureRandom());
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
-          "cannot listen on 127.0.0.1 for the control API: " + e.getMessage(),
-          e);
+      throw CommandErrors.failure(
+          "cannot listen on 127.0.0.1 for the control API: " + e.getMessage(), e);
     }
   }
 }

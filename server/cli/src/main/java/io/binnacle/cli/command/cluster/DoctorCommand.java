@@ -21,7 +21,6 @@ import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,8 +47,7 @@ public final class DoctorCommand {
       Parameter.flag(
               "--namespace",
               "NAME",
-              "Namespace to check with --workloads. Defaults to all namespaces.",
-              Parameter.NO_DEFAULT)
+              "Namespace to check with --workloads. Defaults to all namespaces.")
           .withShortName("-n");
 
   public static final List<Parameter> PARAMETERS =
@@ -131,7 +129,7 @@ public final class DoctorCommand {
 
   private static Diagnosis request(CommandCall call) throws SpiException {
     try (ApiClient client = call.client()) {
-      ApiResponse response = client.post(Doctor.PATH, ObjectValue.empty());
+      ApiResponse response = client.post(Doctor.PATH);
       if (response.status() == FORBIDDEN) {
         response = client.get(Doctor.PATH);
         if (response.succeeded()) {

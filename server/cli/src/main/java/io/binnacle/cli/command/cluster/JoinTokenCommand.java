@@ -1,16 +1,13 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.join.JoinToken;
 import io.binnacle.cluster.join.StoredJoinTokens;
-import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.CaHash;
@@ -27,24 +24,14 @@ public final class JoinTokenCommand {
   private JoinTokenCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
-    Duration ttl =
-        ConfigDuration.parse(call.arguments().get(TTL.name()))
-            .filter(Duration::isPositive)
-            .orElseThrow(
-                () ->
-                    new ConfigurationException(
-                        TTL.name(),
-                        "\""
-                            + call.arguments().get(TTL.name())
-                            + "\" is not a duration such as 30m"));
+    Duration ttl = call.arguments().duration(TTL.name(), Duration::isPositive, "30m");
     try (ApiClient client = call.client()) {
       String ca =
           client
               .ca()
               .orElseThrow(
                   () ->
-                      new StartException(
-                          ErrorKind.CALLER,
+                      CommandErrors.usage(
                           "--kubeconfig: the kubeconfig has no CA certificate, which is needed for"
                               + " the CA hash"));
       String hash = CaHash.of(ca);

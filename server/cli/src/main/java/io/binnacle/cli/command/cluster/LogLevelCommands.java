@@ -12,8 +12,6 @@ import io.binnacle.process.logging.LogLevelHandler;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 
 /// Commands that show and change the log levels of a running server. Each prints the levels that
 /// are in force afterwards.
@@ -24,8 +22,7 @@ public final class LogLevelCommands {
       Parameter.flag(
           "--logger",
           "NAME",
-          "Change only this logger or package. Use the name that appears in the log.",
-          Parameter.NO_DEFAULT);
+          "Change only this logger or package. Use the name that appears in the log.");
 
   private LogLevelCommands() {}
 
@@ -52,7 +49,7 @@ public final class LogLevelCommands {
   }
 
   private static String path(Arguments arguments) throws SpiException {
-    if (!arguments.explicitFlags().contains(LOGGER.name())) {
+    if (!arguments.isGiven(LOGGER.name())) {
       return LogLevelHandler.PATH;
     }
     String logger = arguments.get(LOGGER.name());
@@ -60,9 +57,7 @@ public final class LogLevelCommands {
     if (logger.isEmpty()) {
       throw SpiException.misconfigured(LOGGER.name() + ": the name is empty");
     }
-    return LogLevelHandler.PATH
-        + "/"
-        + URLEncoder.encode(logger, StandardCharsets.UTF_8).replace("+", "%20");
+    return LogLevelHandler.PATH + "/" + ApiClient.escaped(logger);
   }
 
   private static int print(ApiResponse response, CommandCall call) throws SpiException {

@@ -14,8 +14,6 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.io.PrintStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -74,8 +72,7 @@ public final class MemberCommands {
   }
 
   public static int promote(CommandCall call) throws SpiException {
-    return change(
-        call, (client, path) -> client.post(path + "/promote", ObjectValue.empty()), "is a voter");
+    return change(call, (client, path) -> client.post(path + "/promote"), "is a voter");
   }
 
   public static int remove(CommandCall call) throws SpiException {
@@ -83,8 +80,7 @@ public final class MemberCommands {
   }
 
   public static int moveLeader(CommandCall call) throws SpiException {
-    return change(
-        call, (client, path) -> client.post(path + "/lead", ObjectValue.empty()), "is the leader");
+    return change(call, (client, path) -> client.post(path + "/lead"), "is the leader");
   }
 
   @FunctionalInterface
@@ -95,7 +91,7 @@ public final class MemberCommands {
   private static int change(CommandCall call, Request request, String newState)
       throws SpiException {
     String name = call.arguments().get(NAME.name());
-    String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    String segment = ApiClient.escaped(name);
     try (ApiClient client = call.client()) {
       request
           .send(client, MemberList.PATH + "/" + segment)

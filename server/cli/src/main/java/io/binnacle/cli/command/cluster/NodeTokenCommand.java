@@ -1,12 +1,10 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cluster.join.JoinToken;
-import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
@@ -34,7 +32,7 @@ public final class NodeTokenCommand {
   private NodeTokenCommand() {}
 
   public static int run(CommandCall call) throws SpiException, InterruptedException {
-    Duration ttl = ttl(call.arguments().get(TTL.name()));
+    Duration ttl = call.arguments().duration(TTL.name(), time -> !time.isNegative(), "30m");
     try (ApiClient client = call.client()) {
       if (awaitClusterInfo(client, _ -> true).isEmpty()) {
         throw notPrepared("the ConfigMap kube-public/cluster-info does not exist");
@@ -54,15 +52,6 @@ public final class NodeTokenCommand {
       call.print(signed.get().joinCommand(token.text(), client.ca(), call::warn));
       return ExitStatus.CLEAN;
     }
-  }
-
-  private static Duration ttl(String text) throws ConfigurationException {
-    return ConfigDuration.parse(text)
-        .filter(duration -> !duration.isNegative())
-        .orElseThrow(
-            () ->
-                new ConfigurationException(
-                    TTL.name(), "\"" + text + "\" is not a duration such as 30m"));
   }
 
   private static Optional<ClusterInfo> awaitClusterInfo(

@@ -2,15 +2,14 @@ package io.binnacle.cli.command.cluster;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.maintenance.HistoryPurge;
 import io.binnacle.cluster.maintenance.ReencryptionHandler;
 import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +28,7 @@ public final class ReencryptCommand {
       Optional<Long> purge = Optional.empty();
       while (purge.isEmpty()) {
         ReencryptionHandler.PassResult pass =
-            client
-                .post(ReencryptionHandler.PATH, ObjectValue.empty())
-                .as(ReencryptionHandler.PassResult.class);
+            client.post(ReencryptionHandler.PATH).as(ReencryptionHandler.PassResult.class);
         rewritten += pass.rewritten();
         purge = pass.purge();
       }
@@ -47,8 +44,7 @@ public final class ReencryptCommand {
     int members = status.membership().map(list -> list.members().size()).orElse(0);
     boolean isAlone = members <= 1 && status.servers().orElse(List.of()).size() <= 1;
     if (!isAlone && status.encryptionKeys().isEmpty()) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
+      throw CommandErrors.failure(
           "server "
               + status.node()
               + " runs release "
@@ -69,8 +65,7 @@ public final class ReencryptCommand {
         return;
       }
       if (deadline.passed()) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE,
+        throw CommandErrors.failure(
             "the files of these servers still have the earlier values: "
                 + String.join(", ", progress.waitingFor())
                 + "; each server removes them once it is running and no member is lagging");
@@ -81,8 +76,7 @@ public final class ReencryptCommand {
 
   private static void requireCertainty(List<String> uncertain) throws SpiException {
     if (!uncertain.isEmpty()) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
+      throw CommandErrors.failure(
           "the files of these servers may still have the earlier values: "
               + String.join(", ", uncertain)
               + "; their store was compacted and defragmented, but does not implement"

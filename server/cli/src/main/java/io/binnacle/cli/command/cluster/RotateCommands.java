@@ -1,20 +1,17 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.rotation.RotationHandler;
 import io.binnacle.cluster.rotation.RotationStatus;
-import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.value.ObjectValue;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -52,14 +49,8 @@ public final class RotateCommands {
   }
 
   public static int finish(CommandCall call) throws SpiException, InterruptedException {
-    String text = call.arguments().get(UNUSED_FOR.name());
     Duration unusedFor =
-        ConfigDuration.parse(text)
-            .filter(duration -> !duration.isNegative())
-            .orElseThrow(
-                () ->
-                    new ConfigurationException(
-                        UNUSED_FOR.name(), "\"" + text + "\" is not a duration such as 10m"));
+        call.arguments().duration(UNUSED_FOR.name(), time -> !time.isNegative(), "10m");
     return order(
         "/finish?" + RotationHandler.UNUSED_FOR + "=" + unusedFor,
         "all servers have removed the old CAs",
@@ -80,8 +71,7 @@ public final class RotateCommands {
   private static int order(String path, String success, CommandCall call)
       throws SpiException, InterruptedException {
     try (ApiClient client = call.client()) {
-      RotationStatus ordered =
-          rotation(client.post(RotationHandler.PATH + path, ObjectValue.empty()));
+      RotationStatus ordered = rotation(client.post(RotationHandler.PATH + path));
       requireAllReady(awaitServers(client, ordered));
       call.print(success);
       return ExitStatus.CLEAN;
@@ -90,8 +80,7 @@ public final class RotateCommands {
 
   private static RotationStatus rotation(ApiResponse response) throws SpiException {
     if (response.status() == NOT_FOUND) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, "the server's release cannot rotate CAs; upgrade it first");
+      throw CommandErrors.failure("the server's release cannot rotate CAs; upgrade it first");
     }
     return response.as(RotationStatus.class);
   }
@@ -106,8 +95,7 @@ public final class RotateCommands {
       Thread.sleep(POLL_INTERVAL);
       rotation = rotation(client.get(RotationHandler.PATH));
       if (!rotation.phase().equals(ordered.phase())) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE, "another command changed the phase to " + rotation.phase());
+        throw CommandErrors.failure("another command changed the phase to " + rotation.phase());
       }
     }
     return rotation;
@@ -120,8 +108,7 @@ public final class RotateCommands {
             .map(server -> server.name() + " (" + server.reason().orElse("") + ")")
             .collect(Collectors.joining(", "));
     if (!unready.isEmpty()) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
+      throw CommandErrors.failure(
           "the rotation is "
               + rotation.phase()
               + ", but not yet on these servers: "

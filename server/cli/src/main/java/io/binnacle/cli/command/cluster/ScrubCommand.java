@@ -9,7 +9,6 @@ import io.binnacle.cluster.maintenance.ScrubHandler;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.FileProblem;
-import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,7 @@ public final class ScrubCommand {
   }
 
   private static ScrubHandler.Progress start(ApiClient client) throws ClientException {
-    ApiResponse response = client.post(ScrubHandler.PATH, ObjectValue.empty());
+    ApiResponse response = client.post(ScrubHandler.PATH);
     if (response.status() == NOT_FOUND) {
       throw new ClientException(
           "the server's release cannot scrub; upgrade it, or stop it and run \"binnacle verify\"");

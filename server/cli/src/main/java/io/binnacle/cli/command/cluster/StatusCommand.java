@@ -110,7 +110,7 @@ public final class StatusCommand {
     try (ApiClient client = call.client()) {
       String before = bytesOnDisk(client);
       // Reading the object throws if the request failed.
-      client.post("/binnacle/defragment", ObjectValue.empty()).object();
+      client.post("/binnacle/defragment").object();
       String after = bytesOnDisk(client);
       call.out().printf("defragmented: %s bytes on disk before, %s after%n", before, after);
       return ExitStatus.CLEAN;

@@ -7,13 +7,12 @@ import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.maintenance.MemberList;
 import io.binnacle.files.DurableFile;
-import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,8 +44,7 @@ public final class AddNodesCommand {
       result = contexts.add(findServers(client, call));
     }
     if (result.contexts().isEmpty()) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, file + ": not changed, because no server responded");
+      throw CommandErrors.failure(file + ": not changed, because no server responded");
     }
     try {
       DurableFile.write(target, ReadAccess.OWNER, result.text());
@@ -68,8 +66,7 @@ public final class AddNodesCommand {
   }
 
   private static StartException notWritable(Path file, IOException cause) {
-    return new StartException(
-        ErrorKind.CALLER, file + ": cannot be written: " + FileErrors.reason(cause), cause);
+    return CommandErrors.badFile(file + ": cannot be written", cause);
   }
 
   /// Returns the URL of each server that answers, by its name.

@@ -2,12 +2,12 @@ package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TextTable;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.CertificateFiles;
 import java.nio.file.Files;
@@ -58,8 +58,7 @@ public final class CertsCommands {
   private static Path directory(Configuration configuration) throws StartException {
     Path data = DirectoryTrust.dataDirectory(configuration);
     if (!Files.exists(data.resolve("pki").resolve("ca.crt"))) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           configuration.sourceOf(Setting.DATA_DIR)
               + ": there are no certificates in "
               + data

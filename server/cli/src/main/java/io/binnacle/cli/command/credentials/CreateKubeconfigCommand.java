@@ -16,14 +16,13 @@ import java.util.Optional;
 public final class CreateKubeconfigCommand {
   public static final List<Parameter> PARAMETERS =
       List.of(
-          Parameter.flag("--user", "NAME", "Username; required.", Parameter.NO_DEFAULT),
+          Parameter.flag("--user", "NAME", "Username; required."),
           Parameter.repeatable("--group", "NAME", "Group of the user."),
           DurationFlag.of("How long the certificate is valid.", "8760h"),
           Parameter.flag(
               "--server",
               "URL",
-              "Server URL to put in the kubeconfig. Defaults to the URL in the admin kubeconfig.",
-              Parameter.NO_DEFAULT),
+              "Server URL to put in the kubeconfig. Defaults to the URL in the admin kubeconfig."),
           OutputFlag.PARAMETER);
 
   private CreateKubeconfigCommand() {}

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
@@ -7,9 +8,7 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -25,8 +24,7 @@ public final class CreateTokenCommand {
           Parameter.flag(
               ACCOUNT,
               "NAMESPACE/NAME",
-              "Service account to request a token for. Requires a running server.",
-              Parameter.NO_DEFAULT),
+              "Service account to request a token for. Requires a running server."),
           DurationFlag.of("How long a service account token is valid.", "1h"),
           Parameter.repeatable(
               AUDIENCE, "NAME", "Audience of a service account token. Defaults to the API server."),
@@ -34,8 +32,7 @@ public final class CreateTokenCommand {
               USER,
               "NAME",
               "User to create a static token for. The token is added to --token-auth-file and does"
-                  + " not expire.",
-              Parameter.NO_DEFAULT),
+                  + " not expire."),
           Parameter.repeatable(GROUP, "NAME", "Group of that user."),
           OutputFlag.PARAMETER);
 
@@ -84,7 +81,7 @@ public final class CreateTokenCommand {
             .put("expirationSeconds", DurationFlag.read(call.arguments()).toSeconds());
     List<String> audiences = call.arguments().list(AUDIENCE);
     if (!audiences.isEmpty()) {
-      spec.put("audiences", new ListValue(audiences.stream().<Value>map(Value::of).toList()));
+      spec.put("audiences", TextLists.of(audiences));
     }
     ObjectValue request =
         ObjectValue.builder()

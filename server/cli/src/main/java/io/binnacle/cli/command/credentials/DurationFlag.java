@@ -1,6 +1,5 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -17,16 +16,10 @@ final class DurationFlag {
   }
 
   static boolean isGiven(Arguments arguments) {
-    return arguments.explicitFlags().contains(FLAG);
+    return arguments.isGiven(FLAG);
   }
 
   static Duration read(Arguments arguments) throws ConfigurationException {
-    String text = arguments.get(FLAG);
-    return ConfigDuration.parse(text)
-        .filter(Duration::isPositive)
-        .orElseThrow(
-            () ->
-                new ConfigurationException(
-                    FLAG, "\"" + text + "\" is not a duration such as 10m or 720h"));
+    return arguments.duration(FLAG, Duration::isPositive, "10m or 720h");
   }
 }

@@ -25,11 +25,7 @@ public final class EtcdClientCertificateCommand {
   public static final List<Parameter> PARAMETERS =
       List.of(
           Parameter.positional(NAME, "Username, which is also the base name of the files."),
-          Parameter.flag(
-              OUT_DIR,
-              "DIR",
-              "Directory for NAME.crt and NAME.key; required.",
-              Parameter.NO_DEFAULT),
+          Parameter.flag(OUT_DIR, "DIR", "Directory for NAME.crt and NAME.key; required."),
           Parameter.flag(
               OBJECTS,
               "ACCESS",

@@ -2,12 +2,11 @@ package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.files.FileErrors;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
-import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -25,16 +24,14 @@ public final class KubeconfigCommand {
       call.out().flush();
       return ExitStatus.CLEAN;
     } catch (NoSuchFileException e) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           call.configuration().sourceOf(Setting.DATA_DIR)
               + ": there is no "
               + file
               + "; a server creates it at first startup",
           e);
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, file + ": cannot be read: " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure(file + ": cannot be read", e);
     }
   }
 }

@@ -3,9 +3,7 @@ package io.binnacle.cli.command.credentials;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.files.FileErrors;
-import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,15 +12,12 @@ import java.nio.file.Path;
 final class OutputFlag {
   static final Parameter PARAMETER =
       Parameter.flag(
-          "--output",
-          "FILE",
-          "File to write, with mode 600. Defaults to standard output.",
-          Parameter.NO_DEFAULT);
+          "--output", "FILE", "File to write, with mode 600. Defaults to standard output.");
 
   private OutputFlag() {}
 
   static void write(String credentials, CommandCall call) throws SpiException {
-    if (!call.arguments().explicitFlags().contains(PARAMETER.name())) {
+    if (!call.arguments().isGiven(PARAMETER.name())) {
       call.out().print(credentials);
       call.out().flush();
       return;
@@ -31,10 +26,7 @@ final class OutputFlag {
     try {
       OutputFile.of(file).write(credentials, call.environment());
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.CALLER,
-          PARAMETER.name() + " " + file + ": cannot be written: " + FileErrors.reason(e),
-          e);
+      throw CommandErrors.badFile(PARAMETER.name() + " " + file + ": cannot be written", e);
     }
   }
 }

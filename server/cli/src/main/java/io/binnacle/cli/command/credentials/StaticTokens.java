@@ -1,12 +1,10 @@
 package io.binnacle.cli.command.credentials;
 
 import io.binnacle.cli.command.OutputFile;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.files.DurableFile;
-import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,8 +44,7 @@ record StaticTokens(Path file, RandomGenerator random) {
       }
       return token;
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.CALLER, file + ": cannot be written: " + FileErrors.reason(e), e);
+      throw CommandErrors.badFile(file + ": cannot be written", e);
     }
   }
 

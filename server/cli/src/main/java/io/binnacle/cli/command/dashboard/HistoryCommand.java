@@ -14,8 +14,6 @@ import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Prints the retained revisions of an object.
@@ -26,8 +24,7 @@ public final class HistoryCommand {
       Parameter.flag(
               "--namespace",
               "NAME",
-              "Namespace of the object. Defaults to that of the kubeconfig's context.",
-              Parameter.NO_DEFAULT)
+              "Namespace of the object. Defaults to that of the kubeconfig's context.")
           .withShortName("-n");
   private static final Parameter SHOW_SECRETS =
       Parameter.toggle("--show-secrets", "Print the values of a Secret.");
@@ -69,6 +66,6 @@ public final class HistoryCommand {
   }
 
   private static String escaped(String path) {
-    return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("%2F", "/").replace("+", "%20");
+    return ApiClient.escaped(path).replace("%2F", "/");
   }
 }

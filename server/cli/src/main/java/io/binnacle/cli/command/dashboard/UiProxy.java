@@ -23,7 +23,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -224,7 +223,7 @@ final class UiProxy implements AutoCloseable {
   static Optional<String> contextHeader(String name) {
     return GENERATED_CONTEXT.matcher(name).matches()
         ? Optional.empty()
-        : Optional.of(URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20"));
+        : Optional.of(ApiClient.escaped(name));
   }
 
   /// Returns the path and query as the browser has sent them.

@@ -44,7 +44,7 @@ public final class BackupCommand {
     Arguments arguments = call.arguments();
     String name = arguments.get(FILE);
     Optional<BackupKey> key = BackupKeyFlag.readKey(arguments);
-    if (key.isEmpty() && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {
+    if (key.isEmpty() && arguments.isGiven(BackupKeyFlag.FLAG)) {
       // An unset shell variable must not cause Secrets to be written in plain text.
       throw SpiException.misconfigured(
           BackupKeyFlag.FLAG + ": the path is empty; omit the flag to write an unencrypted backup");
@@ -76,7 +76,7 @@ public final class BackupCommand {
 
   private static Optional<RecoveryFiles> recoveryFiles(CommandCall call, boolean isEncrypted)
       throws SpiException {
-    boolean isRequired = call.arguments().explicitFlags().contains(IncludeKeysFlag.FLAG);
+    boolean isRequired = call.arguments().isGiven(IncludeKeysFlag.FLAG);
     if (!call.arguments().isTrue(IncludeKeysFlag.FLAG) || (!isEncrypted && !isRequired)) {
       return Optional.empty();
     }

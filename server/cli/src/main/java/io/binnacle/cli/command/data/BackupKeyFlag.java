@@ -13,10 +13,7 @@ public final class BackupKeyFlag {
 
   public static final Parameter PARAMETER =
       Parameter.flag(
-          FLAG,
-          "FILE",
-          "Encryption key of the backup: 32 bytes, raw, base64 or hexadecimal.",
-          Parameter.NO_DEFAULT);
+          FLAG, "FILE", "Encryption key of the backup: 32 bytes, raw, base64 or hexadecimal.");
 
   private BackupKeyFlag() {}
 

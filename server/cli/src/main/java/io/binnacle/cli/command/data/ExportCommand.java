@@ -6,6 +6,7 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.OutputFile;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
@@ -18,8 +19,6 @@ import io.binnacle.etcd.snapshot.StoreState;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
@@ -33,11 +32,7 @@ import java.util.List;
 /// Writes a snapshot for etcd, by converting a backup: a file, or one that a server makes now.
 public final class ExportCommand {
   public static final Parameter BACKUP =
-      Parameter.flag(
-          "--backup",
-          "FILE",
-          "Convert this backup instead of connecting to a server.",
-          Parameter.NO_DEFAULT);
+      Parameter.flag("--backup", "FILE", "Convert this backup instead of connecting to a server.");
 
   private ExportCommand() {}
 
@@ -47,8 +42,8 @@ public final class ExportCommand {
       throw SpiException.misconfigured(
           "-: cannot write a snapshot to standard output; specify a file");
     }
-    boolean convertsFile = arguments.explicitFlags().contains(BACKUP.name());
-    if (!convertsFile && arguments.explicitFlags().contains(BackupKeyFlag.FLAG)) {
+    boolean convertsFile = arguments.isGiven(BACKUP.name());
+    if (!convertsFile && arguments.isGiven(BackupKeyFlag.FLAG)) {
       throw SpiException.misconfigured(
           "--key-file: only decrypts --backup; snapshots are not encrypted");
     }
@@ -58,7 +53,7 @@ public final class ExportCommand {
       Backup backup = convertsFile ? readFile(arguments, file, values) : download(call, values);
       export(backup, file, output, call.environment());
     } catch (UncheckedIOException e) {
-      throw new StartException(ErrorKind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+      throw CommandErrors.failure(String.valueOf(e.getMessage()), e);
     }
     return ExitStatus.CLEAN;
   }

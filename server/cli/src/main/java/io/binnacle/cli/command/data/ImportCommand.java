@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.migration.ObjectImport;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
@@ -16,12 +17,10 @@ import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.options.EncryptionOptions;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.encryption.OfflineEncryption;
-import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.KubernetesSettings;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.tls.ImportedPki;
@@ -43,14 +42,12 @@ public final class ImportCommand {
               SNAPSHOT,
               "FILE",
               "etcd snapshot; required. You can also use member/snap/db of a stopped member, which"
-                  + " has no checksum and may lack the last writes.",
-              Parameter.NO_DEFAULT),
+                  + " has no checksum and may lack the last writes."),
           Parameter.flag(
               PKI,
               "DIR",
               "kubeadm PKI directory with the CAs and service account keys to import. Without it,"
-                  + " existing kubeconfigs, nodes and tokens stop working.",
-              Parameter.NO_DEFAULT),
+                  + " existing kubeconfigs, nodes and tokens stop working."),
           RestoreCommand.BUMP_PARAMETER);
 
   private ImportCommand() {}
@@ -96,14 +93,14 @@ public final class ImportCommand {
     } catch (IOException e) {
       throw BackupException.of(file.toString(), e);
     } catch (UncheckedIOException e) {
-      throw new StartException(ErrorKind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+      throw CommandErrors.failure(String.valueOf(e.getMessage()), e);
     }
     return ExitStatus.CLEAN;
   }
 
   private static Optional<ImportedPki> readPki(Arguments arguments, boolean isStoreOnly)
       throws SpiException {
-    if (!arguments.explicitFlags().contains(PKI)) {
+    if (!arguments.isGiven(PKI)) {
       return Optional.empty();
     }
     if (arguments.get(PKI).isEmpty()) {

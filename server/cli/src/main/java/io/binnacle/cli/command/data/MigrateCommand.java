@@ -19,10 +19,7 @@ import java.nio.file.Path;
 public final class MigrateCommand {
   public static final Parameter TO =
       Parameter.flag(
-          "--to",
-          "STORE",
-          "Target store, such as raft-mapdb, h2, postgres or etcd; required.",
-          Parameter.NO_DEFAULT);
+          "--to", "STORE", "Target store, such as raft-mapdb, h2, postgres or etcd; required.");
 
   private MigrateCommand() {}
 

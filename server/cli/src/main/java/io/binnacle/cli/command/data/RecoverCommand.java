@@ -5,6 +5,7 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.StoppedStore;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
@@ -40,8 +41,7 @@ public final class RecoverCommand {
           Parameter.flag(
               CONFIRM,
               "CODE",
-              "Perform the recovery. To get the code, run the command without this flag.",
-              Parameter.NO_DEFAULT),
+              "Perform the recovery. To get the code, run the command without this flag."),
           Parameter.repeatable(
               ASSUME_STOPPED,
               "NAME",
@@ -58,7 +58,7 @@ public final class RecoverCommand {
       LastGoodState found = inspect(store);
       String code = code(found, store.data());
       RecoverCommandOutput text = new RecoverCommandOutput(found, call.out());
-      if (arguments.explicitFlags().contains(CONFIRM)) {
+      if (arguments.isGiven(CONFIRM)) {
         requireCode(code, arguments.get(CONFIRM));
         requireOthersStopped(found.state(), arguments.list(ASSUME_STOPPED));
         text.printResult(store.recover(found, bump), bump);
@@ -128,8 +128,7 @@ public final class RecoverCommand {
     Map<String, String> others = state.replica().map(Salvage.Replica::others).orElse(Map.of());
     for (Map.Entry<String, String> other : others.entrySet()) {
       if (!assumedStopped.contains(other.getKey()) && acceptsConnections(other.getValue())) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE,
+        throw CommandErrors.failure(
             ("the member %s appears to be running: %s accepts connections. Stop it first, unless it"
                     + " has a quorum and needs no recovery. If another program listens there, add %s"
                     + " %s")

@@ -5,6 +5,7 @@ import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -17,7 +18,6 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.SettingsRecorder;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,8 +72,7 @@ public final class RestoreCommand {
                   backup.restore(staging, store, plugins, bump);
                 });
       } catch (IOException e) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE, path + ": cannot be written: " + FileErrors.reason(e, path), e);
+        throw CommandErrors.failure(path + ": cannot be written: " + FileErrors.reason(e, path), e);
       }
       call.print(
           path
@@ -137,16 +136,15 @@ public final class RestoreCommand {
 
   static long bump(String text) throws StartException {
     if (!text.matches("\\d{1,15}")) {
-      throw new StartException(
-          ErrorKind.CALLER, BUMP + ": \"" + text + "\" is not a number from 0 to 999999999999999");
+      throw CommandErrors.usage(
+          BUMP + ": \"" + text + "\" is not a number from 0 to 999999999999999");
     }
     return Long.parseLong(text);
   }
 
   static void requireNoStore(Configuration configuration, Path path) throws StartException {
     if (DataDirectory.hasStore(path) && !new StagedRestore(path).isInterrupted()) {
-      throw new StartException(
-          ErrorKind.CALLER,
+      throw CommandErrors.usage(
           configuration.sourceOf(Setting.DATA_DIR)
               + " "
               + path

@@ -5,7 +5,7 @@ import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
-import io.binnacle.files.FileErrors;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -29,8 +29,7 @@ public final class VerifyCommand {
   public static final String SUBJECT = "FILE|DIR";
 
   public static final Parameter PKI =
-      Parameter.flag(
-          "--pki", "DIR", "Saved pki directory to check against the backup.", Parameter.NO_DEFAULT);
+      Parameter.flag("--pki", "DIR", "Saved pki directory to check against the backup.");
 
   private static final String STAND_IN = "h2";
 
@@ -71,8 +70,7 @@ public final class VerifyCommand {
       Path path, Configuration configuration, PluginRegistry plugins) throws SpiException {
     new StagedRestore(path).requireNotInterrupted();
     if (!DataDirectory.hasStore(path)) {
-      throw new StartException(
-          ErrorKind.CALLER, path + ": there is no store in " + OfflineStore.directory(path));
+      throw CommandErrors.usage(path + ": there is no store in " + OfflineStore.directory(path));
     }
     List<String> damages;
     ExtensionChoice choice;
@@ -88,8 +86,7 @@ public final class VerifyCommand {
     } catch (SpiException e) {
       throw new StartException(e.kind(), path + ": " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, path + ": cannot release the lock: " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure(path + ": cannot release the lock", e);
     }
     if (!damages.isEmpty()) {
       throw new StartException(
@@ -131,10 +128,7 @@ public final class VerifyCommand {
         }
       }
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
-          backup.file() + ": cannot be restored temporarily: " + FileErrors.reason(e),
-          e);
+      throw CommandErrors.fileFailure(backup.file() + ": cannot be restored temporarily", e);
     }
     return "revision "
         + backup.revision()

@@ -9,6 +9,7 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.cluster.FormatFlag;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.upgrade.CompatibilityFindings;
 import io.binnacle.cluster.upgrade.PreflightFinding;
 import io.binnacle.cluster.upgrade.VersionChange;
@@ -17,8 +18,6 @@ import io.binnacle.cluster.upgrade.VersionStatus;
 import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -117,9 +116,7 @@ public final class VersionChangeCommands {
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
     PrintStream out = call.out();
     try (ApiClient client = call.client()) {
-      ObjectValue plan =
-          objectOf(
-              client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All", ObjectValue.empty()));
+      ObjectValue plan = objectOf(client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All"));
       if (ApiResponse.bind(plan, VersionChange.class).from().equals(target)) {
         printResult(plan, isJson, out);
         return ExitStatus.CLEAN;
@@ -138,15 +135,14 @@ public final class VersionChangeCommands {
         if (!isConfirmed) {
           confirm("Change the cluster at " + client.server() + " to Kubernetes " + target + "?");
         }
-        ObjectValue done = objectOf(client.post(path, ObjectValue.empty()));
+        ObjectValue done = objectOf(client.post(path));
         printResult(
             scan.addTo(ObjectValue.builder().putAll(plan).putAll(done).build()), isJson, out);
       } else if (isJson) {
         FormatFlag.printJson(report, out);
       }
       if (obstacle.isPresent()) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE,
+        throw CommandErrors.failure(
             "the %s to Kubernetes %s %s; nothing was changed"
                 .formatted(action, target, obstacle.get()));
       }
@@ -231,14 +227,13 @@ public final class VersionChangeCommands {
     }
     String answer = console.readLine("%s [y/N] ", question);
     if (answer == null || !answer.strip().matches("(?i)y|yes")) {
-      throw new StartException(ErrorKind.UNAVAILABLE, "canceled; nothing was changed");
+      throw CommandErrors.failure("canceled; nothing was changed");
     }
   }
 
   private static ObjectValue objectOf(ApiResponse response) throws SpiException {
     if (response.status() == NOT_FOUND) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE,
+      throw CommandErrors.failure(
           "the server cannot change its Kubernetes version: it is store-only, or runs release 0.3.0 or earlier");
     }
     return response.object();

@@ -3,7 +3,7 @@ package io.binnacle.cli.command.server;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.files.FileErrors;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -132,8 +132,7 @@ final class ServerRun {
       }
       return awaitStop(server);
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, directory.path() + ": cannot release the lock: " + e, e);
+      throw CommandErrors.failure(directory.path() + ": cannot release the lock: " + e, e);
     }
   }
 
@@ -167,10 +166,7 @@ final class ServerRun {
       try {
         return Files.createTempDirectory("binnacle-");
       } catch (IOException e) {
-        throw new StartException(
-            ErrorKind.UNAVAILABLE,
-            "--ephemeral: cannot create a temporary directory: " + FileErrors.reason(e),
-            e);
+        throw CommandErrors.fileFailure("--ephemeral: cannot create a temporary directory", e);
       }
     }
     return configuration.dataDirectory();

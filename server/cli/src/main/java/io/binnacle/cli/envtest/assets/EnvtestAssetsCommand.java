@@ -5,11 +5,9 @@ import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.ShellWords;
-import io.binnacle.files.FileErrors;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.server.KubernetesSettings;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,8 +34,7 @@ public final class EnvtestAssetsCommand {
         call.warn("no kubectl in PATH, so the directory has none; only tests that call it need it");
       }
     } catch (IOException e) {
-      throw new StartException(
-          ErrorKind.UNAVAILABLE, folder + ": cannot be written: " + FileErrors.reason(e), e);
+      throw CommandErrors.fileFailure(folder + ": cannot be written", e);
     }
     call.print("export KUBEBUILDER_ASSETS=" + ShellWords.quoted(folder));
     return ExitStatus.CLEAN;
