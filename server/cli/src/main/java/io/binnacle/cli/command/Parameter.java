@@ -8,7 +8,7 @@ import java.util.Optional;
 ///
 /// @param name the flag, such as `--ttl`, or the placeholder of an argument, such as `FILE`
 /// @param label the placeholder for a flag's value; empty for an argument or a toggle
-/// @param defaultValue the default, or `NO_DEFAULT`; an argument without a default is required
+/// @param defaultValue a flag's default; empty for none
 /// @param repeatable whether the flag may be given several times
 /// @param shortName another name of the flag, such as `-o`
 public record Parameter(

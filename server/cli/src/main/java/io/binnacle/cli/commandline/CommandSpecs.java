@@ -41,26 +41,14 @@ final class CommandSpecs {
       return;
     }
     int position = spec.positionalParameters().size();
+    PositionalParamSpec.Builder argument =
+        PositionalParamSpec.builder().required(true).paramLabel(parameter.name());
     if (parameter.takesRemainingWords()) {
       spec.parser().stopAtPositional(true);
-      spec.addPositional(
-          PositionalParamSpec.builder()
-              .index(position + "..*")
-              .type(List.class)
-              .auxiliaryTypes(String.class)
-              .arity("1..*")
-              .required(true)
-              .paramLabel(parameter.name())
-              .build());
-      return;
+      argument.index(position + "..*").type(List.class).auxiliaryTypes(String.class).arity("1..*");
+    } else {
+      argument.index(Integer.toString(position)).type(String.class).arity("1");
     }
-    spec.addPositional(
-        PositionalParamSpec.builder()
-            .index(Integer.toString(position))
-            .type(String.class)
-            .arity(parameter.defaultValue().isEmpty() ? "1" : "0..1")
-            .required(parameter.defaultValue().isEmpty())
-            .paramLabel(parameter.name())
-            .build());
+    spec.addPositional(argument.build());
   }
 }

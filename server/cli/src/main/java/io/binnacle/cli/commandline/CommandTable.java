@@ -68,7 +68,7 @@ final class CommandTable {
                 "Run a single server with controllers, a scheduler and a hollow node. This is the"
                     + " default command.",
                 CommandSettings.SINGLE_SERVER,
-                LocalClusterCommandTable.withNamedClusters(new DevCommand(starter)))
+                LocalClusterCommandTable.withNamedClusters(call -> DevCommand.run(call, starter)))
             .withExample(
                 "Start a local cluster that keeps its data in ./binnacle-data", "binnacle dev")
             .withExample(
@@ -78,7 +78,7 @@ final class CommandTable {
                 "server",
                 "Run a member of a highly available (HA) cluster.",
                 CommandSettings.MEMBER,
-                new ServerCommand(starter))
+                call -> ServerCommand.run(call, starter))
             .withExample(
                 "Create a cluster", "binnacle server --name a --init --bind-address 10.0.0.1")
             .withExample(

@@ -67,6 +67,10 @@ public record ClusterCommandContext(
     }
   }
 
+  void warn(String what) {
+    environment.warn(what);
+  }
+
   void print(String line) {
     environment.out().println(line);
   }

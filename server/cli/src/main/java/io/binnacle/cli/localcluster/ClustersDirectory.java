@@ -67,17 +67,13 @@ public final class ClustersDirectory implements AutoCloseable {
   /// @throws SpiException listing the clusters that exist
   void requireExists(LocalCluster cluster) throws IOException, SpiException {
     if (!cluster.exists()) {
-      throw CommandErrors.usage(notFound(cluster));
+      List<String> names = clusters().stream().map(LocalCluster::name).toList();
+      String remedy =
+          names.isEmpty()
+              ? "create it with " + cluster.command("create")
+              : "specify one of these with --name: " + String.join(", ", names);
+      throw CommandErrors.usage(cluster + " does not exist; " + remedy);
     }
-  }
-
-  String notFound(LocalCluster cluster) throws IOException {
-    List<String> names = clusters().stream().map(LocalCluster::name).toList();
-    return cluster
-        + " does not exist; "
-        + (names.isEmpty()
-            ? "create it with " + cluster.command("create")
-            : "specify one of these with --name: " + String.join(", ", names));
   }
 
   /// Waits until no other command changes the cluster, and keeps others out until [#close].

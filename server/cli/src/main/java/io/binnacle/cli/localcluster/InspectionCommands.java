@@ -84,7 +84,7 @@ public final class InspectionCommands {
       nodes = Optional.of(HollowNodeCount.of(configuration));
       version = Optional.of(ExpectedVersion.of(configuration).toString());
     } catch (SpiException e) {
-      request.environment().warn(String.valueOf(e.getMessage()));
+      request.warn(String.valueOf(e.getMessage()));
     }
     return new Row(cluster.name(), status, port, context, nodes, version);
   }

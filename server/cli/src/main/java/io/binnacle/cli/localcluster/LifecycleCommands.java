@@ -93,11 +93,9 @@ public final class LifecycleCommands {
       if (Files.exists(absolute)) {
         found.add(path.toString());
       } else {
-        request
-            .environment()
-            .warn(
-                "skipping the manifests in %s, which no longer exists; to change the path, edit %s"
-                    .formatted(absolute, cluster.definitionFile()));
+        request.warn(
+            "skipping the manifests in %s, which no longer exists; to change the path, edit %s"
+                .formatted(absolute, cluster.definitionFile()));
       }
     }
     return found.size() == paths.size()
@@ -169,7 +167,7 @@ public final class LifecycleCommands {
         kubeconfig = request.definition(cluster).kubeconfig();
       }
     } catch (SpiException e) {
-      request.environment().warn(cluster.definitionFile() + ": is damaged; deleting it anyway");
+      request.warn(cluster.definitionFile() + ": is damaged; deleting it anyway");
     }
     kubeconfigs(request).remove(cluster.context(), kubeconfig, request.environment());
     if (cluster.exists()) {
@@ -200,12 +198,9 @@ public final class LifecycleCommands {
     Configuration configuration = definition.configuration(cluster);
     try (ApiClient client = ApiClient.ofGenerated(cluster.adminKubeconfig())) {
       if (!HollowNodeCount.await(client, configuration)) {
-        request
-            .environment()
-            .warn(
-                "%s does not have %d hollow nodes yet; see %s"
-                    .formatted(
-                        cluster, HollowNodeCount.of(configuration), cluster.command("logs")));
+        request.warn(
+            "%s does not have %d hollow nodes yet; see %s"
+                .formatted(cluster, HollowNodeCount.of(configuration), cluster.command("logs")));
       }
     }
   }
@@ -219,7 +214,7 @@ public final class LifecycleCommands {
             cluster, definition.kubeconfig().get(), /* select= */ false, request.environment());
       }
     } catch (SpiException e) {
-      request.environment().warn("the context was not updated: " + e.getMessage());
+      request.warn("the context was not updated: " + e.getMessage());
     }
   }
 

@@ -23,11 +23,13 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Writes a snapshot for etcd, by converting a backup: a file, or one that a server makes now.
 public final class ExportCommand {
@@ -62,13 +64,11 @@ public final class ExportCommand {
       Backup backup, Path file, OutputFile output, CommandEnvironment environment)
       throws SpiException {
     List<String> warnings = new ArrayList<>();
+    Optional<KubernetesRelease> release =
+        VersionRecord.findIn(backup.entries()).flatMap(KubernetesRelease::find);
     List<Entry> objects =
         ObjectExport.forRelease(
-            backup.entries(),
-            VersionRecord.findIn(backup.entries())
-                .flatMap(KubernetesRelease::find)
-                .orElse(VersionRecord.UNRECORDED),
-            warnings::add);
+            backup.entries(), release.orElse(VersionRecord.UNRECORDED), warnings::add);
     EtcdSnapshot state =
         SnapshotExport.fromStore(
             new StoreState(backup.revision(), backup.entries(), backup.leases()), objects);
@@ -77,29 +77,17 @@ public final class ExportCommand {
     } catch (IOException e) {
       throw BackupException.of(file.toString(), e);
     }
-    output
-        .messages(environment)
-        .println(
-            file
-                + ": revision "
-                + state.revision()
-                + ", "
-                + objects.size()
-                + " objects, "
-                + (state.entries().size() - objects.size())
-                + " other keys");
-    warnings.forEach(warning -> output.messages(environment).println("warning: " + warning));
-    VersionRecord.findIn(backup.entries())
-        .flatMap(KubernetesRelease::find)
-        .ifPresent(
-            release ->
-                output
-                    .messages(environment)
-                    .println(
-                        "note: use kube-apiserver "
-                            + release
-                            + " with this snapshot, or import it with --kubernetes-version "
-                            + release));
+    PrintStream out = output.messages(environment);
+    int others = state.entries().size() - objects.size();
+    out.printf(
+        "%s: revision %s, %s objects, %s other keys%n",
+        file, state.revision(), objects.size(), others);
+    warnings.forEach(warning -> out.println("warning: " + warning));
+    if (release.isPresent()) {
+      out.printf(
+          "note: use kube-apiserver %s with this snapshot, or import it with --kubernetes-version %s%n",
+          release.get(), release.get());
+    }
   }
 
   private static Backup readFile(Arguments arguments, Path snapshot, ValueSpool values)

@@ -137,26 +137,18 @@ public final class RecoverCommand {
     }
   }
 
+  /// @param address `host:port`, with an address of IPv6 in brackets; empty for none
   private static boolean acceptsConnections(String address) {
-    Optional<InetSocketAddress> target = socketAddress(address);
-    if (target.isEmpty()) {
+    int colon = address.lastIndexOf(':');
+    if (colon < 0) {
       return false;
     }
+    int port = Integer.parseInt(address.substring(colon + 1));
     try (Socket socket = new Socket()) {
-      socket.connect(target.get(), CONNECT_MILLIS);
+      socket.connect(new InetSocketAddress(address.substring(0, colon), port), CONNECT_MILLIS);
       return true;
     } catch (IOException unreachable) {
       return false;
     }
-  }
-
-  /// @param address `host:port`, with an address of IPv6 in brackets; empty for none
-  private static Optional<InetSocketAddress> socketAddress(String address) {
-    int colon = address.lastIndexOf(':');
-    return colon < 0
-        ? Optional.empty()
-        : Optional.of(
-            new InetSocketAddress(
-                address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
   }
 }

@@ -1,34 +1,25 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.DevHistory;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.spi.SpiException;
-import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /// Runs a single server without a cluster.
-public final class DevCommand implements Command {
-  private final ServerRun server;
+public final class DevCommand {
+  private DevCommand() {}
 
-  public DevCommand(ServerStarter starter) {
-    this.server = new ServerRun(starter);
-  }
-
-  @Override
-  public int run(CommandCall call) throws SpiException, InterruptedException {
+  public static int run(CommandCall call, ServerStarter starter)
+      throws SpiException, InterruptedException {
     EnabledExtensions extensions = enabledExtensions(call.configuration());
     warnOfJoin(call);
     warnOfKubeconfig(call);
-    return server.run(call, extensions, new NoPeers());
+    return new ServerRun(starter, call, extensions, /* isMember= */ false).run();
   }
 
   /// Returns the extensions of a server without a cluster. If no store is configured, the store is
@@ -67,21 +58,5 @@ public final class DevCommand implements Command {
                         + kubeconfig
                         + " is not written; the kubeconfig of this server is "
                         + ownKubeconfig));
-  }
-
-  /// A single server, which has no peers.
-  private record NoPeers() implements ServerRun.PeerSettingsProvider {
-    @Override
-    public void check(ExtensionChoice storage, PluginRegistry plugins) {}
-
-    @Override
-    public boolean listensForPeers() {
-      return false;
-    }
-
-    @Override
-    public Optional<PeerSettings> peerSettings(Path dataDirectory) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.apimachinery.address.HostAndPort;
-import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cli.join.JoinTarget;
@@ -23,49 +22,26 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Runs one member of a cluster.
-public final class ServerCommand implements Command {
+public final class ServerCommand {
   /// The settings that only a server that joins may have.
   private static final List<Setting<?>> JOIN_SETTINGS =
       List.of(Setting.TOKEN, Setting.CA_HASH, Setting.LEARNER);
 
-  private final ServerRun server;
+  private ServerCommand() {}
 
-  public ServerCommand(ServerStarter starter) {
-    this.server = new ServerRun(starter);
-  }
-
-  @Override
-  public int run(CommandCall call) throws SpiException, InterruptedException {
+  public static int run(CommandCall call, ServerStarter starter)
+      throws SpiException, InterruptedException {
     check(call.configuration());
-    return server.run(
-        call,
-        EnabledExtensions.of(call.configuration()),
-        new ConfiguredPeers(call.configuration()));
+    EnabledExtensions extensions = EnabledExtensions.of(call.configuration());
+    return new ServerRun(starter, call, extensions, /* isMember= */ true).run();
   }
 
-  /// The network between members, as the configuration describes it.
-  private record ConfiguredPeers(Configuration configuration)
-      implements ServerRun.PeerSettingsProvider {
-    @Override
-    public void check(ExtensionChoice storage, PluginRegistry plugins) throws SpiException {
-      checkStore(configuration, storage, plugins);
-    }
-
-    @Override
-    public boolean listensForPeers() {
-      // Other stores have no traffic between members.
-      return configuration.text(Setting.STORE).equals(Setting.STORE.defaultValue());
-    }
-
-    @Override
-    public Optional<PeerSettings> peerSettings(Path dataDirectory) throws SpiException {
-      PeerSettings settings = ServerCommand.peerSettings(configuration);
-      Entrance entrance = beginOrJoinCluster(configuration, dataDirectory, settings);
-      return Optional.of(settings.withEntrance(entrance));
-    }
+  /// Returns the settings of a starting member, whose data directory must be locked.
+  static PeerSettings enterCluster(Configuration configuration, Path data) throws SpiException {
+    PeerSettings settings = peerSettings(configuration);
+    return settings.withEntrance(beginOrJoinCluster(configuration, data, settings));
   }
 
   /// Checks that the store is replicated or shared, which joining a cluster requires.

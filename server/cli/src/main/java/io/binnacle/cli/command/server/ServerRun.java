@@ -4,7 +4,6 @@ import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.error.CommandErrors;
-import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
@@ -31,38 +30,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs one server until it is stopped.
-final class ServerRun {
-
+///
+/// @param isMember false for a single server, which has no peers
+record ServerRun(
+    ServerStarter starter, CommandCall call, EnabledExtensions extensions, boolean isMember) {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRun.class);
-
-  private final ServerStarter starter;
-
-  ServerRun(ServerStarter starter) {
-    this.starter = starter;
-  }
-
-  /// Provides the settings for the network between members; a server without a cluster has none.
-  interface PeerSettingsProvider {
-
-    /// Called before anything is written.
-    ///
-    /// @throws SpiException when the store is unsuitable
-    void check(ExtensionChoice storage, PluginRegistry plugins) throws SpiException;
-
-    /// Whether the server needs its peer port.
-    boolean listensForPeers();
-
-    /// Called after the data directory has been locked.
-    ///
-    /// @return empty for a single server
-    Optional<PeerSettings> peerSettings(Path dataDirectory) throws SpiException;
-  }
 
   /// Starts a server, prints the ready line, and waits until it stops.
   ///
   /// @return the exit status
-  int run(CommandCall call, EnabledExtensions extensions, PeerSettingsProvider peers)
-      throws SpiException, InterruptedException {
+  int run() throws SpiException, InterruptedException {
     Configuration configuration = call.configuration();
     Shutdown shutdown = Shutdown.onSignal();
     try (PluginRegistry plugins = call.loadPlugins()) {
@@ -81,27 +58,25 @@ final class ServerRun {
       EnabledExtensions.checkSections(configuration, plugins);
       extensions.check(plugins);
       ServerSettings.check(configuration, call::warn);
-      peers.check(extensions.storage(), plugins);
+      if (isMember) {
+        ServerCommand.checkStore(configuration, extensions.storage(), plugins);
+      }
       StartupManifests manifests = ServerSettings.manifests(configuration);
       for (String warning : manifests.warnings()) {
         LOG.atWarn()
             .addKeyValue("warning", warning)
             .log("manifests read with a warning; check the files of --manifests");
       }
-      FreePortCheck.run(configuration, peers.listensForPeers());
-      return serve(call, plugins, extensions, peers, manifests, shutdown);
+      // Other stores have no traffic between members.
+      boolean isRaft = configuration.text(Setting.STORE).equals(Setting.STORE.defaultValue());
+      FreePortCheck.run(configuration, isMember && isRaft);
+      return serve(plugins, manifests, shutdown);
     } finally {
       shutdown.reportStopped();
     }
   }
 
-  private int serve(
-      CommandCall call,
-      PluginRegistry plugins,
-      EnabledExtensions extensions,
-      PeerSettingsProvider peers,
-      StartupManifests manifests,
-      Shutdown shutdown)
+  private int serve(PluginRegistry plugins, StartupManifests manifests, Shutdown shutdown)
       throws SpiException, InterruptedException {
     Configuration configuration = call.configuration();
     boolean ephemeral = configuration.isTrue(Setting.EPHEMERAL);
@@ -111,14 +86,12 @@ final class ServerRun {
     try (directory) {
       directory.recordStore(extensions.storage().name(), configuration.sourceOf(Setting.STORE));
       directory.recordSort(configuration.isTrue(Setting.STORE_ONLY));
+      Optional<PeerSettings> peers =
+          isMember
+              ? Optional.of(ServerCommand.enterCluster(configuration, directory.path()))
+              : Optional.empty();
       ServerOptions options =
-          ServerSettings.of(
-              configuration,
-              directory.path(),
-              peers.peerSettings(directory.path()),
-              extensions,
-              plugins,
-              manifests);
+          ServerSettings.of(configuration, directory.path(), peers, extensions, plugins, manifests);
       SettingsRecorder.record(configuration, plugins, directory.path());
       BinnacleServer server = starter.start(options, plugins);
       shutdown.setStopAction(server::close);
