@@ -62,7 +62,7 @@ public final class OutputFile {
     }
   }
 
-  public void write(BackupFile.Contents contents, CommandEnvironment environment)
+  public void write(DurableFile.Contents contents, CommandEnvironment environment)
       throws IOException {
     switch (path.type()) {
       case FILE -> BackupFile.write(path.target(), contents);

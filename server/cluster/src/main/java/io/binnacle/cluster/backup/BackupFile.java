@@ -17,12 +17,8 @@ public final class BackupFile {
 
   private BackupFile() {}
 
-  /// Writes the content of a backup.
-  @FunctionalInterface
-  public interface Contents extends DurableFile.Contents {}
-
   /// Writes a file, replacing an existing one when the new one is complete.
-  public static void write(Path file, Contents contents) throws IOException {
+  public static void write(Path file, DurableFile.Contents contents) throws IOException {
     Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED_SUFFIX);
     DurableFile.write(file, unfinished, ReadAccess.OWNER, contents);
   }
@@ -30,7 +26,7 @@ public final class BackupFile {
   /// Reads the header of a backup file, which needs no key. The rest of the file is not checked.
   public static BackupHeader readHeader(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return BackupHeader.read(in, new Sha256Checksum()).header();
+      return BackupHeader.read(in).header();
     }
   }
 

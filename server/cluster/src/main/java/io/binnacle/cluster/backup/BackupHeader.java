@@ -1,5 +1,6 @@
 package io.binnacle.cluster.backup;
 
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.value.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -81,7 +82,7 @@ public record BackupHeader(
     return encoded.array();
   }
 
-  static ParsedHeader read(InputStream in, Sha256Checksum checksum) throws IOException {
+  static ParsedHeader read(InputStream in) throws IOException {
     byte[] fixed = in.readNBytes(FIXED_BYTES);
     if (fixed.length < FIXED_BYTES
         || !Arrays.equals(fixed, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
@@ -108,7 +109,7 @@ public record BackupHeader(
     if (sum != crc(whole, whole.length - Integer.BYTES)) {
       throw damagedHeader();
     }
-    checksum.add(whole, 0, whole.length);
+
     return parse(
         new DataInputStream(new ByteArrayInputStream(whole, FIXED_BYTES, length - Integer.BYTES)),
         whole,
@@ -137,7 +138,7 @@ public record BackupHeader(
         new BackupHeader(created, revision, store, version, cluster),
         keyCheck,
         hasFiles,
-        Sha256Checksum.sha256(whole));
+        Bytes.wrap(Sha256.of(whole)));
   }
 
   private static IOException damagedHeader() {

@@ -1,8 +1,11 @@
 package io.binnacle.cluster.backup;
 
+import io.binnacle.apimachinery.hash.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -16,7 +19,7 @@ public final class BackupInput extends InputStream {
   private final BackupHeader header;
   private final FrameSeal seal;
   private final Optional<RecoveryFiles> recoveryFiles;
-  private final Sha256Checksum checksum = new Sha256Checksum();
+  private final MessageDigest checksum = Sha256.newDigest();
   private byte[] chunk = new byte[0];
   private int position;
   private long index;
@@ -40,8 +43,8 @@ public final class BackupInput extends InputStream {
   }
 
   BackupInput(InputStream in, KeyChoice key) throws IOException {
-    this.in = in;
-    BackupHeader.ParsedHeader parsed = BackupHeader.read(in, checksum);
+    this.in = new DigestInputStream(in, checksum);
+    BackupHeader.ParsedHeader parsed = BackupHeader.read(this.in);
     this.header = parsed.header();
     this.seal = seal(parsed, key.choose(parsed.encryption().isPresent()));
     this.recoveryFiles = parsed.hasFiles() ? Optional.of(readFiles()) : Optional.empty();
@@ -148,8 +151,7 @@ public final class BackupInput extends InputStream {
         seal.open(index, kind, sealed)
             .orElseThrow(() -> BackupException.damaged(name + " is damaged"));
     index++;
-    checksum.add(frameHeader, 0, frameHeader.length);
-    checksum.add(sealed, 0, sealed.length);
+
     if (kind == BackupOutput.DATA_FRAME) {
       chunk = content;
       position = 0;
@@ -189,11 +191,12 @@ public final class BackupInput extends InputStream {
     if (numbers.getLong() != length) {
       throw BackupException.damaged("its length differs from the one in its last frame");
     }
-    byte[] sum = in.readNBytes(Sha256Checksum.LENGTH);
-    if (sum.length < Sha256Checksum.LENGTH) {
+    byte[] expected = checksum.digest();
+    byte[] sum = in.readNBytes(expected.length);
+    if (sum.length < expected.length) {
       throw BackupException.damaged("it ends within its checksum: the file is truncated");
     }
-    if (!Arrays.equals(sum, checksum.sum())) {
+    if (!Arrays.equals(sum, expected)) {
       throw BackupException.damaged("its checksum is wrong");
     }
     if (in.read() >= 0) {

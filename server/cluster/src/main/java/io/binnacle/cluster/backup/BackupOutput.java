@@ -1,8 +1,12 @@
 package io.binnacle.cluster.backup;
 
+import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -16,7 +20,7 @@ public final class BackupOutput extends OutputStream {
 
   private final OutputStream out;
   private final FrameSeal seal;
-  private final Sha256Checksum checksum = new Sha256Checksum();
+  private final MessageDigest checksum = Sha256.newDigest();
   private final byte[] chunk = new byte[CHUNK_BYTES];
   private int chunkLength;
   private long index;
@@ -45,15 +49,15 @@ public final class BackupOutput extends OutputStream {
     if (files.isPresent() && key.isEmpty()) {
       throw new IllegalArgumentException("private keys are never written without encryption");
     }
-    this.out = out;
+    this.out = new DigestOutputStream(out, checksum);
     Optional<KeyCheck> keyCheck = key.map(known -> known.newKeyCheck(random));
     byte[] encoded = header.encode(keyCheck, files.isPresent());
-    var digest = Sha256Checksum.sha256(encoded);
+    Bytes digest = Bytes.wrap(Sha256.of(encoded));
     this.seal =
         key.isPresent() && keyCheck.isPresent()
             ? new FrameSeal.Encrypted(digest, key.get().contentKey(keyCheck.get().salt()))
             : new FrameSeal.Plain(digest);
-    send(encoded);
+    this.out.write(encoded);
     if (files.isPresent()) {
       writeFiles(files.get().encode());
     }
@@ -97,7 +101,7 @@ public final class BackupOutput extends OutputStream {
         END_FRAME,
         ByteBuffer.allocate(END_BYTES).putLong(revision).putLong(dataLength).array(),
         END_BYTES);
-    out.write(checksum.sum());
+    out.write(checksum.digest());
     out.flush();
   }
 
@@ -108,12 +112,8 @@ public final class BackupOutput extends OutputStream {
 
   private void writeFrame(int kind, byte[] content, int count) throws IOException {
     byte[] sealed = seal.seal(index++, kind, content, count);
-    send(ByteBuffer.allocate(1 + Integer.BYTES).put((byte) kind).putInt(sealed.length).array());
-    send(sealed);
-  }
-
-  private void send(byte[] bytes) throws IOException {
-    checksum.add(bytes, 0, bytes.length);
-    out.write(bytes);
+    out.write(
+        ByteBuffer.allocate(1 + Integer.BYTES).put((byte) kind).putInt(sealed.length).array());
+    out.write(sealed);
   }
 }

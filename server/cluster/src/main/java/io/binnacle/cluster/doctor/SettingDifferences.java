@@ -22,22 +22,17 @@ final class SettingDifferences {
     Map<String, Map<String, Set<String>>> values = new TreeMap<>();
     // Digests with different keys differ anyway, as in the middle of a CA rotation.
     Map<List<String>, Map<String, String>> digests = new HashMap<>();
-    byServer.forEach(
-        (server, settings) -> {
-          settings
-              .values()
-              .forEach(
-                  (name, value) ->
-                      values.computeIfAbsent(name, _ -> new TreeMap<>()).put(server, value));
-          settings
-              .digests()
-              .forEach(
-                  (name, digest) ->
-                      digests
-                          .computeIfAbsent(
-                              List.of(name, settings.digestKey()), _ -> new TreeMap<>())
-                          .put(server, digest));
-        });
+    for (Map.Entry<String, SharedSettings> entry : byServer.entrySet()) {
+      String server = entry.getKey();
+      SharedSettings settings = entry.getValue();
+      for (Map.Entry<String, Set<String>> value : settings.values().entrySet()) {
+        values.computeIfAbsent(value.getKey(), _ -> new TreeMap<>()).put(server, value.getValue());
+      }
+      for (Map.Entry<String, String> digest : settings.digests().entrySet()) {
+        List<String> nameAndKey = List.of(digest.getKey(), settings.digestKey());
+        digests.computeIfAbsent(nameAndKey, _ -> new TreeMap<>()).put(server, digest.getValue());
+      }
+    }
     List<Finding> findings = new ArrayList<>();
     values.forEach(
         (name, value) -> describeValues(value).ifPresent(how -> findings.add(finding(name, how))));

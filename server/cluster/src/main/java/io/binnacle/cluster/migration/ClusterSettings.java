@@ -4,8 +4,6 @@ import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +33,7 @@ public record ClusterSettings(
             .text("data", "ClusterConfiguration")
             .flatMap(ClusterSettings::parse)
             .orElse(ObjectValue.empty());
-    List<String> ranges = new ArrayList<>();
-    for (Value range : serviceCidr.items("spec", "cidrs")) {
-      if (range instanceof TextValue(String text)) {
-        ranges.add(text);
-      }
-    }
+    List<String> ranges = new ArrayList<>(serviceCidr.texts("spec", "cidrs"));
     if (ranges.isEmpty()) {
       kubeadm.text("networking", "serviceSubnet").ifPresent(ranges::add);
     }
@@ -67,8 +60,8 @@ public record ClusterSettings(
   private static List<String> extraArguments(ObjectValue kubeadm, String name) {
     List<String> values = new ArrayList<>();
     kubeadm.text("apiServer", "extraArgs", name).ifPresent(values::add);
-    for (Value item : kubeadm.items("apiServer", "extraArgs")) {
-      if (item instanceof ObjectValue argument && argument.text("name").orElse("").equals(name)) {
+    for (ObjectValue argument : kubeadm.objects("apiServer", "extraArgs")) {
+      if (argument.hasTextAt(name, "name")) {
         argument.text("value").ifPresent(values::add);
       }
     }

@@ -16,7 +16,6 @@ import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import io.binnacle.structural.StructuralSchema;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,9 +94,8 @@ public final class ImportValidation {
     String apiVersion = object.text("apiVersion").orElse("");
     String group = definition.text("spec", "group").orElse("");
     boolean isNamespaced = !definition.text("spec", "scope").orElse("").equals("Cluster");
-    for (Value value : definition.items("spec", "versions")) {
-      if (value instanceof ObjectValue version
-          && apiVersion.equals(group + "/" + version.text("name").orElse(""))) {
+    for (ObjectValue version : definition.objects("spec", "versions")) {
+      if (apiVersion.equals(group + "/" + version.text("name").orElse(""))) {
         StructuralSchema schema =
             schemas.computeIfAbsent(
                 List.of(definition.text("metadata", "name").orElse(""), apiVersion),

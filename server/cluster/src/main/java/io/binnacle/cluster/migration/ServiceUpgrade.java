@@ -1,6 +1,6 @@
 package io.binnacle.cluster.migration;
 
-import io.binnacle.spi.value.ListValue;
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
@@ -27,7 +27,7 @@ final class ServiceUpgrade {
       return service;
     }
     if (spec.items("clusterIPs").isEmpty()) {
-      spec = spec.with("clusterIPs", texts(List.of(address)));
+      spec = spec.with("clusterIPs", TextLists.of(List.of(address)));
     }
     if (spec.items("ipFamilies").isEmpty()) {
       List<String> families = List.of(family(service));
@@ -39,15 +39,11 @@ final class ServiceUpgrade {
                 : List.of(primaryFamily, primaryFamily.equals(IPV4) ? IPV6 : IPV4);
       }
       spec =
-          spec.with("ipFamilies", texts(families))
+          spec.with("ipFamilies", TextLists.of(families))
               .with(
                   "ipFamilyPolicy",
                   Value.of(families.size() == 1 ? "SingleStack" : "RequireDualStack"));
     }
     return service.with("spec", spec);
-  }
-
-  private static Value texts(List<String> texts) {
-    return ListValue.of(texts.stream().map(Value::of).toArray(Value[]::new));
   }
 }

@@ -117,11 +117,7 @@ public final class MasterLeases {
             .list(KeyRange.prefix(Bytes.utf8(PREFIX)), StoreListOptions.wholeRange(newest))
             .entries()) {
       ObjectValue endpoints = JsonReader.readStored(entry.value().unsafeArray());
-      for (Value value : endpoints.items("subsets")) {
-        if (value instanceof ObjectValue subset) {
-          servers.add(server(subset));
-        }
-      }
+      endpoints.objects("subsets").forEach(subset -> servers.add(server(subset)));
     }
     return servers;
   }
@@ -133,10 +129,7 @@ public final class MasterLeases {
   }
 
   private static ObjectValue first(ObjectValue subset, String member) {
-    List<Value> items = subset.items(member);
-    return !items.isEmpty() && items.getFirst() instanceof ObjectValue found
-        ? found
-        : ObjectValue.empty();
+    return subset.objects(member).stream().findFirst().orElse(ObjectValue.empty());
   }
 
   /// Upstream's key has only the address, since all servers of a cluster have the same port there.

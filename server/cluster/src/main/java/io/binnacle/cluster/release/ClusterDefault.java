@@ -1,8 +1,7 @@
 package io.binnacle.cluster.release;
 
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.kernel.registry.StorageKeys;
-import io.binnacle.spi.storage.Change;
-import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
@@ -11,7 +10,6 @@ import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
-import java.util.List;
 
 /// A default that applies only to new clusters, since it would change the behavior of existing
 /// ones. It is recorded in the store, so that joined, restored and recovered servers follow their
@@ -55,8 +53,7 @@ public enum ClusterDefault {
     if (hasObjects(store)) {
       return isEnabled(store);
     }
-    Change put = new Change.Put(Bytes.utf8(key), ENABLED, 0);
-    var _ = store.commit(new Commit(List.of(), List.of(put), ReadOptions.latest().deadline()));
+    var _ = InternalKeys.put(store, Bytes.utf8(key), ENABLED);
     return true;
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.cluster.release;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -42,7 +43,7 @@ public record ClusterVersion(KubernetesRelease release, long changedAt, boolean 
 
   /// Returns a number that grows with each change, as far as this member knows. Needs no quorum.
   public static long lastChange(Store store) throws StorageException {
-    return store.read(KEY, ReadOptions.local()).entry().map(Entry::modRevision).orElse(0L);
+    return InternalKeys.localRevision(store, KEY);
   }
 
   /// Records another version in one commit.
