@@ -30,35 +30,22 @@ import org.slf4j.LoggerFactory;
 
 /// Handles `/binnacle/status`, `/binnacle/backup`, `/binnacle/defragment` and `/binnacle/compact`.
 /// Thread-safe.
-public final class StoreMaintenanceHandler {
+///
+/// @param writeKeys describes the keys that this server encrypts with, by resource
+public record StoreMaintenanceHandler(
+    StorageBackend storage,
+    StorageQuota quota,
+    StoreBackup backup,
+    ServerIdentity identity,
+    Supplier<ObjectValue> writeKeys) {
   private static final Logger LOG = LoggerFactory.getLogger(StoreMaintenanceHandler.class);
 
-  private final StorageBackend storage;
-  private final StorageQuota quota;
-  private final StoreBackup backup;
-  private final ServerIdentity identity;
-  private final Supplier<ObjectValue> writeKeys;
-
   record Compaction(@JsonProperty(required = true) long revision) {}
-
-  /// @param writeKeys describes the keys that this server encrypts with, by resource
-  public StoreMaintenanceHandler(
-      StorageBackend storage,
-      StorageQuota quota,
-      StoreBackup backup,
-      ServerIdentity identity,
-      Supplier<ObjectValue> writeKeys) {
-    this.storage = storage;
-    this.quota = quota;
-    this.backup = backup;
-    this.identity = identity;
-    this.writeKeys = writeKeys;
-  }
 
   public PathHandler routes() {
     return new Router(
         Route.get(ServerStatus.PATH, _ -> JsonResponses.of(status())),
-        Route.get("/binnacle/backup", _ -> backup()),
+        Route.get("/binnacle/backup", _ -> download()),
         Route.post("/binnacle/defragment", _ -> defragment()),
         Route.post("/binnacle/compact", call -> compact(call.request())));
   }
@@ -118,7 +105,7 @@ public final class StoreMaintenanceHandler {
     return duration.toNanos() / 1e9;
   }
 
-  private Response backup() throws StorageException {
+  private Response download() throws StorageException {
     if (!storage.capabilities().contains(Capability.SNAPSHOTS)) {
       throw new StorageException(
           StorageException.Code.UNSUPPORTED,
