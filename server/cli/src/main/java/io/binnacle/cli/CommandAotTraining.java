@@ -13,7 +13,7 @@ import java.util.Map;
 /// runs the usual ones on a named cluster.
 public final class CommandAotTraining {
   private static final List<String> COMMANDS =
-      List.of("--help", "cluster list", "status", "history node/hollow-0");
+      List.of("--help", "cluster list", "cluster list -o json", "status", "history node/hollow-0");
 
   private CommandAotTraining() {}
 

@@ -2,10 +2,9 @@ package io.binnacle.cluster.doctor;
 
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.VersionRecord;
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
-import io.binnacle.json.Json;
-import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
@@ -30,12 +29,8 @@ public record Doctor(StorageBackend storage, String self, LocalServer local, Sur
 
   public PathHandler routes() {
     return new Router(
-        Route.get(PATH, _ -> respond(examine().diagnosis())),
-        Route.post(PATH, _ -> respond(surveyAndDiagnose())));
-  }
-
-  private static Response respond(Diagnosis diagnosis) {
-    return Response.json(Json.tree(diagnosis));
+        Route.get(PATH, _ -> JsonResponse.of(examine().diagnosis())),
+        Route.post(PATH, _ -> JsonResponse.of(surveyAndDiagnose())));
   }
 
   Diagnosis surveyAndDiagnose() {

@@ -5,9 +5,9 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.time.ConfigDuration;
 import io.binnacle.cluster.doctor.ClockOffsets;
 import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
-import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageErrors;
@@ -71,7 +71,7 @@ public record RotationHandler(
       if (wanted.isPresent()) {
         order(wanted.get(), request);
       }
-      return Response.json(Json.tree(status()));
+      return JsonResponse.of(status());
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     } catch (SpiException e) {

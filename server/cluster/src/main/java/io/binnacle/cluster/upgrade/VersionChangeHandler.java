@@ -8,11 +8,10 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cluster.release.ClusterVersion;
 import io.binnacle.cluster.release.ServerVersions;
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
-import io.binnacle.json.Json;
 import io.binnacle.kernel.exchange.Query;
-import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.Status;
@@ -68,7 +67,7 @@ public record VersionChangeHandler(
   private static Route.Handler responding(Action action) {
     return call -> {
       try {
-        return Response.json(Json.tree(action.run(call)));
+        return JsonResponse.of(action.run(call));
       } catch (StorageException e) {
         throw e;
       } catch (SpiException e) {

@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
 import io.binnacle.json.Json;
@@ -15,7 +16,7 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.spi.model.Status;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class LogLevelHandler {
 
   /// The response of [#PATH].
   public record Levels(String level, Map<String, String> loggers) {}
+
+  /// The body of a PUT.
+  public record LevelChange(String level) {}
 
   LogLevelHandler(LoggerContext context) {
     this.levels = new LogLevels(context);
@@ -74,10 +78,6 @@ public final class LogLevelHandler {
     };
   }
 
-  private Response currentLevels() {
-    return Response.json(Json.tree(document()));
-  }
-
   private List<String> loggers(String name) {
     List<String> found = levels.find(name);
     if (found.isEmpty()) {
@@ -101,15 +101,7 @@ public final class LogLevelHandler {
   }
 
   private static Level requestedLevel(RawRequest request) {
-    String name;
-    try {
-      name =
-          JsonReader.read(request.body().read()) instanceof ObjectValue body && body.size() == 1
-              ? body.text("level").orElse("")
-              : "";
-    } catch (MalformedException e) {
-      throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());
-    }
+    String name = requestedName(request);
     return LEVELS.stream()
         .filter(level -> nameOf(level).equals(name))
         .findFirst()
@@ -121,11 +113,26 @@ public final class LogLevelHandler {
                         : FieldError.quote(name) + " is not error, warn, info, debug or trace"));
   }
 
-  private Levels document() {
+  /// Returns an empty name if the body is other JSON than a [LevelChange].
+  private static String requestedName(RawRequest request) {
+    Value body;
+    try {
+      body = JsonReader.read(request.body().read());
+    } catch (MalformedException e) {
+      throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());
+    }
+    try {
+      return Json.readStrictly(body, LevelChange.class).level();
+    } catch (MalformedException e) {
+      return "";
+    }
+  }
+
+  private Response currentLevels() {
     LogLevels.Current current = levels.current();
     Map<String, String> loggers = new LinkedHashMap<>();
     current.loggers().forEach((logger, level) -> loggers.put(logger, nameOf(level)));
-    return new Levels(nameOf(current.general()), loggers);
+    return JsonResponse.of(new Levels(nameOf(current.general()), loggers));
   }
 
   /// A warning, so that it explains a log that has become quiet.

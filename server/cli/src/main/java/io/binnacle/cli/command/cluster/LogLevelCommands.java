@@ -1,17 +1,15 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
+import io.binnacle.json.Json;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.logging.LogLevelHandler;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 
 /// Commands that show and change the log levels of a running server. Each prints the levels that
 /// are in force afterwards.
@@ -34,8 +32,7 @@ public final class LogLevelCommands {
 
   public static int set(CommandCall call) throws SpiException {
     String path = path(call.arguments());
-    String body =
-        JsonWriter.text(ObjectValue.of("level", Value.of(call.arguments().get(LEVEL.name()))));
+    String body = Json.text(new LogLevelHandler.LevelChange(call.arguments().get(LEVEL.name())));
     try (ApiClient client = call.client()) {
       return print(client.send("PUT", path, "application/json", body), call);
     }
