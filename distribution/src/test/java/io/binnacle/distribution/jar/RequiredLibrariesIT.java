@@ -60,7 +60,7 @@ class RequiredLibrariesIT {
 
   @Test
   @Tag(Tier.FULL)
-  void aServerLoadsJacksonOnlyAfterItIsReady(@TempDir Path folder) throws Exception {
+  void aServerLoadsJacksonAndCaffeineOnlyAfterItIsReady(@TempDir Path folder) throws Exception {
     // Without an AOT cache, whose classes are all loaded at once.
     List<String> java =
         new ArrayList<>(List.of(JarProcess.java(), "-Xlog:class+load:file=classes"));
@@ -70,15 +70,16 @@ class RequiredLibrariesIT {
             JarProcess.launch(
                 java, folder, environment, "dev", "--secure-port=0", "--data-dir=data");
         AdminClient admin = server.admin()) {
-      assertThat(loadedJacksonClasses(folder)).isEmpty();
+      assertThat(loadedLateClasses(folder)).isEmpty();
       assertThat(admin.get("/binnacle/status").statusCode()).isEqualTo(200);
-      assertThat(loadedJacksonClasses(folder)).isNotEmpty();
+      assertThat(loadedLateClasses(folder)).isNotEmpty();
     }
   }
 
-  private static List<String> loadedJacksonClasses(Path folder) throws IOException {
+  private static List<String> loadedLateClasses(Path folder) throws IOException {
     return Files.readAllLines(folder.resolve("classes")).stream()
-        .filter(line -> line.contains(" tools.jackson."))
+        .filter(
+            line -> line.contains(" tools.jackson.") || line.contains(".caffeine.cache.Caffeine "))
         .toList();
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.cli.command;
 
 import io.binnacle.cli.client.ApiClient;
+import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
@@ -23,6 +24,17 @@ public record CommandCall(
   /// Returns an administrator's client of the [TargetServer], which the caller closes.
   public ApiClient client() throws SpiException {
     return TargetServer.client(configuration, environment);
+  }
+
+  /// As [#client], for a command that reads this type of response. Without an AOT cache, loading
+  /// Jackson takes about as long as connecting, so both run at once.
+  public ApiClient clientFor(Class<?> response) throws SpiException {
+    preload(response);
+    return client();
+  }
+
+  public static void preload(Class<?> response) {
+    Thread.ofPlatform().daemon().name("preload-json").start(() -> Json.prepare(response));
   }
 
   public PluginRegistry loadPlugins() throws SpiException {

@@ -115,7 +115,7 @@ public final class DoctorCommand {
 
   private static int checkWorkloads(CommandCall call, String namespace, boolean isJson)
       throws SpiException {
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(WorkloadReport.Overview.class)) {
       WorkloadReport report = WorkloadReport.request(client, namespace);
       if (isJson) {
         FormatFlag.printJson(report.toJson(), call.out());
@@ -128,7 +128,7 @@ public final class DoctorCommand {
   }
 
   private static Diagnosis request(CommandCall call) throws SpiException {
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(Diagnosis.class)) {
       ApiResponse response = client.post(Doctor.PATH);
       if (response.status() == FORBIDDEN) {
         response = client.get(Doctor.PATH);

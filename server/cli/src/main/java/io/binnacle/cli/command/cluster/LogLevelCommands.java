@@ -25,22 +25,23 @@ public final class LogLevelCommands {
   private LogLevelCommands() {}
 
   public static int list(CommandCall call) throws SpiException {
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(LogLevelHandler.Levels.class)) {
       return print(client.get(LogLevelHandler.PATH), call);
     }
   }
 
   public static int set(CommandCall call) throws SpiException {
     String path = path(call.arguments());
-    String body = Json.text(new LogLevelHandler.LevelChange(call.arguments().get(LEVEL.name())));
-    try (ApiClient client = call.client()) {
+
+    try (ApiClient client = call.clientFor(LogLevelHandler.Levels.class)) {
+      String body = Json.text(new LogLevelHandler.LevelChange(call.arguments().get(LEVEL.name())));
       return print(client.send("PUT", path, "application/json", body), call);
     }
   }
 
   public static int reset(CommandCall call) throws SpiException {
     String path = path(call.arguments());
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(LogLevelHandler.Levels.class)) {
       return print(client.delete(path), call);
     }
   }

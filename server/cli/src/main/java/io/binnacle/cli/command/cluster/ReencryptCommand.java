@@ -22,7 +22,7 @@ public final class ReencryptCommand {
   private ReencryptCommand() {}
 
   public static int run(CommandCall call) throws SpiException, InterruptedException {
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(ServerStatus.class)) {
       requireComparisonOfKeys(client.get(ServerStatus.PATH).as(ServerStatus.class));
       long rewritten = 0;
       Optional<Long> purge = Optional.empty();

@@ -62,7 +62,7 @@ public final class RotateCommands {
   }
 
   public static int status(CommandCall call) throws SpiException {
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(RotationStatus.class)) {
       print(rotation(client.get(RotationHandler.PATH)), call.out());
       return ExitStatus.CLEAN;
     }
@@ -70,7 +70,7 @@ public final class RotateCommands {
 
   private static int order(String path, String success, CommandCall call)
       throws SpiException, InterruptedException {
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(RotationStatus.class)) {
       RotationStatus ordered = rotation(client.post(RotationHandler.PATH + path));
       requireAllReady(awaitServers(client, ordered));
       call.print(success);

@@ -31,7 +31,7 @@ public final class StatusCommand {
   /// @return the exit status: a failure when the store cannot be read
   public static int status(CommandCall call) throws SpiException {
     boolean isJson = FormatFlag.isJson(call.arguments());
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(ServerStatus.class)) {
       ObjectValue json = MemberCommands.withOwnVersion(client.get(ServerStatus.PATH).object());
       ServerStatus status = ApiResponse.bind(json, ServerStatus.class);
       Optional<Diagnosis> diagnosis = diagnosis(client);
@@ -107,7 +107,7 @@ public final class StatusCommand {
 
   /// Defragments the store and prints the freed space.
   public static int defragment(CommandCall call) throws SpiException {
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(ServerStatus.class)) {
       String before = bytesOnDisk(client);
       // Reading the object throws if the request failed.
       client.post("/binnacle/defragment").object();

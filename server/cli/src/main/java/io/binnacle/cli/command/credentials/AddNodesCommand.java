@@ -40,7 +40,7 @@ public final class AddNodesCommand {
     Path target = Files.exists(file) ? editable(file) : file;
     ServerContexts contexts = ServerContexts.of(file);
     ServerContexts.Result result;
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(MemberList.class)) {
       result = contexts.add(findServers(client, call));
     }
     if (result.contexts().isEmpty()) {

@@ -95,7 +95,7 @@ public final class VersionChangeCommands {
 
   public static int status(CommandCall call) throws SpiException {
     boolean isJson = FormatFlag.isJson(call.arguments());
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(VersionStatus.class)) {
       ObjectValue status = objectOf(client.get(PATH));
       if (isJson) {
         FormatFlag.printJson(status, call.out());
@@ -115,7 +115,7 @@ public final class VersionChangeCommands {
     boolean failsOnWarnings = arguments.isTrue(FAIL_ON_WARNINGS.name());
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
     PrintStream out = call.out();
-    try (ApiClient client = call.client()) {
+    try (ApiClient client = call.clientFor(VersionChange.class)) {
       ObjectValue plan = objectOf(client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All"));
       if (ApiResponse.bind(plan, VersionChange.class).from().equals(target)) {
         printResult(plan, isJson, out);
