@@ -30,7 +30,7 @@ class RequiredLibrariesIT {
   @CsvSource({
     "io/javalin/Javalin, io/binnacle/httpserver",
     "org/h2/, io/binnacle/backend/h2",
-    "org/mapdb/DBMaker, io/binnacle/backend/raft/snapshot",
+    "org/mapdb/, io/binnacle/backend/raft/snapshot",
     "org/bouncycastle/cert/, io/binnacle/tls",
     "tools/jackson/databind/json/JsonMapper, io/binnacle/json",
     "io/binnacle/json/Json, io/binnacle/cluster",
