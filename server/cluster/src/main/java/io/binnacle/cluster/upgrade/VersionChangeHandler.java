@@ -97,14 +97,14 @@ public record VersionChangeHandler(
   }
 
   /// @param direction 1 for an upgrade, -1 for a rollback
-  private VersionChange change(Route.Call call, int direction)
+  private VersionChangeResult change(Route.Call call, int direction)
       throws SpiException, InterruptedException {
     KubernetesRelease target = targetOf(call);
     StoredObjects stored = objects.get();
     ClusterVersion current = ClusterVersion.read(store);
     String from = current.release().toString();
     if (target.equals(current.release())) {
-      return new VersionChange(
+      return new VersionChangeResult(
           from,
           from,
           /* changed= */ false,
@@ -132,7 +132,7 @@ public record VersionChangeHandler(
     VersionDifferences changes =
         VersionDifferences.of(
             preview.api(step.from()).features(), preview.api(target).features(), preview.addons());
-    return new VersionChange(
+    return new VersionChangeResult(
         from,
         target.toString(),
         !isDryRun,

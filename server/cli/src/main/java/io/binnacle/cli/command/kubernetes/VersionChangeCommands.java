@@ -12,8 +12,8 @@ import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.upgrade.CompatibilityFindings;
 import io.binnacle.cluster.upgrade.PreflightFinding;
-import io.binnacle.cluster.upgrade.VersionChange;
 import io.binnacle.cluster.upgrade.VersionChangeHandler;
+import io.binnacle.cluster.upgrade.VersionChangeResult;
 import io.binnacle.cluster.upgrade.VersionStatus;
 import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -115,15 +115,15 @@ public final class VersionChangeCommands {
     boolean failsOnWarnings = arguments.isTrue(FAIL_ON_WARNINGS.name());
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
     PrintStream out = call.out();
-    try (ApiClient client = call.clientFor(VersionChange.class)) {
+    try (ApiClient client = call.clientFor(VersionChangeResult.class)) {
       ObjectValue plan = objectOf(client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All"));
-      if (ApiResponse.bind(plan, VersionChange.class).from().equals(target)) {
+      if (ApiResponse.bind(plan, VersionChangeResult.class).from().equals(target)) {
         printResult(plan, isJson, out);
         return ExitStatus.CLEAN;
       }
       Scan scan = scanObjects(client, target);
       ObjectValue report = scan.addTo(plan);
-      VersionChange change = ApiResponse.bind(report, VersionChange.class);
+      VersionChangeResult change = ApiResponse.bind(report, VersionChangeResult.class);
       Optional<String> obstacle = obstacle(change, failsOnWarnings);
       boolean proceeds = obstacle.isEmpty() && !isDryRun;
       // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
@@ -150,7 +150,7 @@ public final class VersionChangeCommands {
     }
   }
 
-  private static Optional<String> obstacle(VersionChange change, boolean failsOnWarnings) {
+  private static Optional<String> obstacle(VersionChangeResult change, boolean failsOnWarnings) {
     if (!change.blockers().orElse(List.of()).isEmpty()) {
       return Optional.of("is blocked");
     }
@@ -164,7 +164,7 @@ public final class VersionChangeCommands {
     if (isJson) {
       FormatFlag.printJson(result, out);
     } else {
-      VersionChangeText.printResult(ApiResponse.bind(result, VersionChange.class), out);
+      VersionChangeText.printResult(ApiResponse.bind(result, VersionChangeResult.class), out);
     }
   }
 

@@ -5,7 +5,7 @@ import io.binnacle.cli.command.TextTable;
 import io.binnacle.cluster.upgrade.CompatibilityFindings.Item;
 import io.binnacle.cluster.upgrade.CompatibilityFindings.Summary;
 import io.binnacle.cluster.upgrade.PreflightFinding;
-import io.binnacle.cluster.upgrade.VersionChange;
+import io.binnacle.cluster.upgrade.VersionChangeResult;
 import io.binnacle.cluster.upgrade.VersionDifferences;
 import io.binnacle.cluster.upgrade.VersionStatus;
 import java.io.PrintStream;
@@ -20,7 +20,7 @@ final class VersionChangeText {
 
   private VersionChangeText() {}
 
-  static void printPlan(VersionChange plan, Summary objects, PrintStream out) {
+  static void printPlan(VersionChangeResult plan, Summary objects, PrintStream out) {
     out.println("Kubernetes " + plan.from() + " -> " + plan.to());
     printSection("Changes", plan.changes().map(VersionChangeText::changes).orElse(List.of()), out);
     printObjects(objects, out);
@@ -91,7 +91,7 @@ final class VersionChangeText {
     return lines;
   }
 
-  static void printResult(VersionChange result, PrintStream out) {
+  static void printResult(VersionChangeResult result, PrintStream out) {
     out.println(
         (result.changed() ? "The cluster's version is now " : "The cluster's version is already ")
             + result.to()

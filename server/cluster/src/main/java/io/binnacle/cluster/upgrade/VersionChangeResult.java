@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The response to an upgrade or a rollback. The optional parts are missing if the cluster has the
 /// version already.
-public record VersionChange(
+public record VersionChangeResult(
     String from,
     String to,
     boolean changed,
