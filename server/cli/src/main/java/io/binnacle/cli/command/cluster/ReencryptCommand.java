@@ -17,11 +17,11 @@ import java.util.Optional;
 /// Has a server encrypt all stored objects again, and all servers forget the earlier values.
 public final class ReencryptCommand {
   private static final Duration PURGE_TIMEOUT = Duration.ofMinutes(5);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final PollInterval POLL_INTERVAL = new PollInterval(Duration.ofMillis(500));
 
   private ReencryptCommand() {}
 
-  public static int run(CommandCall call) throws SpiException, InterruptedException {
+  public static int run(CommandCall call) throws SpiException {
     try (ApiClient client = call.clientFor(ServerStatus.class)) {
       requireComparisonOfKeys(client.get(ServerStatus.PATH).as(ServerStatus.class));
       long rewritten = 0;
@@ -54,8 +54,7 @@ public final class ReencryptCommand {
     }
   }
 
-  private static void awaitPurge(ApiClient client, long purge)
-      throws SpiException, InterruptedException {
+  private static void awaitPurge(ApiClient client, long purge) throws SpiException {
     Deadline deadline = Deadline.after(PURGE_TIMEOUT);
     while (true) {
       HistoryPurge.Progress progress =
@@ -70,7 +69,7 @@ public final class ReencryptCommand {
                 + String.join(", ", progress.waitingFor())
                 + "; each server removes them once it is running and no member is lagging");
       }
-      Thread.sleep(POLL_INTERVAL);
+      POLL_INTERVAL.await();
     }
   }
 

@@ -28,19 +28,19 @@ public final class RotateCommands {
           RotationHandler.DEFAULT_UNUSED_FOR);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final PollInterval POLL_INTERVAL = new PollInterval(Duration.ofMillis(250));
   private static final int NOT_FOUND = 404;
 
   private RotateCommands() {}
 
-  public static int start(CommandCall call) throws SpiException, InterruptedException {
+  public static int start(CommandCall call) throws SpiException {
     return order(
         "/start",
         "all servers trust the old and the new CAs; next: binnacle certs rotate switch",
         call);
   }
 
-  public static int switchOver(CommandCall call) throws SpiException, InterruptedException {
+  public static int switchOver(CommandCall call) throws SpiException {
     return order(
         "/switch",
         "all servers use the new CAs; give clients new certificates and ca.crt, then:"
@@ -48,7 +48,7 @@ public final class RotateCommands {
         call);
   }
 
-  public static int finish(CommandCall call) throws SpiException, InterruptedException {
+  public static int finish(CommandCall call) throws SpiException {
     Duration unusedFor =
         call.arguments().duration(UNUSED_FOR.name(), time -> !time.isNegative(), "10m");
     return order(
@@ -57,7 +57,7 @@ public final class RotateCommands {
         call);
   }
 
-  public static int cancel(CommandCall call) throws SpiException, InterruptedException {
+  public static int cancel(CommandCall call) throws SpiException {
     return order("/cancel", "all servers have removed the new CAs", call);
   }
 
@@ -68,8 +68,7 @@ public final class RotateCommands {
     }
   }
 
-  private static int order(String path, String success, CommandCall call)
-      throws SpiException, InterruptedException {
+  private static int order(String path, String success, CommandCall call) throws SpiException {
     try (ApiClient client = call.clientFor(RotationStatus.class)) {
       RotationStatus ordered = rotation(client.post(RotationHandler.PATH + path));
       requireAllReady(awaitServers(client, ordered));
@@ -87,12 +86,12 @@ public final class RotateCommands {
 
   /// Waits for the servers that run and have not answered yet.
   private static RotationStatus awaitServers(ApiClient client, RotationStatus ordered)
-      throws SpiException, InterruptedException {
+      throws SpiException {
     Deadline deadline = Deadline.after(TIMEOUT);
     RotationStatus rotation = ordered;
     while (rotation.servers().stream().anyMatch(RotationStatus.Server::pending)
         && !deadline.passed()) {
-      Thread.sleep(POLL_INTERVAL);
+      POLL_INTERVAL.await();
       rotation = rotation(client.get(RotationHandler.PATH));
       if (!rotation.phase().equals(ordered.phase())) {
         throw CommandErrors.failure("another command changed the phase to " + rotation.phase());

@@ -17,11 +17,11 @@ import java.util.TreeMap;
 /// Has a running server check all files of its store, and prints the damaged ones.
 public final class ScrubCommand {
   private static final int NOT_FOUND = 404;
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final PollInterval POLL_INTERVAL = new PollInterval(Duration.ofMillis(500));
 
   private ScrubCommand() {}
 
-  public static int run(CommandCall call) throws SpiException, InterruptedException {
+  public static int run(CommandCall call) throws SpiException {
     List<FileProblem> problems;
     try (ApiClient client = call.clientFor(ScrubHandler.Progress.class)) {
       ScrubHandler.Progress scrub = start(client);
@@ -48,9 +48,8 @@ public final class ScrubCommand {
     return response.as(ScrubHandler.Progress.class);
   }
 
-  private static ScrubHandler.Progress poll(ApiClient client, String id)
-      throws ClientException, InterruptedException {
-    Thread.sleep(POLL_INTERVAL);
+  private static ScrubHandler.Progress poll(ApiClient client, String id) throws ClientException {
+    POLL_INTERVAL.await();
     ApiResponse response;
     try {
       response = client.get(ScrubHandler.PATH + "/" + id);

@@ -66,7 +66,7 @@ public final class ConfigCommands {
     return JsonWriter.text(Value.of(text));
   }
 
-  public static int check(CommandCall call) throws SpiException, InterruptedException {
+  public static int check(CommandCall call) throws SpiException {
     Configuration configuration = call.configuration();
     try (PluginRegistry plugins = call.loadPlugins()) {
       EnabledExtensions.checkSections(configuration, plugins);
@@ -114,8 +114,7 @@ public final class ConfigCommands {
   }
 
   private static void checkManifests(
-      CommandCall call, ServerOptions options, PluginRegistry plugins)
-      throws SpiException, InterruptedException {
+      CommandCall call, ServerOptions options, PluginRegistry plugins) throws SpiException {
     if (ManifestDryRun.startsEmpty(call.configuration(), options)) {
       ManifestDryRun.run(call.configuration(), options, plugins);
     } else {

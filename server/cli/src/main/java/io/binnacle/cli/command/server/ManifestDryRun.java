@@ -50,7 +50,7 @@ final class ManifestDryRun {
 
   /// @throws SpiException with the message that startup would fail with
   static void run(Configuration configuration, ServerOptions options, PluginRegistry plugins)
-      throws SpiException, InterruptedException {
+      throws SpiException {
     if (!configuration.isSet(Setting.LOG_LEVEL)) {
       ErrorStreamLogging.setLevel("warn");
     }
@@ -65,7 +65,13 @@ final class ManifestDryRun {
                 plugins,
                 options.manifests())
             .withKubernetes(options.kubernetes());
-    BinnacleServer.start(dryRun, plugins, ServerEnvironment.ofProcess().withoutListening()).close();
+    try {
+      BinnacleServer.start(dryRun, plugins, ServerEnvironment.ofProcess().withoutListening())
+          .close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw StartException.stopped();
+    }
   }
 
   private static Configuration temporaryConfiguration(
