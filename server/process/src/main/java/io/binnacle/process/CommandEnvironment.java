@@ -35,4 +35,10 @@ public record CommandEnvironment(
   public void warn(String what) {
     err.println("binnacle: warning: " + what);
   }
+
+  /// Without the variables, which may contain credentials.
+  @Override
+  public String toString() {
+    return "CommandEnvironment[jarFolder=" + jarFolder + "]";
+  }
 }

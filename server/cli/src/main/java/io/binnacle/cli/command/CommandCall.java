@@ -53,4 +53,10 @@ public record CommandCall(
   public void warn(String what) {
     environment.warn(what);
   }
+
+  /// Without the values of the arguments, which may contain credentials.
+  @Override
+  public String toString() {
+    return "CommandCall" + arguments.explicitFlags();
+  }
 }

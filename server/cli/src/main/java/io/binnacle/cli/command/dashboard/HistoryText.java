@@ -34,7 +34,13 @@ final class HistoryText {
 
   record Actor(Optional<String> name, Optional<String> evidence) {}
 
-  record Change(String path, Optional<String> before, Optional<String> after) {}
+  record Change(String path, Optional<String> before, Optional<String> after) {
+    /// Without the values, which may be those of a Secret.
+    @Override
+    public String toString() {
+      return path;
+    }
+  }
 
   private HistoryText() {}
 

@@ -30,11 +30,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs one server until it is stopped.
-///
-/// @param isMember false for a single server, which has no peers
-record ServerRun(
-    ServerStarter starter, CommandCall call, EnabledExtensions extensions, boolean isMember) {
+final class ServerRun {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRun.class);
+
+  private final ServerStarter starter;
+  private final CommandCall call;
+  private final EnabledExtensions extensions;
+  private final boolean isMember;
+
+  /// @param isMember false for a single server, which has no peers
+  ServerRun(
+      ServerStarter starter, CommandCall call, EnabledExtensions extensions, boolean isMember) {
+    this.starter = starter;
+    this.call = call;
+    this.extensions = extensions;
+    this.isMember = isMember;
+  }
 
   /// Starts a server, prints the ready line, and waits until it stops.
   ///
