@@ -5,16 +5,16 @@ import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
-/// One run of a [Command].
-///
-/// @param arguments the values of the command's own parameters
-/// @param random a cryptographically strong source
 import io.binnacle.settings.server.PluginFolder;
 import io.binnacle.spi.SpiException;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.util.random.RandomGenerator;
 
+/// One run of a [Command].
+///
+/// @param arguments the values of the command's own parameters
+/// @param random a cryptographically strong source
 public record CommandCall(
     Configuration configuration,
     Arguments arguments,

@@ -143,7 +143,7 @@ public final class TargetServer {
             .equals(Optional.of(client.server()))) {
       return;
     }
-    if (!client.get(ServerStatus.PATH).as(ServerStatus.class).node().equals(name)) {
+    if (!client.get(ServerStatus.PATH).object().hasTextAt(name, "node")) {
       throw new ConfigurationException(
           Setting.NAME.flag(),
           "the server at %s is not %s; select a cluster with --context%s"

@@ -80,8 +80,7 @@ final class ClusterCommandTable {
             .withExample("List the members as JSON", "binnacle member list -o json"),
         command(
                 "promote",
-                "Promote a learner to a voter. The learner must have caught up with the"
-                    + " leader.",
+                "Promote a learner to a voter. The learner must have caught up with the leader.",
                 CommandSettings.CLIENT,
                 MemberCommands::promote,
                 MemberCommands.NAME)

@@ -8,7 +8,6 @@ import io.binnacle.spi.SpiVersion;
 
 /// Prints the version.
 final class VersionCommand {
-
   private VersionCommand() {}
 
   static int run(CommandEnvironment environment) {

@@ -2,10 +2,10 @@ package io.binnacle.cli.error;
 
 import io.binnacle.files.FileErrors;
 import io.binnacle.server.lifecycle.StartException;
-/// Creates the errors of commands. Each message is one line that names the flag or file.
 import io.binnacle.spi.ErrorKind;
 import java.io.IOException;
 
+/// Creates the errors of commands. Each message is one line that names the flag or file.
 public final class CommandErrors {
   private CommandErrors() {}
 

@@ -70,7 +70,6 @@ public final class TestRuns {
   /// Returns the exit status of the command, or of its first run that failed.
   int run(TestFixture fixture) throws SpiException, InterruptedException {
     LauncherMonitor.start();
-
     if (!matrix.isEmpty()) {
       return runEach(fixture);
     }

@@ -151,7 +151,6 @@ public final class BackupInput extends InputStream {
         seal.open(index, kind, sealed)
             .orElseThrow(() -> BackupException.damaged(name + " is damaged"));
     index++;
-
     if (kind == BackupOutput.DATA_FRAME) {
       chunk = content;
       position = 0;

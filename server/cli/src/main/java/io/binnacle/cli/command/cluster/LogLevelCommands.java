@@ -32,7 +32,6 @@ public final class LogLevelCommands {
 
   public static int set(CommandCall call) throws SpiException {
     String path = path(call.arguments());
-
     try (ApiClient client = call.clientFor(LogLevelHandler.Levels.class)) {
       String body = Json.text(new LogLevelHandler.LevelChange(call.arguments().get(LEVEL.name())));
       return print(client.send("PUT", path, "application/json", body), call);

@@ -37,7 +37,6 @@ class NodeTokenCommandTest {
 
   @Test
   void storesATokenAsKubeadmDoes() {
-
     JoinToken token = new JoinToken("abcdef", "0123456789abcdef");
 
     ObjectValue secret = NodeTokenCommand.secret(token, Duration.ofHours(24), CLOCK);
