@@ -5,6 +5,7 @@ import static io.binnacle.servertests.fuzz.Internals.call;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.dashboard.health.ObjectStatus;
+import io.binnacle.json.Json;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
@@ -59,7 +60,8 @@ final class DashboardParsers {
     call("dashboard.history.DeletionActors.add", deletions, revision);
     call("dashboard.history.DeletionActors.addEvent", deletions, Bytes.utf8(event.toJson()));
     Object detail = call("dashboard.history.Revision$Detail.new", 20, 50, input.flag("secret"));
-    return call("dashboard.history.Revision.toJson", revision, Optional.empty(), detail);
+    return Json.write(
+        call("dashboard.history.Revision.report", revision, Optional.empty(), detail));
   }
 
   private static Object search(String text) throws Throwable {

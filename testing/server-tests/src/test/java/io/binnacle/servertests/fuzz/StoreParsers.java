@@ -5,7 +5,6 @@ import static io.binnacle.servertests.fuzz.Parser.same;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.log.StoreMutation;
@@ -22,6 +21,7 @@ import io.binnacle.etcd.keyspace.StateCodec;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotReader;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
+import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
@@ -29,7 +29,6 @@ import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import io.etcd.jetcd.api.Role;
 import io.etcd.jetcd.api.User;
 import java.io.ByteArrayInputStream;
@@ -151,12 +150,9 @@ final class StoreParsers {
 
   /// What a server has read from another one, it can store and read again.
   private static Object doctorRecord(String type, byte[] json) throws Throwable {
-    if (!(JsonReader.read(json) instanceof ObjectValue object)) {
-      return false;
-    }
-    String name = "cluster.doctor." + type;
-    Object read = call(name + ".of", object);
-    return same(read, () -> call(name + ".of", call(name + ".toJson", read)));
+    Class<?> record = Internals.type("cluster.doctor." + type);
+    Object read = Json.read(json, record);
+    return same(read, () -> Json.read(Json.write(read), record));
   }
 
   static DataInputStream stream(byte[] input) {

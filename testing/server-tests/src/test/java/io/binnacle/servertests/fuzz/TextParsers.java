@@ -163,7 +163,6 @@ final class TextParsers {
   }
 
   private static Object cidr(String text) throws Throwable {
-    call("controllers.nodeipam.Subnet.parse", text);
     call("controllers.hollownode.AddressRange.parse", text);
     Cidr.parse(text).ifPresent(cidr -> same(true, () -> Cidr.parse("" + cidr).isPresent()));
     return NetipAddress.parsePrefix(text);
