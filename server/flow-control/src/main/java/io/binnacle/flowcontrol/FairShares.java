@@ -3,6 +3,8 @@ package io.binnacle.flowcontrol;
 import io.binnacle.flowcontrol.FlowControlMetrics.Bounds;
 import io.binnacle.flowcontrol.FlowControlMetrics.Turns;
 import io.binnacle.flowcontrol.PriorityLevelSpec.Queuing;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -50,15 +52,15 @@ final class FairShares {
 
   /// Returns the account for a request of a flow. A new one counts only after [#open].
   QueueAccount accountFor(Flow flow, Queuing queuing) {
-    return IntStream.of(ShuffleSharding.deal(flow.hash(), queuing.queues(), queuing.handSize()))
-        .mapToObj(this::account)
-        .min(BY_LOAD)
-        .orElseThrow();
-  }
-
-  private QueueAccount account(int index) {
-    QueueAccount open = accounts.get(index);
-    return open == null ? new QueueAccount(index) : open;
+    List<QueueAccount> inUse = new ArrayList<>();
+    for (int index : ShuffleSharding.deal(flow.hash(), queuing.queues(), queuing.handSize())) {
+      QueueAccount open = accounts.get(index);
+      if (open == null) {
+        return new QueueAccount(index);
+      }
+      inUse.add(open);
+    }
+    return Collections.min(inUse, BY_LOAD);
   }
 
   void open(QueueAccount account) {
@@ -91,7 +93,7 @@ final class FairShares {
     return Stream.concat(IntStream.range(0, configured).boxed(), accounts.keySet().stream())
         .distinct()
         .sorted()
-        .map(this::account)
+        .map(index -> accounts.getOrDefault(index, new QueueAccount(index)))
         .toList();
   }
 
@@ -106,7 +108,9 @@ final class FairShares {
 
   private Bounds bounds(ToDoubleFunction<QueueAccount> measure) {
     DoubleSummaryStatistics all = withWaitingRequests().mapToDouble(measure).summaryStatistics();
-    return all.getCount() == 0 ? new Bounds(0, 0) : new Bounds(all.getMin(), all.getMax());
+    return all.getCount() == 0
+        ? new Bounds(latestTurn, latestTurn)
+        : new Bounds(all.getMin(), all.getMax());
   }
 
   private Stream<QueueAccount> withWaitingRequests() {

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -126,6 +127,57 @@ final class LevelSeatsTest {
     assertThat(all).isGreaterThan(12 * 30_000 * 85 / 100);
     assertThat(served.values())
         .allSatisfy(part -> assertThat(part).isBetween(all * 30 / 100, all * 37 / 100));
+  }
+
+  @Test
+  void turnBoundsKeepTheLatestTurnWhileNoRequestWaits() {
+    LevelSeats level = level(2, Optional.of(QUEUING));
+    var _ = begin(level, "a", 1);
+    time.advanceMillis(1000);
+    var _ = begin(level, "b", 1);
+    assertThat(level.turns().next()).isEqualTo(new FlowControlMetrics.Bounds(1, 1));
+  }
+
+  @Test
+  void randomChangesLoseNoSeatOrRequest() {
+    Random random = new Random(1);
+    LevelSeats level = level(4, Optional.of(QUEUING));
+    List<SeatRequest> open = new ArrayList<>();
+    for (int i = 0; i < 20_000; i++) {
+      if (i % 100 == 0) {
+        Optional<Queuing> queuing =
+            random.nextBoolean()
+                ? Optional.of(new Queuing(random.nextInt(2, 9), 3, 2))
+                : Optional.empty();
+        level.configure(
+            new PriorityLevelSpec("l", "", false, 1, 0, Optional.empty(), queuing),
+            random.nextInt(1, 9));
+      }
+      if (open.isEmpty() || random.nextBoolean()) {
+        WorkEstimate work =
+            new WorkEstimate(
+                random.nextInt(1, 4), random.nextInt(6), random.nextLong(3) * 1_000_000);
+        begin(level, "flow " + random.nextInt(5), work, random.nextBoolean()).ifPresent(open::add);
+      } else {
+        SeatRequest request = open.remove(random.nextInt(open.size()));
+        if (!level.giveUp(request)) {
+          level.end(request);
+        }
+      }
+      time.advanceMillis(random.nextInt(2));
+    }
+    level.configure(PriorityLevelSpec.DEFAULT_CATCH_ALL, 2);
+    while (!open.isEmpty()) {
+      time.advanceMillis(100);
+      List<SeatRequest> handled =
+          open.stream().filter(request -> request.state() == State.HANDLED).toList();
+      assertThat(handled).isNotEmpty();
+      open.removeAll(handled);
+      handled.forEach(level::end);
+    }
+    time.advanceMillis(100);
+    assertThat(level.view(LevelSeats.View::queues)).isEmpty();
+    assertThat(begin(level, "a", 2).state()).isEqualTo(State.HANDLED);
   }
 
   @Test
