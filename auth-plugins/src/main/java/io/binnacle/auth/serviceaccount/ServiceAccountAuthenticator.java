@@ -69,7 +69,9 @@ public final class ServiceAccountAuthenticator implements Authenticator {
   private final BoundedCache<String, CachedResult> cachedResults;
 
   /// @param trust the issuers, audiences and keys with which the token was verified
-  private record CachedResult(AuthenticationResult result, TokenNotes notes, TokenTrust trust) {}
+  /// @param validUntil counted from the start of the checks, and never after the token's expiry
+  private record CachedResult(
+      AuthenticationResult result, TokenNotes notes, TokenTrust trust, Instant validUntil) {}
 
   /// @param legacyValidator checks the tokens in Secrets; empty if only their signature is checked
   ServiceAccountAuthenticator(
@@ -119,9 +121,12 @@ public final class ServiceAccountAuthenticator implements Authenticator {
     }
     String token = credentials.bearerToken().get();
     String key = TokenCacheKey.of(token, credentials.audiences());
+    Instant now = clock.instant();
     TokenTrust trust = tokenVerifier.trust();
     Optional<CachedResult> cached =
-        cachedResults.find(key).filter(known -> known.trust().equals(trust));
+        cachedResults
+            .find(key)
+            .filter(known -> known.trust().equals(trust) && now.isBefore(known.validUntil()));
     if (cached.isPresent()) {
       cached.get().notes().addTo(context);
       return cached.get().result();
@@ -133,13 +138,18 @@ public final class ServiceAccountAuthenticator implements Authenticator {
       }
       TokenNotes notes = new TokenNotes();
       AuthenticationResult result =
-          authenticate(claims.get(), token, credentials.audiences(), clock.instant(), notes);
-      cachedResults.put(key, new CachedResult(result, notes, trust));
+          authenticate(claims.get(), token, credentials.audiences(), now, notes);
+      cachedResults.put(key, new CachedResult(result, notes, trust, validUntil(claims.get(), now)));
       notes.addTo(context);
       return result;
     } catch (InvalidTokenException invalid) {
       return new AuthenticationResult.Rejected(invalid.reason());
     }
+  }
+
+  private static Instant validUntil(TokenClaims claims, Instant now) {
+    Instant latest = now.plus(CACHE_DURATION);
+    return claims.expires().map(time -> time.plus(LEEWAY)).filter(latest::isAfter).orElse(latest);
   }
 
   private AuthenticationResult authenticate(

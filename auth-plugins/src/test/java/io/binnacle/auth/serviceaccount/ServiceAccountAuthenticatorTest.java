@@ -54,6 +54,7 @@ class ServiceAccountAuthenticatorTest {
 
   private final Map<String, ObjectValue> objects = new HashMap<>();
   private Instant now = NOW;
+  private Duration lookupTime = Duration.ZERO;
 
   private static KeyPair pair() {
     try {
@@ -68,6 +69,7 @@ class ServiceAccountAuthenticatorTest {
   private final class Objects implements ObjectReader {
     @Override
     public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
+      now = now.plus(lookupTime);
       return Optional.ofNullable(objects.get(resource.resource() + "/" + key.name()));
     }
 
@@ -363,6 +365,28 @@ class ServiceAccountAuthenticatorTest {
     now = NOW.plus(Duration.ofSeconds(9));
     assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Authenticated.class);
     now = NOW.plus(Duration.ofSeconds(10));
+    assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Rejected.class);
+  }
+
+  @Test
+  void slowChecksDoNotExtendTheCachedResult() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    ServiceAccountAuthenticator authenticator = authenticator();
+    String token = token(Map.of());
+    lookupTime = Duration.ofSeconds(10);
+    assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Authenticated.class);
+    objects.clear();
+    assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Rejected.class);
+  }
+
+  @Test
+  void cachedResultExpiresWithTheToken() throws SpiException {
+    object("serviceaccounts", "sa", "u1");
+    ServiceAccountAuthenticator authenticator = authenticator();
+    String token = token(Map.of());
+    now = NOW.plusSeconds(3659);
+    assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Authenticated.class);
+    now = NOW.plusSeconds(3661);
     assertThat(ask(authenticator, token)).isInstanceOf(AuthenticationResult.Rejected.class);
   }
 
