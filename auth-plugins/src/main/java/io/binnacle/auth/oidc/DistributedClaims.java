@@ -1,13 +1,12 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.Jwt;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Resolves a distributed groups claim (OpenID Connect Core 1.0, section 5.6.2): reads it from
 /// another server if a token refers to one instead of containing the claim. Thread-safe.
@@ -20,7 +19,7 @@ final class DistributedClaims {
   private final IdTokenVerifier verifier;
 
   /// The verifiers of the tokens that contain distributed claims, by issuer.
-  private final Map<String, IdTokenVerifier> verifiers = new ConcurrentHashMap<>();
+  private final BoundedCache<String, IdTokenVerifier> verifiers = new BoundedCache<>(MAX_ISSUERS);
 
   /// @param verifier verifies the original tokens; its settings apply to tokens with distributed
   ///   claims too, except that any issuer is accepted
@@ -56,13 +55,8 @@ final class DistributedClaims {
             .filter(parsed -> !parsed.issuer().isEmpty())
             .orElseThrow(
                 () -> failure("getting untrusted issuer from endpoint " + url + " failed"));
-    if (verifiers.size() >= MAX_ISSUERS) {
-      verifiers.clear();
-    }
     Claims found =
-        verifiers
-            .computeIfAbsent(IdTokenVerifier.untrustedIssuer(token), this::verifier)
-            .verify(token);
+        verifiers.get(IdTokenVerifier.untrustedIssuer(token), this::verifier).verify(token);
     Value value =
         found
             .values()

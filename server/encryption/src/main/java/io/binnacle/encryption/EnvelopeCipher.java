@@ -1,14 +1,18 @@
 package io.binnacle.encryption;
 
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ProtobufMessage;
 import io.binnacle.encryption.EncryptionMetrics.Direction;
 import io.binnacle.encryption.KeyService.EncryptedKey;
 import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.Bytes;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +42,9 @@ final class EnvelopeCipher implements ValueCipher {
   /// The code of a failure that took the service's whole timeout.
   private static final String NO_ANSWER = EncryptionMetrics.GRPC + "DeadlineExceeded";
 
+  private static final InstantSource MONOTONIC_CLOCK =
+      () -> Instant.EPOCH.plusNanos(System.nanoTime());
+
   private static final int SEED_BYTES = 32;
   private static final int INFO_BYTES = 32;
   private static final int MAX_SEEDS = 10_000;
@@ -61,8 +68,12 @@ final class EnvelopeCipher implements ValueCipher {
   private final EncryptionMetrics metrics;
   private final EnvelopeMetrics keyMetrics;
   private final RandomGenerator random;
+
+  /// Not a [BoundedCache]: startup fills it, and a metric reports its size.
   private final Map<EncryptedKey, Bytes> seeds = new ConcurrentHashMap<>();
-  private final Map<EncryptedKey, Failure> failures = new ConcurrentHashMap<>();
+
+  private final BoundedCache<EncryptedKey, SpiException> failures =
+      new BoundedCache<>(MAX_SEEDS, MONOTONIC_CLOCK, _ -> FAILURE_LIFETIME);
 
   /// The calls to decrypt a seed that have not ended: one for each seed, however long it takes.
   private final Map<EncryptedKey, FutureTask<Bytes>> calls = new ConcurrentHashMap<>();
@@ -77,10 +88,8 @@ final class EnvelopeCipher implements ValueCipher {
 
   /// The seed for new values.
   ///
-  /// @param expiry the monotonic time until which it may be used
-  private record Seed(Bytes seed, EncryptedKey wrapped, long expiry) {}
-
-  private record Failure(SpiException cause, long expiry) {}
+  /// @param expiry until when it may be used
+  private record Seed(Bytes seed, EncryptedKey wrapped, Deadline expiry) {}
 
   EnvelopeCipher(
       EncryptionProvider.KeyService provider,
@@ -109,7 +118,7 @@ final class EnvelopeCipher implements ValueCipher {
   /// Asks the service for its key, and makes a new seed if that has changed.
   void check() {
     try {
-      long expiry = System.nanoTime() + SEED_LIFETIME.toNanos();
+      Deadline expiry = Deadline.after(SEED_LIFETIME);
       String keyId = currentKeyId();
       Seed before = current;
       current =
@@ -135,7 +144,7 @@ final class EnvelopeCipher implements ValueCipher {
     return keyId;
   }
 
-  private Seed newSeed(long expiry) throws SpiException {
+  private Seed newSeed(Deadline expiry) throws SpiException {
     byte[] bytes = new byte[SEED_BYTES];
     random.nextBytes(bytes);
     Bytes seed = Bytes.wrap(bytes);
@@ -158,10 +167,10 @@ final class EnvelopeCipher implements ValueCipher {
   @Override
   public byte[] encrypt(byte[] value, Context context) throws SpiException {
     Seed seed = current;
-    if (seed == null || System.nanoTime() - seed.expiry() > 0) {
+    if (seed == null || seed.expiry().passed()) {
       check();
       seed = current;
-      if (seed == null || System.nanoTime() - seed.expiry() > 0) {
+      if (seed == null || seed.expiry().passed()) {
         throw new EncryptionException(problem.orElse("the KMS plugin " + name + " has no key"));
       }
     }
@@ -233,9 +242,9 @@ final class EnvelopeCipher implements ValueCipher {
     if (known != null) {
       return known;
     }
-    Failure failure = failures.get(wrapped);
-    if (failure != null && System.nanoTime() - failure.expiry() < 0) {
-      throw failure.cause();
+    Optional<SpiException> failure = failures.find(wrapped);
+    if (failure.isPresent()) {
+      throw failure.get();
     }
     metrics.countCacheMiss();
     Duration patience = mayWait ? longWait : SHORT_WAIT;
@@ -250,11 +259,10 @@ final class EnvelopeCipher implements ValueCipher {
       }
       hangs = false;
       remember(wrapped, seed);
-      failures.remove(wrapped);
       return seed;
     } catch (SpiException | RuntimeException e) {
       hangs = e instanceof SpiException reported && reported.code().equals(NO_ANSWER);
-      throw rememberFailure(wrapped, String.valueOf(e.getMessage()), e).cause();
+      throw rememberFailure(wrapped, String.valueOf(e.getMessage()), e);
     }
   }
 
@@ -267,7 +275,7 @@ final class EnvelopeCipher implements ValueCipher {
       if (wait.isPositive()) {
         hangs = true;
       }
-      throw rememberFailure(wrapped, "the KMS plugin has not responded yet", e).cause();
+      throw rememberFailure(wrapped, "the KMS plugin has not responded yet", e);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof SpiException failure
           ? failure
@@ -292,11 +300,9 @@ final class EnvelopeCipher implements ValueCipher {
     return call;
   }
 
-  private Failure rememberFailure(EncryptedKey wrapped, String reason, Exception cause) {
-    Failure failure =
-        new Failure(
-            new EncryptionException("failed to decrypt DEK, error: " + reason, cause),
-            System.nanoTime() + FAILURE_LIFETIME.toNanos());
+  private SpiException rememberFailure(EncryptedKey wrapped, String reason, Exception cause) {
+    SpiException failure =
+        new EncryptionException("failed to decrypt DEK, error: " + reason, cause);
     failures.put(wrapped, failure);
     return failure;
   }

@@ -51,7 +51,7 @@ public final class ClientCertificates implements CertificateVerifier {
   private final Consumer<List<X509Certificate>> accepted;
 
   /// The verdicts by [#fingerprint]. Separate caches, so that many invalid certificates cannot
-  /// evict the valid ones.
+  /// evict the valid ones. Loading Caffeine for them would delay a server's first response.
   private final Map<Bytes, CachedVerdict> validCache =
       Collections.synchronizedMap(new LruMap<>(MAX_VALID));
 

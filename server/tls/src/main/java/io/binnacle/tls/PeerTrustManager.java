@@ -1,12 +1,11 @@
 package io.binnacle.tls;
 
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Collections;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
@@ -28,8 +27,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
   private final PeerCertificateCheck memberCheck;
 
   /// The refusals that were logged, so that repeated attempts do not fill the log.
-  private final Set<String> logged =
-      Collections.synchronizedSet(Collections.newSetFromMap(new LruMap<>(MAX_LOGGED)));
+  private final BoundedCache<String, AtomicBoolean> logged = new BoundedCache<>(MAX_LOGGED);
 
   PeerTrustManager(PeerCertificateCheck memberCheck) {
     this.memberCheck = memberCheck;
@@ -95,7 +93,8 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
 
   private CertificateException refused(
       String subject, @Nullable SSLSession session, String reason) {
-    if (logged.add(subject + "\n" + reason)) {
+    AtomicBoolean wasLogged = logged.get(subject + "\n" + reason, _ -> new AtomicBoolean());
+    if (!wasLogged.getAndSet(true)) {
       LOG.atWarn()
           .addKeyValue("certificate", subject)
           .addKeyValue("address", session == null ? "" : String.valueOf(session.getPeerHost()))

@@ -30,7 +30,8 @@ public final class TlsClient {
   private final Optional<ClientTls.Identity> identity;
   private final SSLSocketFactory sockets;
 
-  /// The names and ports of the servers whose certificates the JDK has failed to parse.
+  /// The names and ports of the servers whose certificates the JDK has failed to parse. The next
+  /// handshake relies on the newest entry, which a `BoundedCache` might drop.
   private final Set<String> fallbackServers =
       Collections.synchronizedSet(Collections.newSetFromMap(new LruMap<>(MAX_FALLBACK_SERVERS)));
 
