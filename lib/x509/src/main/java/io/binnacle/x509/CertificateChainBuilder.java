@@ -133,15 +133,11 @@ final class CertificateChainBuilder {
   private static Optional<String> signatureError(
       ParsedCertificate child, ParsedCertificate issuer) {
     // Certificates before version 3 have no extensions, so they cannot be marked as CAs.
-    if ((issuer.version() == 3 && !isCa(issuer)) || issuer.extensions().forbidsSigning()) {
+    if ((issuer.version() == 3 && !issuer.isCa()) || issuer.extensions().forbidsSigning()) {
       return Optional.of(
           "x509: invalid signature: parent certificate cannot sign this kind of certificate");
     }
     return child.signature().error(issuer.publicKey().orElseThrow());
-  }
-
-  private static boolean isCa(ParsedCertificate certificate) {
-    return certificate.extensions().basicConstraints().filter(BasicConstraints::isCa).isPresent();
   }
 
   private Optional<String> issuerError(Link link) {
@@ -150,7 +146,7 @@ final class CertificateChainBuilder {
     if (invalid.isPresent()) {
       return invalid;
     }
-    if (!link.isRoot && !isCa(issuer)) {
+    if (!link.isRoot && !issuer.isCa()) {
       return Optional.of("x509: certificate is not authorized to sign other certificates");
     }
     OptionalInt limit =

@@ -74,8 +74,13 @@ final class CertificateSignature {
     if (verifier.isEmpty()) {
       return Optional.of("x509: cannot verify signature: algorithm unimplemented");
     }
-    return PublicKeys.sizeError(key)
-        .or(() -> verifies(verifier.get(), key) ? Optional.empty() : Optional.of(failure(key)));
+    Optional<String> sizeError = PublicKeys.sizeError(key);
+    if (sizeError.isPresent()) {
+      return sizeError;
+    }
+    return Signatures.verifies(verifier.get(), key, signed, value)
+        ? Optional.empty()
+        : Optional.of(failure(key));
   }
 
   private Optional<Signature> verifier() {
@@ -105,16 +110,6 @@ final class CertificateSignature {
     return PSS_SALT_BYTES.getOrDefault(hash, -1) == pss.getSaltLength()
         && pss.getMGFParameters() instanceof MGF1ParameterSpec mask
         && mask.getDigestAlgorithm().equals(hash);
-  }
-
-  private boolean verifies(Signature verifier, PublicKey key) {
-    try {
-      verifier.initVerify(key);
-      verifier.update(signed);
-      return verifier.verify(value);
-    } catch (GeneralSecurityException wrongKeyOrMalformed) {
-      return false;
-    }
   }
 
   private static String failure(PublicKey key) {

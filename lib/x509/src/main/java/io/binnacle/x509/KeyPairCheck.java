@@ -1,10 +1,8 @@
 package io.binnacle.x509;
 
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.Signature;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,27 +80,9 @@ public final class KeyPairCheck {
     if (!family(publicKey.getAlgorithm()).equals(family(privateKey.getAlgorithm()))) {
       return Optional.of("tls: private key type does not match public key type");
     }
-    String algorithm =
-        switch (family(publicKey.getAlgorithm())) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> "Ed25519";
-        };
-    byte[] sample = PRIVATE_KEY.getBytes(StandardCharsets.US_ASCII);
-    try {
-      Signature signing = Signature.getInstance(algorithm);
-      signing.initSign(privateKey);
-      signing.update(sample);
-      byte[] signature = signing.sign();
-      Signature verifying = Signature.getInstance(algorithm);
-      verifying.initVerify(publicKey);
-      verifying.update(sample);
-      return verifying.verify(signature)
-          ? Optional.empty()
-          : Optional.of("tls: private key does not match public key");
-    } catch (GeneralSecurityException differentParameters) {
-      return Optional.of("tls: private key does not match public key");
-    }
+    return Signatures.arePair(publicKey, privateKey)
+        ? Optional.empty()
+        : Optional.of("tls: private key does not match public key");
   }
 
   private static String family(String algorithm) {

@@ -28,10 +28,11 @@ public final class ProofOfPossession {
       return switch (key.getAlgorithm()) {
         // The JDK cannot detect the length of the salt. Signers use the longest, or the hash's.
         case "RSA" ->
-            verifies(pss(longestSalt(key)), key, message, proof)
-                || verifies(pss(SHA_256_BYTES), key, message, proof);
-        case "EC" -> verifies(Signature.getInstance("SHA256withECDSA"), key, message, proof);
-        default -> verifies(Signature.getInstance("Ed25519"), key, message, proof);
+            Signatures.verifies(pss(longestSalt(key)), key, message, proof)
+                || Signatures.verifies(pss(SHA_256_BYTES), key, message, proof);
+        case "EC" ->
+            Signatures.verifies(Signature.getInstance("SHA256withECDSA"), key, message, proof);
+        default -> Signatures.verifies(Signature.getInstance("Ed25519"), key, message, proof);
       };
     } catch (GeneralSecurityException malformed) {
       return false;
@@ -53,12 +54,5 @@ public final class ProofOfPossession {
             saltBytes,
             PSSParameterSpec.TRAILER_FIELD_BC));
     return verifier;
-  }
-
-  private static boolean verifies(Signature verifier, PublicKey key, byte[] message, byte[] proof)
-      throws GeneralSecurityException {
-    verifier.initVerify(key);
-    verifier.update(message);
-    return verifier.verify(proof);
   }
 }

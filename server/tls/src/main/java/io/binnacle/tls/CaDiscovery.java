@@ -5,17 +5,16 @@ import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 
 /// Fetches the CA certificate of a cluster from one of its servers before another joins, and
 /// verifies it by the hash of its public key.
@@ -55,9 +54,8 @@ public final class CaDiscovery {
     try (Socket plain = new Socket()) {
       plain.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
       plain.setSoTimeout((int) timeout.toMillis());
-      SSLContext context = SSLContext.getInstance("TLS");
       // No data is sent over this connection: it only fetches the certificates.
-      context.init(null, new TrustManager[] {new AnyServerTrustManager()}, null);
+      SSLContext context = ClientTls.unverifiedContext(Optional.empty());
       try (SSLSocket socket =
           (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {
         SSLParameters parameters = socket.getSSLParameters();
@@ -70,7 +68,7 @@ public final class CaDiscovery {
         }
         return chain;
       }
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException e) {
       throw new SpiException(
           ErrorKind.UNAVAILABLE,
           "UNREACHABLE",

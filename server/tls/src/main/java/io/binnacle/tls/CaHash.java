@@ -1,7 +1,6 @@
 package io.binnacle.tls;
 
 import io.binnacle.apimachinery.hash.Sha256;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.x509.Certificates;
 import java.security.GeneralSecurityException;
@@ -32,7 +31,7 @@ public final class CaHash {
     try {
       return of(Pem.parseCertificate(ca));
     } catch (GeneralSecurityException e) {
-      throw failed(e);
+      throw CertificateAuthority.failed("cannot hash the CA's public key", e);
     }
   }
 
@@ -48,13 +47,5 @@ public final class CaHash {
 
   public static List<String> ofAll(Collection<? extends Certificate> cas) {
     return cas.stream().map(ca -> of((X509Certificate) ca)).toList();
-  }
-
-  private static SpiException failed(GeneralSecurityException cause) {
-    return new SpiException(
-        ErrorKind.INTERNAL,
-        "CERTIFICATE",
-        "cannot hash the CA's public key: " + cause.getMessage(),
-        cause);
   }
 }

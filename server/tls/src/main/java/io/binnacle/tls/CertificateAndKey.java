@@ -1,10 +1,10 @@
 package io.binnacle.tls;
 
 import io.binnacle.x509.KeyDecoder;
+import io.binnacle.x509.Signatures;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.util.Arrays;
@@ -16,17 +16,9 @@ public record CertificateAndKey(X509Certificate certificate, PrivateKey key) {
     return new KeyPair(certificate.getPublicKey(), key);
   }
 
-  static String signatureAlgorithm(PrivateKey key) {
-    return switch (key.getAlgorithm()) {
-      case "EC" -> "SHA256withECDSA";
-      case "RSA" -> "SHA256withRSA";
-      default -> key.getAlgorithm();
-    };
-  }
-
   /// Whether the private key belongs to the certificate.
   boolean keyMatches() {
-    return derivesPublicKey() || verifiesOwnSignature();
+    return derivesPublicKey() || Signatures.arePair(certificate.getPublicKey(), key);
   }
 
   /// For an ECDSA key, this takes an eighth of the time of a signature and its verification.
@@ -35,21 +27,6 @@ public record CertificateAndKey(X509Certificate certificate, PrivateKey key) {
       return key instanceof ECPrivateKey
           && Arrays.equals(
               KeyDecoder.publicKeyOf(key).getEncoded(), certificate.getPublicKey().getEncoded());
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
-  }
-
-  private boolean verifiesOwnSignature() {
-    byte[] probe = {1};
-    try {
-      Signature signature = Signature.getInstance(signatureAlgorithm(key));
-      signature.initSign(key);
-      signature.update(probe);
-      byte[] signed = signature.sign();
-      signature.initVerify(certificate.getPublicKey());
-      signature.update(probe);
-      return signature.verify(signed);
     } catch (GeneralSecurityException e) {
       return false;
     }

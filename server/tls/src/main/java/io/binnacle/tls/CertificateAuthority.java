@@ -3,6 +3,7 @@ package io.binnacle.tls;
 import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.Signatures;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -78,17 +79,8 @@ public final class CertificateAuthority {
   static CertificateAuthority create(String name, Clock clock) throws SpiException {
     KeyPair pair = newKeyPair();
     X500Name subject = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
-    X509Certificate certificate =
-        sign(
-            subject,
-            subject,
-            pair.getPublic(),
-            pair.getPublic(),
-            Optional.empty(),
-            pair.getPrivate(),
-            clock.instant(),
-            CA_LIFE,
-            caExtensions());
+    Issuer self = new Issuer(subject, pair, Optional.empty(), clock);
+    X509Certificate certificate = self.sign(subject, pair.getPublic(), CA_LIFE, caExtensions());
     return new CertificateAuthority(new CertificateAndKey(certificate, pair.getPrivate()), clock);
   }
 
@@ -106,16 +98,12 @@ public final class CertificateAuthority {
   /// Issues a certificate for the name and key of another CA. With it as an intermediate, those who
   /// trust this CA accept the certificates of the other.
   X509Certificate crossSign(X509Certificate other) throws SpiException {
-    return sign(
-        subject(identity.certificate()),
-        subject(other),
-        other.getPublicKey(),
-        identity.certificate().getPublicKey(),
-        keyIdentifier(identity.certificate()),
-        identity.key(),
-        clock.instant(),
-        CA_LIFE,
-        caExtensions());
+    return issuer().sign(subject(other), other.getPublicKey(), CA_LIFE, caExtensions());
+  }
+
+  private Issuer issuer() {
+    X509Certificate own = identity.certificate();
+    return new Issuer(subject(own), identity.pair(), keyIdentifier(own), clock);
   }
 
   private static X500Name subject(X509Certificate certificate) {
@@ -163,12 +151,7 @@ public final class CertificateAuthority {
 
   /// Returns whether this CA signed a certificate.
   boolean hasSigned(X509Certificate certificate) {
-    try {
-      certificate.verify(identity.certificate().getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
+    return Signatures.isSignedBy(certificate, identity.certificate());
   }
 
   private static GeneralNames alternativeNames(List<String> namesAndAddresses) {
@@ -188,6 +171,14 @@ public final class CertificateAuthority {
   /// Issues a client certificate for a user and groups.
   public CertificateAndKey issueClient(String user, List<String> groups) throws SpiException {
     return issueClient(user, groups, LEAF_LIFE);
+  }
+
+  /// @throws SpiException if a certificate with this lifetime would outlive the CA
+  void requireValidFor(Duration life) throws SpiException {
+    Instant end = identity.certificate().getNotAfter().toInstant();
+    if (clock.instant().plus(life).isAfter(end)) {
+      throw SpiException.misconfigured("the CA expires at " + end + "; choose a shorter duration");
+    }
   }
 
   CertificateAndKey issueClient(String user, List<String> groups, Duration life)
@@ -227,17 +218,7 @@ public final class CertificateAuthority {
             new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment)));
     extensions.add(
         new CertificateExtension(Extension.extendedKeyUsage, /* critical= */ false, usage));
-    X509Certificate certificate =
-        sign(
-            subject(identity.certificate()),
-            subject,
-            pair.getPublic(),
-            identity.certificate().getPublicKey(),
-            keyIdentifier(identity.certificate()),
-            identity.key(),
-            clock.instant(),
-            life,
-            extensions);
+    X509Certificate certificate = issuer().sign(subject, pair.getPublic(), life, extensions);
     return new CertificateAndKey(certificate, pair.getPrivate());
   }
 
@@ -253,48 +234,45 @@ public final class CertificateAuthority {
   private record CertificateExtension(
       ASN1ObjectIdentifier id, boolean critical, ASN1Encodable value) {}
 
-  private static X509Certificate sign(
-      X500Name issuer,
-      X500Name subject,
-      PublicKey key,
-      PublicKey issuerKey,
-      Optional<byte[]> issuerKeyIdentifier,
-      PrivateKey signer,
-      Instant now,
-      Duration life,
-      List<CertificateExtension> extensions)
-      throws SpiException {
-    try {
-      X509v3CertificateBuilder builder =
-          new X509v3CertificateBuilder(
-              issuer,
-              // The serial number: a positive number of at most 20 bytes, as RFC 5280 demands.
-              new BigInteger(159, new SecureRandom()),
-              Date.from(now.minus(CLOCK_TOLERANCE)),
-              Date.from(now.plus(life)),
-              subject,
-              SubjectPublicKeyInfo.getInstance(key.getEncoded()));
-      JcaX509ExtensionUtils utilities = new JcaX509ExtensionUtils();
-      builder.addExtension(
-          Extension.subjectKeyIdentifier, false, utilities.createSubjectKeyIdentifier(key));
-      builder.addExtension(
-          Extension.authorityKeyIdentifier,
-          false,
-          issuerKeyIdentifier
-              .map(AuthorityKeyIdentifier::new)
-              .orElseGet(() -> utilities.createAuthorityKeyIdentifier(issuerKey)));
-      for (CertificateExtension extension : extensions) {
-        builder.addExtension(extension.id(), extension.critical(), extension.value());
+  /// What signs a certificate. Unlike a CA, it needs no certificate of its own.
+  private record Issuer(X500Name name, KeyPair keys, Optional<byte[]> keyIdentifier, Clock clock) {
+    X509Certificate sign(
+        X500Name subject, PublicKey key, Duration life, List<CertificateExtension> extensions)
+        throws SpiException {
+      Instant now = clock.instant();
+      PrivateKey signer = keys.getPrivate();
+      try {
+        X509v3CertificateBuilder builder =
+            new X509v3CertificateBuilder(
+                name,
+                // The serial number: a positive number of at most 20 bytes, as RFC 5280 demands.
+                new BigInteger(159, new SecureRandom()),
+                Date.from(now.minus(CLOCK_TOLERANCE)),
+                Date.from(now.plus(life)),
+                subject,
+                SubjectPublicKeyInfo.getInstance(key.getEncoded()));
+        JcaX509ExtensionUtils utilities = new JcaX509ExtensionUtils();
+        builder.addExtension(
+            Extension.subjectKeyIdentifier, false, utilities.createSubjectKeyIdentifier(key));
+        builder.addExtension(
+            Extension.authorityKeyIdentifier,
+            false,
+            keyIdentifier
+                .map(AuthorityKeyIdentifier::new)
+                .orElseGet(() -> utilities.createAuthorityKeyIdentifier(keys.getPublic())));
+        for (CertificateExtension extension : extensions) {
+          builder.addExtension(extension.id(), extension.critical(), extension.value());
+        }
+        String algorithm = Signatures.algorithmFor(signer);
+        return new JcaX509CertificateConverter()
+            .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(signer)));
+      } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+        throw failed("cannot sign a certificate", e);
       }
-      String algorithm = CertificateAndKey.signatureAlgorithm(signer);
-      return new JcaX509CertificateConverter()
-          .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(signer)));
-    } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-      throw failed("cannot sign a certificate", e);
     }
   }
 
-  private static SpiException failed(String what, Exception cause) {
+  static SpiException failed(String what, Exception cause) {
     return new SpiException(
         ErrorKind.INTERNAL, "CERTIFICATE", what + ": " + cause.getMessage(), cause);
   }

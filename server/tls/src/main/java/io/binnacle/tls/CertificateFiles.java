@@ -81,8 +81,7 @@ public final class CertificateFiles {
       boolean usable =
           !leaf.name().equals(Pki.KUBELET_CLIENT) || KubeletClientCertificate.isUsable(old);
       if (!usable || !KeyPairFiles.remainsValid(old, clock, renewBefore)) {
-        CertificateAndKey ca = KeyPairFiles.of(directory, leaf.ca()).readMatching();
-        CertificateAuthority signer = new CertificateAuthority(ca, clock);
+        CertificateAuthority signer = KeyPairFiles.of(directory, leaf.ca()).readCa(clock);
         CertificateAndKey replacement =
             usable ? signer.renew(old) : KubeletClientCertificate.issue(signer);
         files.write(replacement);
@@ -96,6 +95,29 @@ public final class CertificateFiles {
       }
     }
     return renewed;
+  }
+
+  /// Checks that the existing files of a CA, and of the certificates that it issues, can be read.
+  static void check(Path directory, String ca) throws SpiException {
+    KeyPairFiles files = KeyPairFiles.of(directory, ca);
+    if (files.exist()) {
+      files.readMatching();
+    }
+    checkLeaves(directory, ca);
+  }
+
+  static void checkLeaves(Path directory, String ca) throws SpiException {
+    for (KeyPairFiles files : existingLeaves(directory, ca)) {
+      files.read();
+    }
+  }
+
+  private static List<KeyPairFiles> existingLeaves(Path directory, String ca) {
+    return LEAVES.stream()
+        .filter(leaf -> leaf.ca().equals(ca))
+        .map(leaf -> KeyPairFiles.of(directory, leaf.name()))
+        .filter(KeyPairFiles::exist)
+        .toList();
   }
 
   /// Returns a certificate, followed by the one of the CAs that it names as its issuer.
@@ -112,16 +134,12 @@ public final class CertificateFiles {
   ///
   /// @param ca the name of the CA's files
   static void reissue(Path directory, String ca, Clock clock) throws SpiException {
-    CertificateAuthority signer =
-        new CertificateAuthority(KeyPairFiles.of(directory, ca).readMatching(), clock);
-    for (Leaf leaf : LEAVES) {
-      KeyPairFiles files = KeyPairFiles.of(directory, leaf.name());
-      if (leaf.ca().equals(ca) && files.exist()) {
-        CertificateAndKey found = files.read();
-        // A crash can leave a key that does not match the certificate.
-        if (!signer.hasSigned(found.certificate()) || !found.keyMatches()) {
-          files.write(signer.renew(found.certificate()));
-        }
+    CertificateAuthority signer = KeyPairFiles.of(directory, ca).readCa(clock);
+    for (KeyPairFiles files : existingLeaves(directory, ca)) {
+      CertificateAndKey found = files.read();
+      // A crash can leave a key that does not match the certificate.
+      if (!signer.hasSigned(found.certificate()) || !found.keyMatches()) {
+        files.write(signer.renew(found.certificate()));
       }
     }
   }

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.x509.Signatures;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertPathValidator;
@@ -239,17 +240,9 @@ public final class ClientCertificates implements CertificateVerifier {
 
   private static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
     // Go, and so kube-apiserver, does not accept SHA-1 signatures.
-    if (!certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal())
-        || certificate.getSigAlgName().startsWith("SHA1")) {
-      return false;
-    }
-    try {
-      certificate.verify(issuer.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException | RuntimeException e) {
-      // Providers throw either exception for unsupported signatures and keys.
-      return false;
-    }
+    return certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal())
+        && !certificate.getSigAlgName().startsWith("SHA1")
+        && Signatures.isSignedBy(certificate, issuer);
   }
 
   /// Checks the constraints and usages of a chain whose signatures and dates are valid.

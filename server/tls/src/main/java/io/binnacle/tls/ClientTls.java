@@ -98,7 +98,7 @@ public final class ClientTls {
     }
   }
 
-  private static KeyManager[] keyManagers(Identity identity) throws SpiException {
+  static KeyManager[] keyManagers(Identity identity) throws SpiException {
     X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
     try {
       KeyStore keyStore =

@@ -1,7 +1,7 @@
 package io.binnacle.tls;
 
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.KeyDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
@@ -18,9 +17,7 @@ import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.RSAPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
-import java.security.spec.ECPoint;
 import java.security.spec.ECPrivateKeySpec;
-import java.security.spec.ECPublicKeySpec;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 import org.bouncycastle.asn1.sec.SECNamedCurves;
@@ -68,14 +65,13 @@ final class DerivedCa {
           new BigInteger(1, seed(source.key(), name))
               .mod(curve.getN().subtract(BigInteger.ONE))
               .add(BigInteger.ONE);
-      KeyPair pair = keyPair(secret, curve);
+      PrivateKey key = privateKey(secret);
       ContentSigner signer =
           new RepeatableSigner(new ECPrivateKeyParameters(secret, new ECDomainParameters(curve)));
       return new CertificateAndKey(
-          certificate(name, pair.getPublic(), source.certificate(), signer), pair.getPrivate());
+          certificate(name, KeyDecoder.publicKeyOf(key), source.certificate(), signer), key);
     } catch (GeneralSecurityException | IOException e) {
-      throw new SpiException(
-          ErrorKind.INTERNAL, "CERTIFICATE", "cannot derive a CA: " + e.getMessage(), e);
+      throw CertificateAuthority.failed("cannot derive a CA", e);
     }
   }
 
@@ -95,18 +91,11 @@ final class DerivedCa {
                 .thenExpand(name.getBytes(StandardCharsets.UTF_8), SEED_BYTES));
   }
 
-  private static KeyPair keyPair(BigInteger secret, X9ECParameters curve)
-      throws GeneralSecurityException {
+  private static PrivateKey privateKey(BigInteger secret) throws GeneralSecurityException {
     AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
     named.init(new ECGenParameterSpec("secp256r1"));
     ECParameterSpec parameters = named.getParameterSpec(ECParameterSpec.class);
-    var point = curve.getG().multiply(secret).normalize();
-    ECPoint publicPoint =
-        new ECPoint(point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
-    KeyFactory keys = KeyFactory.getInstance("EC");
-    return new KeyPair(
-        keys.generatePublic(new ECPublicKeySpec(publicPoint, parameters)),
-        keys.generatePrivate(new ECPrivateKeySpec(secret, parameters)));
+    return KeyFactory.getInstance("EC").generatePrivate(new ECPrivateKeySpec(secret, parameters));
   }
 
   private static X509Certificate certificate(

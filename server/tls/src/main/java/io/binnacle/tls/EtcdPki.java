@@ -9,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
@@ -49,8 +48,7 @@ public final class EtcdPki {
   public static EtcdPki open(Path directory, Collection<String> names, Clock clock)
       throws SpiException {
     createCaIfMissing(directory);
-    CertificateAuthority ca =
-        new CertificateAuthority(KeyPairFiles.of(directory, CA).readMatching(), clock);
+    CertificateAuthority ca = KeyPairFiles.of(directory, CA).readCa(clock);
     List<String> servingNames =
         Stream.concat(Stream.of("localhost", "127.0.0.1", "::1"), names.stream())
             .distinct()
@@ -83,16 +81,7 @@ public final class EtcdPki {
   ///
   /// @throws SpiException naming the file that [#open] would fail on
   public static void check(Path directory) throws SpiException {
-    KeyPairFiles ca = KeyPairFiles.of(directory, CA);
-    if (ca.exist()) {
-      ca.readMatching();
-    }
-    for (String name : List.of(SERVING, CLIENT)) {
-      KeyPairFiles files = KeyPairFiles.of(directory, name);
-      if (files.exist()) {
-        files.read();
-      }
-    }
+    CertificateFiles.check(directory, CA);
   }
 
   /// Writes a new client certificate and its key, as `USER.crt` and `USER.key`.
@@ -115,11 +104,8 @@ public final class EtcdPki {
               + ": does not exist; the server creates it when it first starts with --etcd-port or"
               + " --store-only");
     }
-    CertificateAuthority ca = new CertificateAuthority(caFiles.readMatching(), clock);
-    Instant end = ca.identity().certificate().getNotAfter().toInstant();
-    if (clock.instant().plus(life).isAfter(end)) {
-      throw SpiException.misconfigured("the CA expires at " + end + "; choose a shorter duration");
-    }
+    CertificateAuthority ca = caFiles.readCa(clock);
+    ca.requireValidFor(life);
     KeyPairFiles files = KeyPairFiles.of(output, user);
     for (Path file : List.of(files.certificate(), files.key())) {
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {

@@ -41,14 +41,7 @@ public final class FrontProxyTls {
   ///
   /// @throws SpiException naming the file that [#open] would fail on
   public static void check(Path directory) throws SpiException {
-    KeyPairFiles ca = KeyPairFiles.of(directory, CA);
-    if (ca.exist()) {
-      ca.readMatching();
-    }
-    KeyPairFiles client = KeyPairFiles.of(directory, CLIENT);
-    if (client.exist()) {
-      client.read();
-    }
+    CertificateFiles.check(directory, CA);
   }
 
   private static Credentials credentials(CertificateAndKey client) throws SpiException {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import java.util.stream.Collectors;
 /// The CAs and service account keys of a folder that kubeadm has made, read and checked. The
 /// certificates that they have signed are not taken: a server issues its own.
 public final class ImportedPki {
-  private static final String ETCD_CA = "etcd/ca";
   private static final String KEY = ".key";
 
   /// The types of alternative names in X.509: DNS names and IP addresses.
@@ -41,8 +39,8 @@ public final class ImportedPki {
       pki.readCa(directory, FrontProxyTls.CA);
     }
     // With an etcd of its own a cluster has that CA's certificate, but not its key.
-    if (Files.exists(KeyPairFiles.of(directory, ETCD_CA).key())) {
-      pki.readCa(directory, ETCD_CA);
+    if (Files.exists(KeyPairFiles.of(directory, EtcdPki.CA).key())) {
+      pki.readCa(directory, EtcdPki.CA);
     }
     pki.readTokenKeys(directory);
     KeyPairFiles serving = KeyPairFiles.of(directory, Pki.SERVING);
@@ -57,7 +55,7 @@ public final class ImportedPki {
   /// @throws SpiException naming the file that is missing or cannot be used
   public static ImportedPki readOfEtcd(Path directory) throws SpiException {
     ImportedPki pki = new ImportedPki();
-    pki.readCa(directory, ETCD_CA);
+    pki.readCa(directory, EtcdPki.CA);
     return pki;
   }
 
@@ -83,15 +81,7 @@ public final class ImportedPki {
   }
 
   private void readCa(Path directory, String name) throws SpiException {
-    KeyPairFiles source = KeyPairFiles.of(directory, name);
-    CertificateAndKey ca =
-        new CertificateAndKey(
-            PemFile.read(source.certificate()).certificates().getFirst(),
-            PemFile.read(source.key()).privateKey());
-    if (!ca.keyMatches()) {
-      throw SpiException.misconfigured(
-          source.key() + ": the private key does not match " + source.certificate());
-    }
+    CertificateAndKey ca = KeyPairFiles.of(directory, name).readMatching();
     files.put(name + KEY, Pem.privateKey(ca.pair()));
     files.put(name + ".crt", KeyPairFiles.pem(ca.certificate()));
   }
@@ -110,12 +100,7 @@ public final class ImportedPki {
   private void readServingNames(Path file) throws SpiException {
     X509Certificate certificate = PemFile.read(file).certificates().getFirst();
     try {
-      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-      for (List<?> name : names == null ? List.<List<?>>of() : names) {
-        if (name.getFirst() instanceof Integer type && HOST_TYPES.contains(type)) {
-          servingNames.add(String.valueOf(name.get(1)));
-        }
-      }
+      servingNames.addAll(CertificateNames.ofTypes(certificate, HOST_TYPES::contains));
     } catch (CertificateParsingException e) {
       throw SpiException.misconfigured(
           file + ": cannot read its subject alternative names: " + e.getMessage());

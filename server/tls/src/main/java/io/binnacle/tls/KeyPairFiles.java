@@ -70,10 +70,14 @@ public record KeyPairFiles(Path certificate, Path key) {
     return text.toString();
   }
 
+  CertificateAuthority readCa(Clock clock) throws SpiException {
+    return new CertificateAuthority(readMatching(), clock);
+  }
+
   /// Reads the CA from the files, or creates one if they do not exist.
   public CertificateAuthority readOrCreateCa(String name, Clock clock) throws SpiException {
     if (exist()) {
-      return new CertificateAuthority(readMatching(), clock);
+      return readCa(clock);
     }
     CertificateAuthority created = CertificateAuthority.create(name, clock);
     write(created.identity());

@@ -1,8 +1,6 @@
 package io.binnacle.tls;
 
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.util.List;
 
@@ -14,14 +12,9 @@ public record LoopbackCertificate(String caPem, String certificatePem, String ke
   public static LoopbackCertificate create(String name, Clock clock) throws SpiException {
     CertificateAuthority ca = CertificateAuthority.create(name + "-ca", clock);
     CertificateAndKey serving = ca.issueServing(name, List.of("localhost", "127.0.0.1", "::1"));
-    try {
-      return new LoopbackCertificate(
-          Pem.certificate(ca.identity().certificate()),
-          Pem.certificate(serving.certificate()),
-          Pem.privateKey(serving.pair()));
-    } catch (GeneralSecurityException e) {
-      throw new SpiException(
-          ErrorKind.INTERNAL, "CERTIFICATE", "cannot encode a certificate: " + e.getMessage(), e);
-    }
+    return new LoopbackCertificate(
+        KeyPairFiles.pem(ca.identity().certificate()),
+        KeyPairFiles.pem(serving.certificate()),
+        Pem.privateKey(serving.pair()));
   }
 }

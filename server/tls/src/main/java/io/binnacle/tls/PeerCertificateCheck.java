@@ -1,6 +1,7 @@
 package io.binnacle.tls;
 
 import io.binnacle.x509.DistinguishedName;
+import io.binnacle.x509.Signatures;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -70,15 +71,8 @@ record PeerCertificateCheck(List<X509Certificate> cas, Clock clock) {
   }
 
   private static boolean signedBy(X509Certificate certificate, X509Certificate ca) {
-    if (!certificate.getIssuerX500Principal().equals(ca.getSubjectX500Principal())) {
-      return false;
-    }
-    try {
-      certificate.verify(ca.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
+    return certificate.getIssuerX500Principal().equals(ca.getSubjectX500Principal())
+        && Signatures.isSignedBy(certificate, ca);
   }
 
   /// Returns whether the subject's only organization is that of peers.

@@ -7,13 +7,12 @@ import io.binnacle.spi.SpiException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
+import java.util.function.Predicate;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -53,36 +52,34 @@ public final class PeerTls implements PeerNetwork {
       throws SpiException {
     CertificateAuthority ca =
         KeyPairFiles.of(directory, CA).readOrCreateCa("binnacle-peer-ca", clock);
-    CertificateAndKey peer =
-        KeyPairFiles.of(directory, PEER)
-            .readOrRenew(
-                ca,
-                clock,
-                found -> isOwn(found, settings),
-                () -> ca.issuePeer(settings.name(), Optional.empty(), settings.advertisedHost()));
+    CertificateAndKey peer = readOrIssue(directory, ca, settings, Optional.empty(), clock);
     return new PeerTls(settings, directory, clock, context(peer, directory, clock));
   }
 
-  private static boolean isOwn(X509Certificate certificate, PeerSettings settings) {
-    return PeerCertificateCheck.isPeer(certificate)
-        && PeerCertificateCheck.memberName(certificate).equals(Optional.of(settings.name()))
-        && CertificateNames.covers(certificate, List.of(settings.advertisedHost()));
+  /// @param id the member ID that the certificate must have; empty for any
+  private static CertificateAndKey readOrIssue(
+      Path directory,
+      CertificateAuthority ca,
+      PeerSettings settings,
+      Optional<String> id,
+      Clock clock)
+      throws SpiException {
+    String host = settings.advertisedHost();
+    Predicate<X509Certificate> isOwn =
+        found ->
+            PeerCertificateCheck.isPeer(found)
+                && PeerCertificateCheck.memberName(found).equals(Optional.of(settings.name()))
+                && CertificateNames.covers(found, List.of(host))
+                && (id.isEmpty() || PeerCertificateCheck.memberId(found).equals(id));
+    return KeyPairFiles.of(directory, PEER)
+        .readOrRenew(ca, clock, isOwn, () -> ca.issuePeer(settings.name(), id, host));
   }
 
   /// Replaces the certificate if it has another id, or no id like those of earlier releases.
   @Override
   public synchronized void setMemberId(String id) throws SpiException {
-    CertificateAuthority ca =
-        new CertificateAuthority(KeyPairFiles.of(directory, CA).readMatching(), clock);
-    CertificateAndKey peer =
-        KeyPairFiles.of(directory, PEER)
-            .readOrRenew(
-                ca,
-                clock,
-                found ->
-                    isOwn(found, settings)
-                        && PeerCertificateCheck.memberId(found).equals(Optional.of(id)),
-                () -> ca.issuePeer(settings.name(), Optional.of(id), settings.advertisedHost()));
+    CertificateAuthority ca = KeyPairFiles.of(directory, CA).readCa(clock);
+    CertificateAndKey peer = readOrIssue(directory, ca, settings, Optional.of(id), clock);
     context = context(peer, directory, clock);
     memberId = Optional.of(id);
   }
@@ -91,20 +88,11 @@ public final class PeerTls implements PeerNetwork {
       throws SpiException {
     List<X509Certificate> cas = CaRotation.trusted(directory, CA);
     TrustManager trust = new PeerTrustManager(new PeerCertificateCheck(cas, clock));
-    KeyStore keyStore =
-        InMemoryKeyStores.create(
-            keys ->
-                keys.setKeyEntry(
-                    "peer",
-                    peer.key(),
-                    InMemoryKeyStores.NO_PASSWORD,
-                    CertificateFiles.chain(peer.certificate(), cas).toArray(Certificate[]::new)));
+    List<X509Certificate> chain = CertificateFiles.chain(peer.certificate(), cas);
+    KeyManager[] keys = ClientTls.keyManagers(new ClientTls.Identity(chain, peer.key()));
     try {
-      KeyManagerFactory keys =
-          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(keyStore, InMemoryKeyStores.NO_PASSWORD);
       SSLContext context = SSLContext.getInstance(PROTOCOL);
-      context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
+      context.init(keys, new TrustManager[] {trust}, null);
       context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
       context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
       return context;

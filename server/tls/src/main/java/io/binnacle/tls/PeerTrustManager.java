@@ -1,15 +1,12 @@
 package io.binnacle.tls;
 
 import io.binnacle.apimachinery.cache.BoundedCache;
-import java.net.Socket;
+import io.binnacle.x509.HandshakeTrustManager;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +16,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Host names are not verified: members are identified by the name in their certificate, at any
 /// address.
-final class PeerTrustManager extends X509ExtendedTrustManager {
+final class PeerTrustManager extends HandshakeTrustManager {
   private static final Logger LOG = LoggerFactory.getLogger(PeerTrustManager.class);
   private static final String PROTOCOL = "TLSv1.3";
   private static final int MAX_LOGGED = 256;
@@ -34,45 +31,18 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
   }
 
   @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+  protected void checkClient(X509Certificate[] chain, @Nullable SSLSession session)
       throws CertificateException {
-    check(chain, PeerCertificateCheck.CLIENT, session(socket));
+    check(chain, PeerCertificateCheck.CLIENT, session);
   }
 
   @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+  protected void checkServer(X509Certificate[] chain, @Nullable SSLSession session)
       throws CertificateException {
-    check(chain, PeerCertificateCheck.CLIENT, engine.getHandshakeSession());
+    check(chain, PeerCertificateCheck.SERVER, session);
   }
 
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
-      throws CertificateException {
-    check(chain, PeerCertificateCheck.SERVER, session(socket));
-  }
-
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-      throws CertificateException {
-    check(chain, PeerCertificateCheck.SERVER, engine.getHandshakeSession());
-  }
-
-  /// Refused, since without a connection the TLS version is unknown.
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    check(chain, PeerCertificateCheck.CLIENT, null);
-  }
-
-  /// Refused, since without a connection the TLS version is unknown.
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    check(chain, PeerCertificateCheck.SERVER, null);
-  }
-
-  private static @Nullable SSLSession session(Socket socket) {
-    return socket instanceof SSLSocket secured ? secured.getHandshakeSession() : null;
-  }
-
+  /// Rejects a certificate without a session, since the TLS version is then unknown.
   private void check(X509Certificate[] chain, String purpose, @Nullable SSLSession session)
       throws CertificateException {
     if (chain == null || chain.length == 0) {
@@ -102,11 +72,5 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
           .log("rejected a peer");
     }
     return new CertificateException("rejected the peer's certificate: " + reason);
-  }
-
-  /// Empty, so that clients send their certificate whichever cluster's CA signed it.
-  @Override
-  public X509Certificate[] getAcceptedIssuers() {
-    return new X509Certificate[0];
   }
 }

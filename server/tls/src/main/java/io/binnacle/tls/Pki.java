@@ -80,12 +80,7 @@ public final class Pki {
     if (ca.exist() && !hasSwitched) {
       ca.readMatching();
     }
-    for (String name : List.of(SERVING, ADMIN, KUBELET_CLIENT)) {
-      KeyPairFiles files = KeyPairFiles.of(directory, name);
-      if (files.exist()) {
-        files.read();
-      }
-    }
+    CertificateFiles.checkLeaves(directory, CA);
     if (Files.exists(tokenKey(directory)) && Files.exists(tokenPublicKeys(directory))) {
       var _ = ServiceAccountKeys.read(tokenKey(directory), List.of(tokenPublicKeys(directory)));
     }

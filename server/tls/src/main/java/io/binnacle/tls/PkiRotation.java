@@ -70,8 +70,7 @@ public final class PkiRotation {
         replacements.add(new CaReplacement(name, readReplaceable(name), successor));
       }
     }
-    CertificateAuthority old =
-        new CertificateAuthority(KeyPairFiles.of(directory, Pki.CA).readMatching(), clock);
+    CertificateAuthority old = KeyPairFiles.of(directory, Pki.CA).readCa(clock);
     return new CaRotation(
         id,
         RotationPhase.STARTED,

@@ -1,7 +1,6 @@
 package io.binnacle.tls;
 
 import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -28,7 +27,7 @@ final class RotationSeal {
       return Base64.getEncoder()
           .encodeToString(cipher(Cipher.ENCRYPT_MODE, rotation.id(), oldKey).doFinal(plain));
     } catch (GeneralSecurityException e) {
-      throw failed("cannot encrypt the new CAs", e);
+      throw CertificateAuthority.failed("cannot encrypt the new CAs", e);
     }
   }
 
@@ -38,7 +37,7 @@ final class RotationSeal {
           cipher(Cipher.DECRYPT_MODE, id, oldKey).doFinal(Base64.getDecoder().decode(sealed));
       return CaRotation.parse(new String(plain, StandardCharsets.UTF_8));
     } catch (GeneralSecurityException | MalformedException | IllegalArgumentException e) {
-      throw failed("cannot decrypt the new CAs", e);
+      throw CertificateAuthority.failed("cannot decrypt the new CAs", e);
     }
   }
 
@@ -52,10 +51,5 @@ final class RotationSeal {
         new SecretKeySpec(seed, 0, KEY_BYTES, "AES"),
         new GCMParameterSpec(TAG_BITS, seed, KEY_BYTES, NONCE_BYTES));
     return cipher;
-  }
-
-  private static SpiException failed(String what, Exception cause) {
-    return new SpiException(
-        ErrorKind.INTERNAL, "CERTIFICATE", what + ": " + cause.getMessage(), cause);
   }
 }

@@ -1,8 +1,8 @@
 package io.binnacle.tls;
 
 import io.binnacle.x509.CertificatePool;
+import io.binnacle.x509.HandshakeTrustManager;
 import io.binnacle.x509.ServerCertificateChain;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /// Verifies the chain and the host name of servers with Go's rules, in place of the JDK's.
-final class ServerTrustManager extends X509ExtendedTrustManager {
+final class ServerTrustManager extends HandshakeTrustManager {
   private final Supplier<CertificatePool> roots;
   private final Clock clock;
 
@@ -40,9 +40,12 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
   }
 
   @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+  protected void checkServer(X509Certificate[] chain, @Nullable SSLSession session)
       throws CertificateException {
-    verify(chainOf(chain), ((SSLSocket) socket).getHandshakeSession().getPeerHost());
+    if (session == null) {
+      throw new CertificateException("a server cannot be verified without its host name");
+    }
+    verify(chainOf(chain), session.getPeerHost());
   }
 
   @Override
@@ -58,32 +61,5 @@ final class ServerTrustManager extends X509ExtendedTrustManager {
             .filter(parsed::isFor)
             .findFirst()
             .orElseGet(session::getPeerHost));
-  }
-
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("a server cannot be verified without its host name");
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
-      throws CertificateException {
-    checkClientTrusted(chain, type);
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-      throws CertificateException {
-    checkClientTrusted(chain, type);
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("only servers are accepted");
-  }
-
-  @Override
-  public X509Certificate[] getAcceptedIssuers() {
-    return new X509Certificate[0];
   }
 }

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,11 +38,8 @@ public final class UserKubeconfig {
         Kubeconfig.Target.find(kubeconfig, Pem.read(kubeconfig))
             .orElseThrow(
                 () -> SpiException.misconfigured(kubeconfig + ": was not written by a server"));
-    CertificateAuthority ca = new CertificateAuthority(caFiles.readMatching(), clock);
-    Instant end = ca.identity().certificate().getNotAfter().toInstant();
-    if (clock.instant().plus(life).isAfter(end)) {
-      throw SpiException.misconfigured("the CA expires at " + end + "; choose a shorter duration");
-    }
+    CertificateAuthority ca = caFiles.readCa(clock);
+    ca.requireValidFor(life);
     CertificateAndKey identity = ca.issueClient(user, groups, life);
     return new Kubeconfig(
             new Kubeconfig.Target(server.orElse(target.url()), target.ca(), target.tlsServerName()),
