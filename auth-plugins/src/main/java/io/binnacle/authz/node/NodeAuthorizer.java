@@ -3,6 +3,7 @@ package io.binnacle.authz.node;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.authz.cache.AuthorizerWatches;
+import io.binnacle.authz.cache.ObjectMirror;
 import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;
@@ -44,10 +45,20 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
 
   @Override
   public void start() throws SpiException {
-    for (RelationObserver observer : RelationObserver.forAllResources(relations)) {
-      if (features.servesAnyVersionOf(observer.resource())) {
-        watches.add(objects.follow(observer.resource(), observer));
-      }
+    follow("", "pods", relations.mirrorOf(Kind.POD));
+    follow("", "persistentvolumes", relations.mirrorOfVolumes());
+    follow("storage.k8s.io", "volumeattachments", relations.mirrorOf(Kind.ATTACHMENT));
+    follow("resource.k8s.io", "resourceslices", relations.mirrorOf(Kind.RESOURCE_SLICE));
+    follow(
+        "certificates.k8s.io",
+        "podcertificaterequests",
+        relations.mirrorOf(Kind.POD_CERTIFICATE_REQUEST));
+  }
+
+  private void follow(String group, String name, ObjectMirror mirror) throws SpiException {
+    GroupVersionResource resource = new GroupVersionResource(group, "v1", name);
+    if (features.servesAnyVersionOf(resource)) {
+      watches.add(objects.follow(resource, mirror));
     }
   }
 

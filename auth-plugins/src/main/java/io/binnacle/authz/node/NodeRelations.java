@@ -1,5 +1,6 @@
 package io.binnacle.authz.node;
 
+import io.binnacle.authz.cache.ObjectMirror;
 import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
@@ -25,10 +26,26 @@ final class NodeRelations {
 
   private record Usage(String node, Set<RelatedObject> objects) {}
 
+  /// Returns an observer of objects that belong to the node in their `spec.nodeName`.
+  ObjectMirror mirrorOf(Kind kind) {
+    return new ObjectMirror(
+        (key, object) -> {
+          RelatedObject self = new RelatedObject(kind, key.namespace(), key.name());
+          Set<RelatedObject> used = kind == Kind.POD ? PodReferences.of(object) : Set.of(self);
+          put(self, object.text("spec", "nodeName").orElse(""), used);
+        },
+        key -> put(new RelatedObject(kind, key.namespace(), key.name()), "", Set.of()));
+  }
+
+  ObjectMirror mirrorOfVolumes() {
+    return new ObjectMirror(
+        (key, volume) -> putVolume(key.name(), volume), key -> removeVolume(key.name()));
+  }
+
   /// Sets the node of an object that has a `spec.nodeName`, and the objects that it uses.
   ///
   /// @param node empty for none
-  synchronized void put(RelatedObject consumer, String node, Set<RelatedObject> objects) {
+  private synchronized void put(RelatedObject consumer, String node, Set<RelatedObject> objects) {
     Usage usage = new Usage(node, objects);
     if (usage.equals(usages.get(consumer))) {
       return;
@@ -43,10 +60,6 @@ final class NodeRelations {
     before.ifPresent(old -> old.objects().forEach(object -> count(object, old.node(), -1)));
   }
 
-  void remove(RelatedObject consumer) {
-    put(consumer, "", Set.of());
-  }
-
   private void count(RelatedObject object, String node, int change) {
     useCounts.compute(
         object,
@@ -57,7 +70,7 @@ final class NodeRelations {
         });
   }
 
-  synchronized void putVolume(String name, ObjectValue volume) {
+  private synchronized void putVolume(String name, ObjectValue volume) {
     removeVolume(name);
     VolumeReferences.of(volume)
         .ifPresent(
@@ -71,7 +84,7 @@ final class NodeRelations {
             });
   }
 
-  synchronized void removeVolume(String name) {
+  private synchronized void removeVolume(String name) {
     VolumeReferences before = volumes.remove(name);
     if (before == null) {
       return;

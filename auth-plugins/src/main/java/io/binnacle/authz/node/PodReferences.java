@@ -4,7 +4,6 @@ import io.binnacle.authz.node.RelatedObject.Kind;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// Collects the objects to which a pod refers, by the rules of upstream's `VisitPodSecretNames` and
@@ -12,19 +11,9 @@ import java.util.Set;
 final class PodReferences {
   private static final String MIRROR = "kubernetes.io/config.mirror";
 
-  /// The field with the name of a Secret, by the type of the volume.
-  private static final Map<String, List<String>> SECRETS_OF_VOLUMES =
-      Map.ofEntries(
-          Map.entry("azureFile", List.of("secretName")),
-          Map.entry("secret", List.of("secretName")),
-          Map.entry("cephfs", List.of("secretRef", "name")),
-          Map.entry("cinder", List.of("secretRef", "name")),
-          Map.entry("flexVolume", List.of("secretRef", "name")),
-          Map.entry("rbd", List.of("secretRef", "name")),
-          Map.entry("scaleIO", List.of("secretRef", "name")),
-          Map.entry("iscsi", List.of("secretRef", "name")),
-          Map.entry("storageos", List.of("secretRef", "name")),
-          Map.entry("csi", List.of("nodePublishSecretRef", "name")));
+  /// The volume types that name their Secret in `secretRef`.
+  private static final List<String> TYPES_WITH_SECRET_REF =
+      List.of("cephfs", "cinder", "flexVolume", "rbd", "scaleIO", "iscsi", "storageos");
 
   private final Set<RelatedObject> found = new HashSet<>();
   private final ObjectValue pod;
@@ -70,11 +59,12 @@ final class PodReferences {
   }
 
   private void collectVolume(ObjectValue volume) {
-    SECRETS_OF_VOLUMES.forEach(
-        (type, path) ->
-            volume
-                .object(type)
-                .ifPresent(source -> add(Kind.SECRET, source, path.toArray(String[]::new))));
+    for (String type : TYPES_WITH_SECRET_REF) {
+      add(Kind.SECRET, volume, type, "secretRef", "name");
+    }
+    add(Kind.SECRET, volume, "azureFile", "secretName");
+    add(Kind.SECRET, volume, "secret", "secretName");
+    add(Kind.SECRET, volume, "csi", "nodePublishSecretRef", "name");
     add(Kind.CONFIG_MAP, volume, "configMap", "name");
     for (ObjectValue source : volume.objects("projected", "sources")) {
       add(Kind.SECRET, source, "secret", "name");

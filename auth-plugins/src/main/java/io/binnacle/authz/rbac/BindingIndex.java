@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /// An index of role bindings by namespace and subject, so that authorization only looks at the
 /// bindings of the user. One thread changes it, any thread may read.
-final class BindingIndex implements ObjectMirror.Target {
+final class BindingIndex {
   private final Map<SubjectKey, Map<ObjectKey, RoleBinding>> bySubject = new ConcurrentHashMap<>();
 
   private final Map<ObjectKey, RoleBinding> byKey = new HashMap<>();
@@ -29,8 +29,7 @@ final class BindingIndex implements ObjectMirror.Target {
     }
   }
 
-  @Override
-  public void put(ObjectKey key, ObjectValue object) {
+  void put(ObjectKey key, ObjectValue object) {
     RoleBinding binding = RoleBinding.of(object, key.namespace());
     Set<SubjectKey> subjectKeys = subjectKeys(binding);
     for (SubjectKey subjectKey : subjectKeys) {
@@ -45,8 +44,7 @@ final class BindingIndex implements ObjectMirror.Target {
             });
   }
 
-  @Override
-  public void remove(ObjectKey key) {
+  void remove(ObjectKey key) {
     Optional.ofNullable(byKey.remove(key)).ifPresent(before -> remove(key, subjectKeys(before)));
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.authz.rbac;
 
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.authz.cache.AuthorizerWatches;
+import io.binnacle.authz.cache.ObjectMirror;
 import io.binnacle.kinds.rbac.PolicyRule;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Lifecycle;
@@ -54,30 +55,23 @@ public final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObj
 
   @Override
   public void start() throws SpiException {
-    follow("roles", new RoleRules());
-    follow("clusterroles", new RoleRules());
-    follow("clusterrolebindings", clusterRoleBindings);
-    follow("rolebindings", roleBindings);
+    follow("roles", new ObjectMirror(this::putRole, roles::remove));
+    follow("clusterroles", new ObjectMirror(this::putRole, roles::remove));
+    follow(
+        "clusterrolebindings",
+        new ObjectMirror(clusterRoleBindings::put, clusterRoleBindings::remove));
+    follow("rolebindings", new ObjectMirror(roleBindings::put, roleBindings::remove));
+  }
+
+  private void putRole(ObjectKey key, ObjectValue role) {
+    roles.put(key, PolicyRule.of(role));
   }
 
   /// Keeps a cache up to date. The server responds to a change of a role or binding only after the
   /// cache has it, so that the next request is authorized by the new rules.
-  private void follow(String resource, ObjectMirror.Target target) throws SpiException {
+  private void follow(String resource, ObjectMirror mirror) throws SpiException {
     watches.add(
-        objects.followBeforeResponse(
-            new GroupVersionResource(GROUP, "v1", resource), new ObjectMirror(target)));
-  }
-
-  private final class RoleRules implements ObjectMirror.Target {
-    @Override
-    public void put(ObjectKey key, ObjectValue object) {
-      roles.put(key, PolicyRule.of(object));
-    }
-
-    @Override
-    public void remove(ObjectKey key) {
-      roles.remove(key);
-    }
+        objects.followBeforeResponse(new GroupVersionResource(GROUP, "v1", resource), mirror));
   }
 
   @Override
