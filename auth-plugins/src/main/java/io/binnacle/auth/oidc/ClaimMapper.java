@@ -1,5 +1,6 @@
 package io.binnacle.auth.oidc;
 
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.oidc.ClaimRules.Condition;
 import io.binnacle.auth.oidc.ClaimRules.Source;
@@ -51,23 +52,11 @@ record ClaimMapper(ClaimRules rules) {
       }
       return name;
     }
-    String name;
-    try {
-      name = claims.text(source.claim());
-    } catch (InvalidTokenException e) {
-      throw new InvalidTokenException(
-          "oidc: parse username claims \"" + source.claim() + "\": " + e.reason());
-    }
-    if (source.claim().equals("email") && claims.has("email_verified")) {
-      boolean verified;
-      try {
-        verified = claims.flag("email_verified");
-      } catch (InvalidTokenException e) {
-        throw new InvalidTokenException("oidc: parse 'email_verified' claim: " + e.reason());
-      }
-      if (!verified) {
-        throw new InvalidTokenException("oidc: email not verified");
-      }
+    String name = claims.text(source.claim(), "username claims \"" + source.claim() + "\"");
+    if (source.claim().equals("email")
+        && claims.has("email_verified")
+        && !claims.flag("email_verified", "'email_verified' claim")) {
+      throw new InvalidTokenException("oidc: email not verified");
     }
     return source.prefix() + name;
   }
@@ -75,13 +64,8 @@ record ClaimMapper(ClaimRules rules) {
   private List<String> groups(Claims claims) throws InvalidTokenException {
     Source source = rules.groups();
     if (!source.claim().isEmpty() && claims.has(source.claim())) {
-      try {
-        String prefix = source.prefix();
-        return claims.texts(source.claim()).stream().map(group -> prefix + group).toList();
-      } catch (InvalidTokenException e) {
-        throw new InvalidTokenException(
-            "oidc: parse groups claim \"" + source.claim() + "\": " + e.reason());
-      }
+      List<String> groups = claims.texts(source.claim(), "groups claim \"" + source.claim() + "\"");
+      return groups.stream().map(group -> source.prefix() + group).toList();
     }
     return source.expression().isEmpty()
         ? List.of()
@@ -91,12 +75,7 @@ record ClaimMapper(ClaimRules rules) {
   private String uid(Claims claims) throws InvalidTokenException {
     Source source = rules.uid();
     if (!source.claim().isEmpty()) {
-      try {
-        return claims.text(source.claim());
-      } catch (InvalidTokenException e) {
-        throw new InvalidTokenException(
-            "oidc: parse uid claim \"" + source.claim() + "\": " + e.reason());
-      }
+      return claims.text(source.claim(), "uid claim \"" + source.claim() + "\"");
     }
     return source.expression().isEmpty() ? "" : text(source.expression().get(), claims, "uid");
   }
@@ -160,12 +139,7 @@ record ClaimMapper(ClaimRules rules) {
     if (!claims.has(claim)) {
       throw new InvalidTokenException("oidc: required claim " + claim + " not present in ID token");
     }
-    String value;
-    try {
-      value = claims.text(claim);
-    } catch (InvalidTokenException e) {
-      throw new InvalidTokenException("oidc: parse claim " + claim + ": " + e.reason());
-    }
+    String value = claims.text(claim, "claim " + claim);
     if (!value.equals(required)) {
       throw new InvalidTokenException(
           "oidc: required claim "
@@ -199,16 +173,12 @@ record ClaimMapper(ClaimRules rules) {
 
   private static ObjectValue value(UserInfo user) {
     ObjectValue.Builder extra = ObjectValue.builder(user.extra().size());
-    user.extra().forEach((key, values) -> extra.append(key, list(values)));
+    user.extra().forEach((key, values) -> extra.append(key, TextLists.of(values)));
     return ObjectValue.builder(4)
         .append("username", new TextValue(user.name()))
         .append("uid", new TextValue(user.uid()))
-        .append("groups", list(user.groups()))
+        .append("groups", TextLists.of(user.groups()))
         .append("extra", extra.build())
         .build();
-  }
-
-  private static ListValue list(List<String> texts) {
-    return new ListValue(texts.stream().<Value>map(TextValue::new).toList());
   }
 }

@@ -70,13 +70,14 @@ public record OidcConfiguration(
 
   /// Returns the current content of `configFile`; empty if there is no such file.
   Optional<byte[]> content() throws SpiException {
-    if (configFile.isEmpty()) {
-      return Optional.empty();
-    }
+    return configFile.isEmpty() ? Optional.empty() : Optional.of(readBytes(configFile.get()));
+  }
+
+  private static byte[] readBytes(Path file) throws SpiException {
     try {
-      return Optional.of(Files.readAllBytes(configFile.get()));
+      return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw SpiException.misconfigured(configFile.get() + ": cannot be read: " + e);
+      throw SpiException.misconfigured(file + ": cannot be read: " + e);
     }
   }
 
@@ -135,13 +136,6 @@ public record OidcConfiguration(
   }
 
   private String certificateAuthority() throws SpiException {
-    if (caFile.isEmpty()) {
-      return "";
-    }
-    try {
-      return Files.readString(caFile.get(), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      throw SpiException.misconfigured(caFile.get() + ": cannot be read: " + e);
-    }
+    return caFile.isEmpty() ? "" : new String(readBytes(caFile.get()), StandardCharsets.ISO_8859_1);
   }
 }

@@ -104,10 +104,7 @@ final class LegacyTokenValidator {
   /// one for each account, and listed it in the account.
   private void recordOrigin(ObjectValue account, String secret, TokenNotes notes) {
     boolean isGenerated =
-        account.items("secrets").stream()
-            .anyMatch(
-                item ->
-                    item instanceof ObjectValue reference && reference.hasTextAt(secret, "name"));
+        account.objects("secrets").stream().anyMatch(item -> item.hasTextAt(secret, "name"));
     if (isGenerated) {
       notes.warn(
           "Use tokens from the TokenRequest API or manually created secret-based tokens instead of"

@@ -1,5 +1,6 @@
 package io.binnacle.auth.serviceaccount;
 
+import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.auth.InvalidTokenException;
 import io.binnacle.auth.serviceaccount.TokenClaims.Reference;
 import io.binnacle.spi.ObjectReader;
@@ -9,8 +10,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /// Checks that the objects that a token is bound to still exist, with the same UID. Thread-safe.
@@ -90,16 +89,8 @@ final class TokenBindingValidator {
   private boolean isDeleted(ObjectValue object) {
     return object
         .text("metadata", "deletionTimestamp")
-        .flatMap(TokenBindingValidator::parseTime)
+        .flatMap(HumanDuration::parseTimestamp)
         .filter(deleted -> deleted.isBefore(clock.instant().minus(LEEWAY)))
         .isPresent();
-  }
-
-  private static Optional<Instant> parseTime(String text) {
-    try {
-      return Optional.of(Instant.parse(text));
-    } catch (DateTimeParseException unreadable) {
-      return Optional.empty();
-    }
   }
 }

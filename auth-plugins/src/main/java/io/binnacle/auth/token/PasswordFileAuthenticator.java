@@ -1,6 +1,7 @@
 package io.binnacle.auth.token;
 
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Authenticates users by name and password (HTTP Basic) from a file. Only hashes of the passwords
-/// are kept. Thread-safe.
+/// are kept, so that neither heap dumps nor the time of comparisons reveal them. Thread-safe.
 public final class PasswordFileAuthenticator implements Authenticator, Lifecycle, Checkable {
   private static final Logger LOG = LoggerFactory.getLogger(PasswordFileAuthenticator.class);
 
@@ -59,7 +60,7 @@ public final class PasswordFileAuthenticator implements Authenticator, Lifecycle
   private Map<String, Account> readAccounts() throws SpiException {
     Map<String, Account> byName = new HashMap<>();
     for (UserFile.Entry entry : file.read()) {
-      byName.put(entry.user().name(), new Account(SecretHash.of(entry.secret()), entry.user()));
+      byName.put(entry.user().name(), new Account(Sha256.hex(entry.secret()), entry.user()));
     }
     return HashTables.copyOf(byName);
   }
@@ -77,7 +78,7 @@ public final class PasswordFileAuthenticator implements Authenticator, Lifecycle
     }
     int end = pair.get().indexOf(':');
     Account account = accounts.get().getOrDefault(pair.get().substring(0, end), UNKNOWN_ACCOUNT);
-    String hash = SecretHash.of(pair.get().substring(end + 1));
+    String hash = Sha256.hex(pair.get().substring(end + 1));
     boolean matches =
         MessageDigest.isEqual(
             hash.getBytes(StandardCharsets.US_ASCII),

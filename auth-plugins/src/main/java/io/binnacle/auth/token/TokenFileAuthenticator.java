@@ -1,6 +1,7 @@
 package io.binnacle.auth.token;
 
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -50,7 +51,7 @@ public final class TokenFileAuthenticator implements Authenticator, Lifecycle, C
 
   private Map<String, UserInfo> readUsers() throws SpiException {
     Map<String, UserInfo> usersByHash = new HashMap<>();
-    file.read().forEach(entry -> usersByHash.put(SecretHash.of(entry.secret()), entry.user()));
+    file.read().forEach(entry -> usersByHash.put(Sha256.hex(entry.secret()), entry.user()));
     return HashTables.copyOf(usersByHash);
   }
 
@@ -59,7 +60,7 @@ public final class TokenFileAuthenticator implements Authenticator, Lifecycle, C
     if (credentials.bearerToken().isEmpty()) {
       return AuthenticationResult.noOpinion();
     }
-    UserInfo user = users.get().get(SecretHash.of(credentials.bearerToken().get()));
+    UserInfo user = users.get().get(Sha256.hex(credentials.bearerToken().get()));
     return user == null
         ? AuthenticationResult.noOpinion()
         : new AuthenticationResult.Authenticated(user);

@@ -1,6 +1,7 @@
 package io.binnacle.auth.webhook;
 
 import io.binnacle.apimachinery.cache.BoundedCache;
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.auth.TokenCacheKey;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.Default;
@@ -12,14 +13,11 @@ import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.spi.webhook.ReviewClient;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,10 +85,10 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
       return AuthenticationResult.noOpinion();
     }
     String token = credentials.bearerToken().get();
-    Collection<String> serverAudiences =
+    List<String> serverAudiences =
         context.tokenTrust().map(TokenTrust::audiences).orElse(List.of());
-    Collection<String> audiences =
-        credentials.audiences().isEmpty() ? serverAudiences : credentials.audiences();
+    List<String> audiences =
+        credentials.audiences().isEmpty() ? serverAudiences : List.copyOf(credentials.audiences());
     Webhook current = webhook.get();
     String key = TokenCacheKey.of(token, audiences);
     Optional<AuthenticationResult> cached = current.cache().find(key);
@@ -107,10 +105,7 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
 
   /// @param serverAudiences the API server's audiences, which apply if the webhook returns none
   private AuthenticationResult review(
-      ReviewClient client,
-      String token,
-      Collection<String> audiences,
-      Collection<String> serverAudiences)
+      ReviewClient client, String token, List<String> audiences, List<String> serverAudiences)
       throws SpiException {
     ObjectValue review =
         ObjectValue.builder()
@@ -118,10 +113,7 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
             .put("kind", "TokenReview")
             .put(
                 "spec",
-                ObjectValue.of("token", Value.of(token))
-                    .with(
-                        "audiences",
-                        new ListValue(audiences.stream().<Value>map(TextValue::new).toList())))
+                ObjectValue.of("token", Value.of(token)).with("audiences", TextLists.of(audiences)))
             .build();
     ObjectValue status =
         client.review(review, TIMEOUT).object("status").orElse(ObjectValue.empty());

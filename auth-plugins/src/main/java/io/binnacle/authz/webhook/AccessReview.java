@@ -1,5 +1,6 @@
 package io.binnacle.authz.webhook;
 
+import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
@@ -10,7 +11,6 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
-import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -31,7 +31,7 @@ final class AccessReview {
     }
     spec.put("user", user.name());
     if (!user.groups().isEmpty()) {
-      spec.put(version.equals("v1") ? "groups" : "group", texts(user.groups()));
+      spec.put(version.equals("v1") ? "groups" : "group", TextLists.of(user.groups()));
     }
     if (!user.extra().isEmpty()) {
       spec.put("extra", extra(user));
@@ -55,7 +55,7 @@ final class AccessReview {
     ObjectValue.Builder spec =
         ObjectValue.builder()
             .put("user", user.name())
-            .put("groups", texts(user.groups()))
+            .put("groups", TextLists.of(user.groups()))
             .put("uid", user.uid())
             .put("extra", extra(user));
     return switch (request) {
@@ -96,7 +96,7 @@ final class AccessReview {
             .put("key", requirement.key())
             .put("operator", operator(requirement.operator()));
     if (!requirement.values().isEmpty()) {
-      value.put("values", texts(requirement.values()));
+      value.put("values", TextLists.of(requirement.values()));
     }
     return value.build();
   }
@@ -116,12 +116,8 @@ final class AccessReview {
 
   private static ObjectValue extra(UserInfo user) {
     ObjectValue.Builder extra = ObjectValue.builder();
-    new TreeMap<>(user.extra()).forEach((key, values) -> extra.put(key, texts(values)));
+    new TreeMap<>(user.extra()).forEach((key, values) -> extra.put(key, TextLists.of(values)));
     return extra.build();
-  }
-
-  private static ListValue texts(Collection<String> texts) {
-    return new ListValue(texts.stream().<Value>map(TextValue::new).toList());
   }
 
   private static ObjectValue withoutEmpty(ObjectValue attributes) {
