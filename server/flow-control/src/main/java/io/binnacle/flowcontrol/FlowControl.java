@@ -43,8 +43,7 @@ public final class FlowControl implements RequestLimiter {
     this.metrics = metrics;
     this.classifier = new FlowClassifier(List.of(), FlowSchema.DEFAULT_CATCH_ALL);
     configure(List.of(), List.of());
-    metrics.registerLevels(
-        () -> levels.all().stream().map(PriorityLevel::measured).toList(), levels::fairFraction);
+    metrics.registerLevels(levels);
   }
 
   /// Puts all PriorityLevelConfigurations and FlowSchemas into force. Schemas whose level does not

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /// Shows the priority levels, their queues and their requests as text, in kube-apiserver's columns.
@@ -30,29 +31,28 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
     if (!request.path().startsWith(PATH)) {
       return Optional.empty();
     }
-    Optional<List<List<String>>> rows =
-        switch (request.path().substring(PATH.length())) {
-          case "priority_levels" -> Optional.of(levels());
-          case "queues" -> Optional.of(queues());
-          case "requests" ->
-              Optional.of(
-                  requests(
-                      request
-                          .query()
-                          .first("includeRequestDetails")
-                          .filter(text -> !text.isEmpty())
-                          .isPresent()));
-          default -> Optional.empty();
-        };
-    return rows.map(
-        table ->
-            new Response.Content(
-                200, "text/plain; charset=utf-8", aligned(table).getBytes(StandardCharsets.UTF_8)));
+    boolean withDetails = !request.query().first("includeRequestDetails").orElse("").isEmpty();
+    return switch (request.path().substring(PATH.length())) {
+      case "priority_levels" -> Optional.of(levels());
+      case "queues" -> Optional.of(queues());
+      case "requests" -> Optional.of(requests(withDetails));
+      default -> Optional.empty();
+    };
   }
 
-  private List<List<String>> levels() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(
+  private Response table(
+      List<String> headings,
+      BiFunction<PriorityLevel, LevelSeats.View, List<List<String>>> rowsOf) {
+    List<List<String>> rows = new ArrayList<>(List.of(headings));
+    for (PriorityLevel level : flowControl.levels()) {
+      rows.addAll(level.seats().view(view -> rowsOf.apply(level, view)));
+    }
+    byte[] text = aligned(rows).getBytes(StandardCharsets.UTF_8);
+    return new Response.Content(200, "text/plain; charset=utf-8", text);
+  }
+
+  private Response levels() {
+    List<String> headings =
         List.of(
             "PriorityLevelName",
             "ActiveQueues",
@@ -63,33 +63,26 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
             "DispatchedRequests",
             "RejectedRequests",
             "TimedoutRequests",
-            "CancelledRequests"));
-    for (PriorityLevel level : flowControl.levels()) {
-      rows.add(
-          level
-              .seats()
-              .view(
-                  view ->
-                      row(
-                          level.spec().name(),
-                          view.queues().stream()
-                              .filter(queue -> !queue.waiting().isEmpty())
-                              .count(),
-                          view.waiting() + view.handled() == 0,
-                          level.isRetiring(),
-                          view.waiting(),
-                          view.handled(),
-                          view.started(),
-                          view.refused(),
-                          0,
-                          view.gaveUp())));
-    }
-    return rows;
+            "CancelledRequests");
+    return table(headings, (level, view) -> List.of(levelRow(level, view)));
   }
 
-  private List<List<String>> queues() {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(
+  private static List<String> levelRow(PriorityLevel level, LevelSeats.View view) {
+    return row(
+        level.spec().name(),
+        view.queues().stream().filter(queue -> !queue.waiting().isEmpty()).count(),
+        view.waiting() + view.handled() == 0,
+        level.isRetiring(),
+        view.waiting(),
+        view.handled(),
+        view.started(),
+        view.refused(),
+        0,
+        view.gaveUp());
+  }
+
+  private Response queues() {
+    List<String> headings =
         List.of(
             "PriorityLevelName",
             "Index",
@@ -99,18 +92,13 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
             "NextDispatchR",
             "InitialSeatsSum",
             "MaxSeatsSum",
-            "TotalWorkSum"));
-    for (PriorityLevel level : flowControl.levels()) {
-      rows.addAll(
-          level
-              .seats()
-              .view(
-                  view ->
-                      view.queues().stream()
-                          .map(queue -> row(level.spec().name(), queue, view.now()))
-                          .toList()));
-    }
-    return rows;
+            "TotalWorkSum");
+    return table(
+        headings,
+        (level, view) ->
+            view.queues().stream()
+                .map(queue -> row(level.spec().name(), queue, view.now()))
+                .toList());
   }
 
   private static List<String> row(String level, QueueAccount queue, long now) {
@@ -130,9 +118,8 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
     return String.format(Locale.ROOT, "%.8fss", work);
   }
 
-  private List<List<String>> requests(boolean withDetails) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(
+  private Response requests(boolean withDetails) {
+    List<String> headings =
         withDetails(
             List.of(
                 "PriorityLevelName",
@@ -155,11 +142,8 @@ public record FlowControlDump(FlowControl flowControl, Clock clock) {
                     "APIVersion",
                     "Resource",
                     "SubResource")
-                : List.of()));
-    for (PriorityLevel level : flowControl.levels()) {
-      rows.addAll(level.seats().view(view -> requests(level.spec().name(), view, withDetails)));
-    }
-    return rows;
+                : List.of());
+    return table(headings, (level, view) -> requests(level.spec().name(), view, withDetails));
   }
 
   private List<List<String>> requests(String level, LevelSeats.View view, boolean withDetails) {

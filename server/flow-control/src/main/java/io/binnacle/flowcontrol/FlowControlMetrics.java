@@ -7,13 +7,10 @@ import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.metrics.MetricTable;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /// The metrics of API priority and fairness, with kube-apiserver's names and labels. Thread-safe.
@@ -42,24 +39,16 @@ public final class FlowControlMetrics {
   private final InflightMetrics inflight;
   private final Map<FlowLabels, FlowMeter> meters = new ConcurrentHashMap<>();
 
-  /// The state of the priority levels at the start of the latest scrape.
-  private volatile Collection<LevelState> levels = List.of();
+  /// The priority levels, with their turns at the start of the latest scrape.
+  private volatile List<LevelState> scraped = List.of();
+
+  private record LevelState(PriorityLevel level, Turns turns) {
+    String name() {
+      return level.spec().name();
+    }
+  }
 
   private record FlowLabels(String level, String schema) {}
-
-  /// The seats of a priority level, and how many it could have used lately.
-  public record LevelState(
-      String name,
-      int nominal,
-      int lower,
-      int upper,
-      int current,
-      double highest,
-      double average,
-      double deviation,
-      double smoothed,
-      double target,
-      Turns turns) {}
 
   /// Where the queues of a priority level stand, in seat-seconds to which each is entitled.
   ///
@@ -129,43 +118,46 @@ public final class FlowControlMetrics {
   }
 
   /// Registers the gauges of the priority levels. To be called once.
-  ///
-  /// @param fairFraction the part of its demand that each level got at the latest adjustment
-  public void registerLevels(Supplier<Collection<LevelState>> states, DoubleSupplier fairFraction) {
-    register("nominal_limit_seats", LevelState::nominal);
-    register("request_concurrency_limit", LevelState::nominal);
-    register("lower_limit_seats", LevelState::lower);
-    register("upper_limit_seats", LevelState::upper);
-    register("current_limit_seats", LevelState::current);
-    register("demand_seats_high_watermark", LevelState::highest);
-    register("demand_seats_average", LevelState::average);
-    register("demand_seats_stdev", LevelState::deviation);
-    register("demand_seats_smoothed", LevelState::smoothed);
-    register("target_seats", LevelState::target);
-    register("current_r", level -> level.turns().progress());
-    register("dispatch_r", level -> level.turns().latestProgress());
-    register("latest_s", level -> level.turns().latestTurn());
+  void registerLevels(PriorityLevels levels) {
+    register("nominal_limit_seats", state -> state.level().limits().nominal());
+    register("request_concurrency_limit", state -> state.level().limits().nominal());
+    register("lower_limit_seats", state -> state.level().limits().lower());
+    register("upper_limit_seats", state -> state.level().limits().upper());
+    register("current_limit_seats", state -> state.level().currentSeats());
+    register("demand_seats_high_watermark", state -> state.level().demand().highest());
+    register("demand_seats_average", state -> state.level().demand().average());
+    register("demand_seats_stdev", state -> state.level().demand().deviation());
+    register("demand_seats_smoothed", state -> state.level().demand().smoothed());
+    register("target_seats", state -> state.level().target());
+    register("current_r", state -> state.turns().progress());
+    register("dispatch_r", state -> state.turns().latestProgress());
+    register("latest_s", state -> state.turns().latestTurn());
     registerBounds("next_s_bounds", Turns::next);
     registerBounds("next_discounted_s_bounds", Turns::nextDiscounted);
-    registry.gaugeFrom(TABLE.get(PREFIX + "seat_fair_frac"), fairFraction);
+    registry.gaugeFrom(TABLE.get(PREFIX + "seat_fair_frac"), levels::fairFraction);
     // Reading a level also updates its histograms.
-    registry.beforeScrape(() -> levels = states.get());
+    registry.beforeScrape(
+        () ->
+            scraped =
+                levels.all().stream()
+                    .map(level -> new LevelState(level, level.seats().turns()))
+                    .toList());
   }
 
   private void register(String name, ToDoubleFunction<LevelState> value) {
     registry.gaugesFrom(
         TABLE.get(PREFIX + name),
-        series -> levels.forEach(level -> series.call(value.applyAsDouble(level), level.name())));
+        series -> scraped.forEach(state -> series.call(value.applyAsDouble(state), state.name())));
   }
 
   private void registerBounds(String name, Function<Turns, Bounds> part) {
     registry.gaugesFrom(
         TABLE.get(PREFIX + name),
         series -> {
-          for (LevelState level : levels) {
-            Bounds bounds = part.apply(level.turns());
-            series.call(bounds.max(), "max", level.name());
-            series.call(bounds.min(), "min", level.name());
+          for (LevelState state : scraped) {
+            Bounds bounds = part.apply(state.turns());
+            series.call(bounds.max(), "max", state.name());
+            series.call(bounds.min(), "min", state.name());
           }
         });
   }

@@ -5,10 +5,7 @@ import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.AccessRequest.PathAccess;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -123,19 +120,12 @@ record FlowRule(List<Subject> subjects, List<ResourceRule> resources, List<PathR
     }
     List<PathRule> paths = new ArrayList<>();
     for (ObjectValue selector : rule.objects("nonResourceRules")) {
-      paths.add(
-          new PathRule(texts(selector, "verbs"), List.copyOf(texts(selector, "nonResourceURLs"))));
+      paths.add(new PathRule(texts(selector, "verbs"), selector.texts("nonResourceURLs")));
     }
     return new FlowRule(List.copyOf(subjects), List.copyOf(resources), List.copyOf(paths));
   }
 
   private static Set<String> texts(ObjectValue parent, String field) {
-    Set<String> texts = new HashSet<>();
-    for (Value item : parent.items(field)) {
-      if (item instanceof TextValue(String text)) {
-        texts.add(text);
-      }
-    }
-    return HashTables.setOf(texts);
+    return HashTables.setOf(parent.texts(field));
   }
 }

@@ -131,29 +131,18 @@ final class PriorityLevel {
     return Math.max(limits.lower(), needed);
   }
 
+  /// The seats that the level could use.
+  double target() {
+    return Math.max(required(), demand.smoothed());
+  }
+
   Claimant claimant() {
-    int required = required();
-    return new Claimant(Math.max(required, demand.smoothed()), required, limits.upper());
+    return new Claimant(target(), required(), limits.upper());
   }
 
   void setSeats(int current) {
     // The last requests must be able to leave a level that had no seats.
     currentSeats = retiring ? Math.max(1, current) : current;
     seats.configure(spec, currentSeats);
-  }
-
-  FlowControlMetrics.LevelState measured() {
-    return new FlowControlMetrics.LevelState(
-        spec.name(),
-        limits.nominal(),
-        limits.lower(),
-        limits.upper(),
-        currentSeats,
-        demand.highest(),
-        demand.average(),
-        demand.deviation(),
-        demand.smoothed(),
-        Math.max(required(), demand.smoothed()),
-        seats.turns());
   }
 }
