@@ -101,25 +101,24 @@ public final class Encryption {
 
   /// Whether a rule applies to a key, so that its value may be encrypted.
   boolean hasRule(Bytes key) {
-    return !isOff()
-        && resources.of(key).filter(name -> cipher(name) != IdentityCipher.INSTANCE).isPresent();
+    return resourceWithRule(key).isPresent();
+  }
+
+  private Optional<ResourceName> resourceWithRule(Bytes key) {
+    return isOff()
+        ? Optional.empty()
+        : resources.of(key).filter(name -> cipher(name) != IdentityCipher.INSTANCE);
   }
 
   /// Returns the value to store.
   ///
   /// @throws ApiException when it cannot be encrypted now
   Bytes encrypt(Bytes key, Bytes value) {
-    if (ciphers.isEmpty()) {
-      return value;
-    }
-    Optional<ResourceName> resource = resources.of(key);
+    Optional<ResourceName> resource = resourceWithRule(key);
     if (resource.isEmpty()) {
       return value;
     }
     ValueCipher cipher = cipher(resource.get());
-    if (cipher == IdentityCipher.INSTANCE) {
-      return value;
-    }
     try {
       return Bytes.wrap(cipher.encrypt(value.unsafeArray(), context(resource.get(), key, true)));
     } catch (SpiException e) {
@@ -149,18 +148,12 @@ public final class Encryption {
   }
 
   private Entry decrypt(Entry entry, boolean mayWait) {
-    if (ciphers.isEmpty()) {
-      return entry;
-    }
-    Optional<ResourceName> resource = resources.of(entry.key());
+    Optional<ResourceName> resource = resourceWithRule(entry.key());
+    // Without a rule, the value is not even looked at: the store may have to read it from a file.
     if (resource.isEmpty() || entry.value().length() == 0) {
       return entry;
     }
     ValueCipher cipher = cipher(resource.get());
-    if (cipher == IdentityCipher.INSTANCE) {
-      // Not even looked at, since the store may have to read it from a file.
-      return entry;
-    }
     Context context = context(resource.get(), entry.key(), mayWait);
     byte[] stored = entry.value().unsafeArray();
     try {

@@ -31,20 +31,11 @@ final class ResourceNameRules {
   }
 
   private static boolean overlap(List<ResourceName> names) {
-    for (int i = 0; i < names.size(); i++) {
-      for (int j = 0; j < names.size(); j++) {
-        ResourceName one = names.get(i);
-        ResourceName other = names.get(j);
-        if (i != j
-            && !one.equals(other)
-            && (one.equals(ResourceName.ALL)
-                || (one.group().equals(other.group())
-                    && (one.isWholeGroup() || other.isWholeGroup())))) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return names.stream().anyMatch(one -> names.stream().anyMatch(other -> masks(one, other)));
+  }
+
+  private static boolean masks(ResourceName one, ResourceName other) {
+    return !one.equals(other) && (one.equals(ResourceName.ALL) || one.equals(other.wholeGroup()));
   }
 
   private static Optional<String> problem(String resource) {
