@@ -44,7 +44,6 @@ final class RotatingFile implements LogBackend.LineWriter {
   private final Path file;
   private final Rotation rotation;
   private final Clock clock;
-  private final ReentrantLock lock = new ReentrantLock();
   private final ReentrantLock cleaning = new ReentrantLock();
 
   /// The size in bytes at which a new file begins; 0 for no limit.
@@ -96,25 +95,20 @@ final class RotatingFile implements LogBackend.LineWriter {
   }
 
   @Override
-  public void write(byte[] lines) throws IOException {
-    lock.lock();
-    try {
-      if (closed) {
-        throw new IOException("the server is stopping");
-      }
-      if (limit > 0 && size > 0 && size + lines.length > limit) {
-        rotate();
-      }
-      if (endsWithinLine) {
-        out.write('\n');
-      }
-      endsWithinLine = true;
-      out.write(lines);
-      endsWithinLine = false;
-      size += lines.length;
-    } finally {
-      lock.unlock();
+  public synchronized void write(byte[] lines) throws IOException {
+    if (closed) {
+      throw new IOException("the server is stopping");
     }
+    if (limit > 0 && size > 0 && size + lines.length > limit) {
+      rotate();
+    }
+    if (endsWithinLine) {
+      out.write('\n');
+    }
+    endsWithinLine = true;
+    out.write(lines);
+    endsWithinLine = false;
+    size += lines.length;
   }
 
   private void rotate() throws IOException {
@@ -231,13 +225,8 @@ final class RotatingFile implements LogBackend.LineWriter {
   }
 
   @Override
-  public void close() throws IOException {
-    lock.lock();
-    try {
-      closed = true;
-      out.close();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void close() throws IOException {
+    closed = true;
+    out.close();
   }
 }

@@ -3,8 +3,8 @@ package io.binnacle.httpserver;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /// Lets running requests finish when the server stops: refuses new ones, ends long-running ones,
 /// such as watches, and waits for the others. Thread-safe.
@@ -12,8 +12,10 @@ final class GracefulShutdown {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
   private final Set<LongRunningRequest> longRunning = ConcurrentHashMap.newKeySet();
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition idle = lock.newCondition();
+
+  /// Opens when no request is running, and no new one can start.
+  private final CountDownLatch idle = new CountDownLatch(1);
+
   private int running;
   private boolean refusing;
   private volatile boolean draining;
@@ -35,40 +37,28 @@ final class GracefulShutdown {
   /// Counts a request, unless it must be refused since the server is stopping.
   ///
   /// @return whether the request may run; then [#requestEnded] must follow
-  boolean tryStartRequest() {
-    lock.lock();
-    try {
-      if (!refusing) {
-        running++;
-      }
-      return !refusing;
-    } finally {
-      lock.unlock();
+  synchronized boolean tryStartRequest() {
+    if (!refusing) {
+      running++;
     }
+    return !refusing;
   }
 
-  void requestEnded() {
-    lock.lock();
-    try {
-      if (--running == 0) {
-        idle.signalAll();
-      }
-    } finally {
-      lock.unlock();
+  synchronized void requestEnded() {
+    if (--running == 0 && refusing) {
+      idle.countDown();
     }
   }
 
   /// Refuses all requests that come from now on.
   ///
   /// @return whether a request is still running
-  boolean refuseRequests() {
-    lock.lock();
-    try {
-      refusing = true;
-      return running > 0;
-    } finally {
-      lock.unlock();
+  synchronized boolean refuseRequests() {
+    refusing = true;
+    if (running == 0) {
+      idle.countDown();
     }
+    return running > 0;
   }
 
   /// Registers a long-running request, which must be ended for the server to stop.
@@ -84,20 +74,15 @@ final class GracefulShutdown {
     return registered;
   }
 
-  /// Ends the long-running requests and waits for the others, for a few seconds at most.
+  /// Ends the long-running requests and waits for the others, for a few seconds at most. Must
+  /// follow [#refuseRequests].
   void drain() {
     draining = true;
     longRunning.forEach(registered -> registered.end.run());
-    long remaining = DRAIN_TIMEOUT.toNanos();
-    lock.lock();
     try {
-      while (running > 0 && remaining > 0) {
-        remaining = idle.awaitNanos(remaining);
-      }
+      var _ = idle.await(DRAIN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -99,9 +100,7 @@ final class WatchWebSocket implements ByteTunnel {
   }
 
   private static byte[] withoutLength(byte[] frame) {
-    byte[] message = new byte[frame.length - Integer.BYTES];
-    System.arraycopy(frame, Integer.BYTES, message, 0, message.length);
-    return message;
+    return Arrays.copyOfRange(frame, Integer.BYTES, frame.length);
   }
 
   @Override
