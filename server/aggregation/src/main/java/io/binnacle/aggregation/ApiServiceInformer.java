@@ -7,12 +7,10 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -96,17 +94,13 @@ final class ApiServiceInformer {
   private final class Collector implements ObjectReader.Observer {
     private final Map<String, ObjectValue> objects = new HashMap<>();
 
-    /// The names that were reported since the last restart, after which all are reported again.
-    private final Set<String> reported = new HashSet<>();
-
+    /// Whether all APIServices are being reported, during which the last state stays published.
     private boolean isReporting = true;
 
     @Override
     public void changed(ObjectKey key, ObjectValue object) {
       objects.put(key.name(), object);
-      if (isReporting) {
-        reported.add(key.name());
-      } else {
+      if (!isReporting) {
         publish(objects);
       }
     }
@@ -122,12 +116,11 @@ final class ApiServiceInformer {
     @Override
     public void restarted() {
       isReporting = true;
-      reported.clear();
+      objects.clear();
     }
 
     @Override
     public void synced() {
-      objects.keySet().retainAll(reported);
       isReporting = false;
       publish(objects);
     }

@@ -2,6 +2,7 @@ package io.binnacle.aggregation;
 
 import io.binnacle.aggregation.RemoteApiService.ServicePort;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.clients.webhook.ServiceEndpoint;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -16,9 +17,6 @@ import java.util.Optional;
 /// upstream's `AvailableConditionController`. Sends no request to the server itself. Thread-safe.
 final class AvailabilityCheck {
   private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
-  private static final GroupVersionResource SLICES =
-      new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
-  private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
   private final ObjectReader objects;
 
@@ -37,97 +35,54 @@ final class AvailabilityCheck {
     try {
       service = objects.get(SERVICES, new ObjectKey(reference.namespace(), reference.name()));
     } catch (SpiException e) {
-      return problem(
-          AvailableCondition.unknown(
-              "ServiceAccessError",
-              describe(reference) + " cannot be checked due to: " + message(e)));
+      return unknown("ServiceAccessError", reference, e);
     }
     if (service.isEmpty()) {
-      return problem(
-          AvailableCondition.unavailable(
-              "ServiceNotFound", describe(reference) + " is not present"));
+      return unavailable("ServiceNotFound", describe(reference) + " is not present");
     }
     if (!service.get().text("spec", "type").orElse("").equals("ClusterIP")) {
       return new Outcome(Optional.empty(), List.of());
     }
-    Optional<String> portName = portName(service.get(), reference.port());
+    Optional<String> portName = ServiceEndpoint.portName(service.get(), reference.port());
     if (portName.isEmpty()) {
-      return problem(
-          AvailableCondition.unavailable(
-              "ServicePortError",
-              describe(reference) + " is not listening on port " + reference.port()));
+      return unavailable(
+          "ServicePortError",
+          describe(reference) + " is not listening on port " + reference.port());
     }
     List<ObjectValue> slices;
     try {
-      slices = slices(reference);
+      slices = ServiceEndpoint.slices(objects, reference.namespace(), reference.name());
     } catch (SpiException e) {
-      return problem(
-          AvailableCondition.unknown(
-              "EndpointsAccessError",
-              describe(reference) + " cannot be checked due to: " + message(e)));
+      return unknown("EndpointsAccessError", reference, e);
     }
     if (slices.isEmpty()) {
-      return problem(
-          AvailableCondition.unavailable(
-              "EndpointsNotFound", "cannot find endpointslices for " + describe(reference)));
+      return unavailable(
+          "EndpointsNotFound", "cannot find endpointslices for " + describe(reference));
     }
-    if (slices.stream().noneMatch(slice -> hasReadyEndpoint(slice, portName.get()))) {
-      return problem(
-          AvailableCondition.unavailable(
-              "MissingEndpoints",
-              "endpointslices for "
-                  + describe(reference)
-                  + " have no addresses with port name "
-                  + FieldError.quote(portName.get())));
+    if (slices.stream()
+        .allMatch(slice -> ServiceEndpoint.readyIn(slice, portName.get()).isEmpty())) {
+      return unavailable(
+          "MissingEndpoints",
+          "endpointslices for "
+              + describe(reference)
+              + " have no addresses with port name "
+              + FieldError.quote(portName.get()));
     }
     List<Value> endpoints = new ArrayList<>();
     slices.forEach(slice -> endpoints.addAll(slice.items("endpoints")));
     return new Outcome(Optional.empty(), endpoints);
   }
 
-  private static Outcome problem(AvailableCondition condition) {
-    return new Outcome(Optional.of(condition), List.of());
+  private static Outcome unavailable(String reason, String message) {
+    return new Outcome(Optional.of(AvailableCondition.unavailable(reason, message)), List.of());
+  }
+
+  private static Outcome unknown(String reason, ServicePort service, SpiException failure) {
+    String message = describe(service) + " cannot be checked due to: " + failure.getMessage();
+    return new Outcome(Optional.of(AvailableCondition.unknown(reason, message)), List.of());
   }
 
   private static String describe(ServicePort service) {
     return "service/" + service.name() + " in " + FieldError.quote(service.namespace());
-  }
-
-  private static String message(SpiException failure) {
-    return String.valueOf(failure.getMessage());
-  }
-
-  private static Optional<String> portName(ObjectValue service, int number) {
-    for (Value value : service.items("spec", "ports")) {
-      if (value instanceof ObjectValue port && port.integer("port").orElse(0L) == number) {
-        return Optional.of(port.text("name").orElse(""));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private List<ObjectValue> slices(ServicePort service) throws SpiException {
-    return objects.list(SLICES, service.namespace()).stream()
-        .filter(
-            slice ->
-                slice.text("metadata", "labels", SERVICE_NAME).orElse("").equals(service.name()))
-        .toList();
-  }
-
-  private static boolean hasReadyEndpoint(ObjectValue slice, String portName) {
-    boolean isReady =
-        slice.items("endpoints").stream()
-            .anyMatch(
-                endpoint ->
-                    endpoint instanceof ObjectValue object
-                        && (object.flag("conditions", "ready")
-                            || object.at("conditions", "ready").isEmpty()));
-    return isReady
-        && slice.items("ports").stream()
-            .anyMatch(
-                value ->
-                    value instanceof ObjectValue port
-                        && port.text("name").orElse("").equals(portName)
-                        && port.integer("port").isPresent());
   }
 }

@@ -104,11 +104,11 @@ final class DiscoveryDownload {
 
   /// Returns the resources of the API in a document; none if the document lacks the API.
   private static List<Value> find(ObjectValue document, RemoteApiService apiService) {
-    for (ObjectValue group : objects(document.items("items"))) {
+    for (ObjectValue group : document.objects("items")) {
       if (group.text("metadata", "name").orElse("").equals(apiService.group())) {
-        for (ObjectValue version : objects(group.items("versions"))) {
+        for (ObjectValue version : group.objects("versions")) {
           if (version.text("version").orElse("").equals(apiService.version())) {
-            return withKinds(version.items("resources"));
+            return withKinds(version, "resources");
           }
         }
       }
@@ -117,22 +117,8 @@ final class DiscoveryDownload {
   }
 
   /// Adds empty kinds where there are none: some clients fail without them.
-  private static List<Value> withKinds(List<Value> resources) {
-    return objects(resources).stream()
-        .<Value>map(
-            resource -> {
-              List<Value> subresources = resource.items("subresources");
-              ObjectValue complete = withKind(resource);
-              return subresources.isEmpty()
-                  ? complete
-                  : complete.with(
-                      "subresources",
-                      new ListValue(
-                          objects(subresources).stream()
-                              .<Value>map(DiscoveryDownload::withKind)
-                              .toList()));
-            })
-        .toList();
+  private static List<Value> withKinds(ObjectValue parent, String list) {
+    return parent.objects(list).stream().<Value>map(DiscoveryDownload::withKind).toList();
   }
 
   private static ObjectValue withKind(ObjectValue resource) {
@@ -140,7 +126,11 @@ final class DiscoveryDownload {
     for (String member : List.of("group", "version", "kind")) {
       kind.put(member, resource.text("responseKind", member).orElse(""));
     }
-    return resource.with("responseKind", kind.build());
+    ObjectValue complete = resource.with("responseKind", kind.build());
+    List<Value> subresources = withKinds(resource, "subresources");
+    return subresources.isEmpty()
+        ? complete
+        : complete.with("subresources", new ListValue(subresources));
   }
 
   private List<Value> listedResources(RemoteApiService apiService) throws SpiException {
@@ -154,10 +144,8 @@ final class DiscoveryDownload {
     ObjectValue converted = ResourceListConverter.toAggregated(read(response).items("resources"));
     ObjectValue group = ObjectValue.of("versions", ListValue.of(converted));
     ObjectValue document = normalize(ObjectValue.of("items", ListValue.of(group)));
-    return withKinds(
-        objects(objects(document.items("items")).getFirst().items("versions"))
-            .getFirst()
-            .items("resources"));
+    ObjectValue version = document.objects("items").getFirst().objects("versions").getFirst();
+    return withKinds(version, "resources");
   }
 
   static List<ObjectValue> objects(List<Value> values) {

@@ -1,8 +1,8 @@
 package io.binnacle.aggregation;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.apis.core.namespace.RemoteObjectDeleter;
+import io.binnacle.controllermanager.client.LoopbackClient;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -57,7 +57,7 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
           if (isDeletable(resource) && visited.add(name + "." + apiService.group())) {
             GroupVersionResource address =
                 new GroupVersionResource(apiService.group(), apiService.version(), name);
-            List<ObjectValue> remaining = deleteAll(address, namespace, verbs(resource));
+            List<ObjectValue> remaining = deleteAll(address, namespace, resource.texts("verbs"));
             if (!remaining.isEmpty()) {
               objects.put(address, remaining);
             }
@@ -80,21 +80,17 @@ final class NamespaceCleaner implements RemoteObjectDeleter {
 
   private static boolean isDeletable(ObjectValue resource) {
     return resource.text("scope").orElse("").equals("Namespaced")
-        && verbs(resource).containsAll(List.of(Value.of("list"), Value.of("delete")));
-  }
-
-  private static List<Value> verbs(ObjectValue resource) {
-    return resource.items("verbs");
+        && resource.texts("verbs").containsAll(List.of("list", "delete"));
   }
 
   /// Returns the objects that remain.
   private List<ObjectValue> deleteAll(
-      GroupVersionResource resource, String namespace, List<Value> verbs) throws ApiFailure {
+      GroupVersionResource resource, String namespace, List<String> verbs) throws ApiFailure {
     List<ObjectValue> objects = list(resource, namespace);
     if (objects.isEmpty()) {
       return objects;
     }
-    if (verbs.contains(Value.of("deletecollection")) && tryDeleteCollection(resource, namespace)) {
+    if (verbs.contains("deletecollection") && tryDeleteCollection(resource, namespace)) {
       return list(resource, namespace);
     }
     for (ObjectValue object : objects) {

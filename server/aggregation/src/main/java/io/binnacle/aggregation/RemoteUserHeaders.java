@@ -1,12 +1,12 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.spi.model.UserInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +19,6 @@ final class RemoteUserHeaders {
   private static final String GROUP = "X-Remote-Group";
   private static final String EXTRA = "X-Remote-Extra-";
   private static final String TOKEN_CHARACTERS = "!#$&'*+-.^_`|~";
-  private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private RemoteUserHeaders() {}
 
@@ -53,17 +52,6 @@ final class RemoteUserHeaders {
 
   /// Escapes the characters that the name of a header cannot have.
   private static String escape(String key) {
-    StringBuilder escaped = new StringBuilder();
-    for (byte b : key.getBytes(StandardCharsets.UTF_8)) {
-      char c = (char) (b & 0xff);
-      boolean isAllowed =
-          c < 0x80 && (Character.isLetterOrDigit(c) || TOKEN_CHARACTERS.indexOf(c) >= 0);
-      if (isAllowed) {
-        escaped.append(c);
-      } else {
-        escaped.append('%').append(HEX.toHexDigits(b));
-      }
-    }
-    return escaped.toString();
+    return GoUrl.escape(key, TOKEN_CHARACTERS);
   }
 }

@@ -79,10 +79,9 @@ record RequestComponentsFactory(
     StorageComponents storage,
     GatedStore store) {
 
-  static AuditLogFactory auditLogs(ServerRuntime runtime, LoopbackApi api) {
+  static AuditLogFactory auditLogs(ServerRuntime runtime) {
     return new AuditLogFactory(
         runtime.featureMetrics().audit(),
-        new EndpointServiceResolver(api.client(), runtime.random()),
         runtime.webhookCertificateDefects(),
         runtime.random(),
         runtime.clock(),
@@ -197,7 +196,7 @@ record RequestComponentsFactory(
     for (ExtensionChoice choice : options.audit().sinks()) {
       sinks.put(choice.name(), extensions.start(ExtensionPoint.AUDIT, choice));
     }
-    Optional<AuditLog> auditLog = auditLogs(runtime, api).open(options.audit(), sinks);
+    Optional<AuditLog> auditLog = auditLogs(runtime).open(options.audit(), sinks);
     auditLog.ifPresent(log -> runtime.lifecycle().closeAt(ShutdownStage.SERVICES, log));
     return auditLog;
   }

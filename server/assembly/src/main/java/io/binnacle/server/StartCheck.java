@@ -75,8 +75,7 @@ public final class StartCheck {
   }
 
   /// The parts of a server that never starts. They share no state with a running server.
-  private record Unstarted(
-      ServerOptions options, ServerRuntime runtime, LoopbackApi api, Extensions extensions)
+  private record Unstarted(ServerOptions options, ServerRuntime runtime, Extensions extensions)
       implements AutoCloseable {
 
     static Unstarted of(ServerOptions options, PluginRegistry plugins) {
@@ -96,7 +95,7 @@ public final class StartCheck {
               api.client(),
               List::of,
               options.peers().map(UnstartedPeerNetwork::new));
-      return new Unstarted(options, runtime, api, extensions);
+      return new Unstarted(options, runtime, extensions);
     }
 
     void checkRequestExtensions() throws SpiException {
@@ -120,7 +119,7 @@ public final class StartCheck {
           options.encryption().keyProvider().stream().toList());
       ConfiguredEncryption.check(options.encryption());
       createAndCheck(extensions, ExtensionPoint.AUDIT, options.audit().sinks());
-      RequestComponentsFactory.auditLogs(runtime, api).check(options.audit());
+      RequestComponentsFactory.auditLogs(runtime).check(options.audit());
     }
 
     void checkAdmission() throws SpiException {

@@ -8,7 +8,6 @@ import io.binnacle.audit.BatchOptions.Throttle;
 import io.binnacle.audit.LogBackend.LineWriter;
 import io.binnacle.clients.http.CertificateObserver;
 import io.binnacle.clients.webhook.KubeconfigReviewClient;
-import io.binnacle.clients.webhook.ServiceResolver;
 import io.binnacle.files.FileErrors;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
@@ -32,7 +31,6 @@ import org.slf4j.LoggerFactory;
 /// @param standardOutput where the log file `-` is written
 public record AuditLogFactory(
     AuditMetrics metrics,
-    ServiceResolver services,
     CertificateObserver certificates,
     RandomGenerator random,
     Clock clock,
@@ -141,7 +139,7 @@ public record AuditLogFactory(
 
   private KubeconfigReviewClient client(WebhookOptions options) throws SpiException {
     try {
-      return KubeconfigReviewClient.fromFile(options.kubeconfig(), services, certificates, random);
+      return KubeconfigReviewClient.fromFile(options.kubeconfig(), certificates, random);
     } catch (SpiException e) {
       throw SpiException.misconfigured("--audit-webhook-config-file: " + e.getMessage());
     }

@@ -101,9 +101,6 @@ class AuditLogTest {
   private AuditLog open(AuditOptions options, Map<String, AuditSink> sinks) throws SpiException {
     return new AuditLogFactory(
             auditMetrics,
-            (_, _, _) -> {
-              throw new IllegalStateException("no Service is called");
-            },
             CertificateObserver.NONE,
             new SplittableRandom(1),
             Clock.systemUTC(),

@@ -3,9 +3,9 @@ package io.binnacle.apimachinery.address;
 import io.binnacle.apimachinery.error.FieldError;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -120,14 +120,16 @@ public final class GoUrl {
     return new String(bytes, 0, length, StandardCharsets.UTF_8);
   }
 
+  /// Percent-encodes the UTF-8 bytes of a text.
+  ///
   /// @param unescaped the characters to leave as they are, beside letters and digits
-  private static String escape(String text, String unescaped) {
+  public static String escape(String text, String unescaped) {
     StringBuilder escaped = new StringBuilder();
     for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
       if (b > 0 && (isAlphanumeric(b) || unescaped.indexOf(b) >= 0)) {
         escaped.append((char) b);
       } else {
-        escaped.append('%').append(String.format(Locale.ROOT, "%02X", b & 0xff));
+        escaped.append('%').append(HexFormat.of().withUpperCase().toHexDigits(b));
       }
     }
     return escaped.toString();

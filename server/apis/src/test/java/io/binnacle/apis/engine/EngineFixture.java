@@ -12,7 +12,6 @@ import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.apis.token.TokenSigner;
-import io.binnacle.clients.http.OutboundClient;
 import io.binnacle.clients.http.Proxy;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.access.AuthenticationChain;
@@ -121,7 +120,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                     clock,
                     random),
                 new ProxySettings(
-                    new Proxy(new OutboundClient(TestBackendTls.get())),
+                    new Proxy(TestBackendTls.get()),
                     ProxySettings.USUAL_ADDRESS_TYPES,
                     _ -> connectRefusal,
                     (_, _) -> false),

@@ -3,7 +3,6 @@ package io.binnacle.server.extension;
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.cel.plugin.CompiledDeviceSelector;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
-import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.clients.webhook.HttpJsonClient;
 import io.binnacle.clients.webhook.KubeconfigReviewClient;
 import io.binnacle.files.PemFile;
@@ -113,20 +112,13 @@ record ExtensionContext(
   @Override
   public ReviewClient reviewClient(Path kubeconfig) throws SpiException {
     return KubeconfigReviewClient.fromFile(
-        kubeconfig,
-        new EndpointServiceResolver(client, random),
-        runtime.webhookCertificateDefects(),
-        random);
+        kubeconfig, runtime.webhookCertificateDefects(), random);
   }
 
   @Override
   public ReviewClient reviewClient(Path kubeconfig, Duration firstPause) throws SpiException {
     return KubeconfigReviewClient.fromFile(
-        kubeconfig,
-        new EndpointServiceResolver(client, random),
-        runtime.webhookCertificateDefects(),
-        random,
-        firstPause);
+        kubeconfig, runtime.webhookCertificateDefects(), random, firstPause);
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.binnacle.apis.proxy.ProxySettings;
 import io.binnacle.apis.rbac.EscalationCheck;
 import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
-import io.binnacle.clients.http.OutboundClient;
 import io.binnacle.clients.http.Proxy;
 import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.join.JoinTokenWriteCheck;
@@ -192,7 +191,7 @@ public record StoreLoader(
                     runtime.clock(),
                     runtime.random()),
                 new ProxySettings(
-                    new Proxy(new OutboundClient(requests.keys().outboundTls())),
+                    new Proxy(requests.keys().outboundTls()),
                     options.kubelets().addressTypes(),
                     request -> DispatcherAdapters.connectionRefusal(authorization, request),
                     extensions::servesKubeletAt),

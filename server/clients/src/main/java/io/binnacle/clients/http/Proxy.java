@@ -1,23 +1,32 @@
 package io.binnacle.clients.http;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.model.Status;
+import io.binnacle.tls.OutboundTls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Proxies requests to kubelets, pods and services as kube-apiserver does. Thread-safe.
+/// Proxies requests to kubelets, pods and services as kube-apiserver does, each over a new
+/// connection. Thread-safe; blocks.
 public final class Proxy {
   private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(60);
 
-  private final OutboundClient outbound;
+  /// How long a backend may send nothing in the middle of a body: the kubelet's idle timeout for
+  /// streams.
+  public static final Duration IDLE_TIMEOUT = Duration.ofHours(4);
 
-  public Proxy(OutboundClient outbound) {
-    this.outbound = outbound;
+  private final OutboundTls tls;
+
+  public Proxy(OutboundTls tls) {
+    this.tls = tls;
   }
 
   /// Proxies a request to upgrade the connection, and then the bytes of the upgraded connection.
@@ -28,10 +37,11 @@ public final class Proxy {
         new RequestMessage(
             request.method(),
             RequestMessage.target(UrlPath.escape(path), query),
-            ProxyHeaders.replace(ProxyHeaders.forUpgrade(request), destination.headers()));
+            ProxyHeaders.replace(
+                ProxyHeaders.forUpgrade(request, request.client().host()), destination.headers()));
     OutboundResponse response;
     try {
-      response = outbound.send(destination, message, UPGRADE_TIMEOUT, request.client());
+      response = send(destination, message, UPGRADE_TIMEOUT, request.client());
     } catch (OutboundException e) {
       throw internalError(
           e.failedToConnect() ? "error dialing backend: " + e.message() : e.message());
@@ -63,13 +73,13 @@ public final class Proxy {
             request.method(),
             RequestMessage.target(escaped, request.query().text()),
             ProxyHeaders.replace(
-                ProxyHeaders.forRequest(request),
+                ProxyHeaders.forRequest(request, request.client().host()),
                 Stream.concat(Stream.of(forwardedUri), destination.headers().stream()).toList()),
             request.body().stream(),
             length(request));
     OutboundResponse response;
     try {
-      response = outbound.send(destination, message, OutboundClient.IDLE_TIMEOUT, request.client());
+      response = send(destination, message, IDLE_TIMEOUT, request.client());
     } catch (OutboundException e) {
       throw new ApiException(
           Status.failure(
@@ -141,6 +151,48 @@ public final class Proxy {
             List.of(
                 new Header("Host", destination.authority()),
                 new Header("User-Agent", "Go-http-client/1.1")));
-    return outbound.send(destination, message, timeout, request.client());
+    return send(destination, message, timeout, request.client());
+  }
+
+  /// Sends a request and waits for the headers of the response.
+  ///
+  /// @param timeout how long the headers of the response may take
+  /// @param client the client; when it disconnects, the connection to the backend is closed
+  /// @throws OutboundException when the backend cannot be reached or its response is not valid HTTP
+  private OutboundResponse send(
+      Destination destination, RequestMessage request, Duration timeout, ClientConnection client)
+      throws OutboundException {
+    OutboundConnection connection = open(destination, request, client);
+    try {
+      connection.setReadTimeout(timeout);
+      OutboundResponse response = HttpExchange.send(request, connection);
+      connection.setReadTimeout(IDLE_TIMEOUT);
+      return response;
+    } catch (IOException e) {
+      connection.close();
+      throw GoNetworkErrors.exchangeError(e);
+    } catch (RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private OutboundConnection open(
+      Destination destination, RequestMessage request, ClientConnection client)
+      throws OutboundException {
+    InetSocketAddress address =
+        InetSocketAddress.createUnresolved(destination.host(), destination.port());
+    Optional<TlsParameters> parameters =
+        destination.secure()
+            ? Optional.of(new TlsParameters(tls.client(destination.type()), destination.host()))
+            : Optional.empty();
+    return OutboundConnection.open(
+        address,
+        HttpProxies.OF_PROCESS
+            .route(destination.secure(), address)
+            .filter(_ -> !request.isUpgrade()),
+        parameters,
+        OutboundConnection.DIAL_TIMEOUT,
+        client::onDisconnect);
   }
 }

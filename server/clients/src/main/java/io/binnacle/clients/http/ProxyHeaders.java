@@ -39,10 +39,7 @@ final class ProxyHeaders {
   private ProxyHeaders() {}
 
   /// Returns the headers of a request to a backend, without the client's credentials.
-  static List<Header> forRequest(RawRequest request) {
-    return forRequest(request, request.client().host());
-  }
-
+  ///
   /// @param host the value of the header `Host`
   static List<Header> forRequest(RawRequest request, String host) {
     return passedHeaders(request, host, hopByHop(request.headers().all("Connection")));
@@ -50,10 +47,7 @@ final class ProxyHeaders {
 
   /// Returns the headers of a request to upgrade the connection. The hop-by-hop headers are among
   /// them, since they ask for the upgrade.
-  static List<Header> forUpgrade(RawRequest request) {
-    return forUpgrade(request, request.client().host());
-  }
-
+  ///
   /// @param host the value of the header `Host`
   static List<Header> forUpgrade(RawRequest request, String host) {
     return passedHeaders(request, host, Set.of());

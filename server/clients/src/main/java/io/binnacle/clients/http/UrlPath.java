@@ -1,14 +1,12 @@
 package io.binnacle.clients.http;
 
-import java.nio.charset.StandardCharsets;
+import io.binnacle.apimachinery.address.GoUrl;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HexFormat;
 
 /// Cleans and escapes the paths of URLs as Go's libraries do.
 public final class UrlPath {
   private static final String UNESCAPED = "-_.~$&+,/:;=@";
-  private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private UrlPath() {}
 
@@ -31,15 +29,6 @@ public final class UrlPath {
 
   /// Escapes a decoded path.
   public static String escape(String decoded) {
-    StringBuilder escaped = new StringBuilder(decoded.length());
-    for (byte b : decoded.getBytes(StandardCharsets.UTF_8)) {
-      char c = (char) (b & 0xff);
-      if (c < 0x80 && (Character.isLetterOrDigit(c) || UNESCAPED.indexOf(c) >= 0)) {
-        escaped.append(c);
-      } else {
-        escaped.append('%').append(HEX.toHexDigits(b));
-      }
-    }
-    return escaped.toString();
+    return GoUrl.escape(decoded, UNESCAPED);
   }
 }

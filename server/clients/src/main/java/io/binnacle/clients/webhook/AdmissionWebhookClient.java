@@ -26,7 +26,8 @@ public final class AdmissionWebhookClient implements io.binnacle.spi.webhook.Web
       throw new CallFailure("could not get REST client: " + e.message(), INTERNAL_ERROR, e);
     }
     try {
-      return client.call(webhook, review, RequestTrace.outgoingHeaders(), Deadline.after(timeout));
+      return WebhookClient.call(
+          webhook, review, RequestTrace.outgoingHeaders(), Deadline.after(timeout));
     } catch (WebhookException e) {
       throw new CallFailure("failed to call webhook: " + e.message(), e.statusCode(), e);
     }

@@ -34,7 +34,8 @@ public record EndpointServiceResolver(ObjectReader objects, RandomGenerator rand
       }
       String portName = portName(service, name, port);
       String family = service.texts("spec", "ipFamilies").stream().findFirst().orElse("");
-      return ServiceEndpoint.candidates(slices(namespace, name), portName, family, random)
+      List<ObjectValue> slices = ServiceEndpoint.slices(objects, namespace, name);
+      return ServiceEndpoint.candidates(slices, portName, family, random)
           .map(endpoint -> InetSocketAddress.createUnresolved(endpoint.address(), endpoint.port()))
           .findFirst()
           .orElseThrow(
@@ -55,11 +56,5 @@ public record EndpointServiceResolver(ObjectReader objects, RandomGenerator rand
             () ->
                 new WebhookException(
                     "no service port " + port + " found for service " + FieldError.quote(name)));
-  }
-
-  private List<ObjectValue> slices(String namespace, String name) throws SpiException {
-    return objects.list(ServiceEndpoint.SLICES, namespace).stream()
-        .filter(slice -> slice.hasTextAt(name, "metadata", "labels", ServiceEndpoint.SERVICE_NAME))
-        .toList();
   }
 }

@@ -10,6 +10,7 @@ import io.binnacle.spi.webhook.ReviewClient;
 import io.binnacle.spi.webhook.WebhookClient.CallFailure;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
 
@@ -25,14 +26,11 @@ public final class KubeconfigReviewClient implements ReviewClient {
   private static final double PAUSE_GROWTH = 1.5;
   private static final double JITTER = 0.2;
 
-  private final WebhookClient client;
   private final Endpoint endpoint;
   private final RandomGenerator random;
   private final Duration firstPause;
 
-  private KubeconfigReviewClient(
-      WebhookClient client, Endpoint endpoint, RandomGenerator random, Duration firstPause) {
-    this.client = client;
+  private KubeconfigReviewClient(Endpoint endpoint, RandomGenerator random, Duration firstPause) {
     this.endpoint = endpoint;
     this.random = random;
     this.firstPause = firstPause;
@@ -43,26 +41,21 @@ public final class KubeconfigReviewClient implements ReviewClient {
   /// @param certificates is told of defects of the server's certificate
   /// @throws SpiException that names the file and what is wrong with it
   public static KubeconfigReviewClient fromFile(
-      Path kubeconfig,
-      ServiceResolver services,
-      CertificateObserver certificates,
-      RandomGenerator random)
+      Path kubeconfig, CertificateObserver certificates, RandomGenerator random)
       throws SpiException {
-    return fromFile(kubeconfig, services, certificates, random, FIRST_PAUSE);
+    return fromFile(kubeconfig, certificates, random, FIRST_PAUSE);
   }
 
   /// Does the same for a client that waits `firstPause` before the second attempt.
   public static KubeconfigReviewClient fromFile(
       Path kubeconfig,
-      ServiceResolver services,
       CertificateObserver certificates,
       RandomGenerator random,
       Duration firstPause)
       throws SpiException {
     ReviewServer server = ReviewServer.of(KubeconfigFiles.read(kubeconfig));
     try {
-      return new KubeconfigReviewClient(
-          new WebhookClient(services), server.endpoint(certificates), random, firstPause);
+      return new KubeconfigReviewClient(server.endpoint(certificates), random, firstPause);
     } catch (WebhookException e) {
       throw server.cluster().error(e.message());
     }
@@ -74,7 +67,7 @@ public final class KubeconfigReviewClient implements ReviewClient {
     double pause = firstPause.toMillis();
     for (int attempt = 1; ; attempt++) {
       try {
-        return client.call(endpoint, review, deadline);
+        return WebhookClient.call(endpoint, review, List.of(), deadline);
       } catch (WebhookException e) {
         Duration wait = Duration.ofMillis((long) (pause * (1 + JITTER * random.nextDouble())));
         if (attempt == ATTEMPTS

@@ -1,5 +1,7 @@
 package io.binnacle.clients.webhook;
 
+import io.binnacle.spi.ObjectReader;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -21,6 +23,13 @@ public record ServiceEndpoint(String address, int port, ObjectValue source) {
   /// The label by which a slice names its Service.
   public static final String SERVICE_NAME = "kubernetes.io/service-name";
 
+  public static List<ObjectValue> slices(ObjectReader objects, String namespace, String service)
+      throws SpiException {
+    return objects.list(SLICES, namespace).stream()
+        .filter(slice -> slice.hasTextAt(service, "metadata", "labels", SERVICE_NAME))
+        .toList();
+  }
+
   /// Returns the name of the Service's port with this number; empty if it has no such port.
   public static Optional<String> portName(ObjectValue service, long number) {
     return service.objects("spec", "ports").stream()
@@ -37,7 +46,7 @@ public record ServiceEndpoint(String address, int port, ObjectValue source) {
         .flatMap(slice -> shuffled(readyIn(slice, portName), random));
   }
 
-  private static List<ServiceEndpoint> readyIn(ObjectValue slice, String portName) {
+  public static List<ServiceEndpoint> readyIn(ObjectValue slice, String portName) {
     Optional<Long> port =
         slice.objects("ports").stream()
             .filter(candidate -> candidate.text("name").orElse("").equals(portName))

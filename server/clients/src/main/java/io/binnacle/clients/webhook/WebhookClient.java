@@ -75,18 +75,10 @@ public final class WebhookClient {
   /// @param certificates is told of defects of the webhooks' certificates
   public WebhookClient(
       ServiceResolver services, WebhookUsers users, CertificateObserver certificates) {
-    this(services, users, certificates, HttpProxies.OF_PROCESS);
+    this(services, users, certificates, HttpProxies.OF_PROCESS, /* balancesCalls= */ false);
   }
 
   WebhookClient(
-      ServiceResolver services,
-      WebhookUsers users,
-      CertificateObserver certificates,
-      HttpProxies proxies) {
-    this(services, users, certificates, proxies, /* balancesCalls= */ false);
-  }
-
-  private WebhookClient(
       ServiceResolver services,
       WebhookUsers users,
       CertificateObserver certificates,
@@ -116,7 +108,7 @@ public final class WebhookClient {
   /// @param deadline when to give up; at the latest, the call ends after 30 seconds
   public ObjectValue call(ObjectValue clientConfig, ObjectValue review, Deadline deadline)
       throws WebhookException {
-    return call(endpoint(clientConfig), review, deadline);
+    return call(endpoint(clientConfig), review, List.of(), deadline);
   }
 
   /// Returns the webhook of a configuration. Opens no connection.
@@ -129,13 +121,10 @@ public final class WebhookClient {
   }
 
   /// Sends a review to a webhook and returns the review in the response.
-  public ObjectValue call(Endpoint webhook, ObjectValue review, Deadline deadline)
-      throws WebhookException {
-    return call(webhook, review, List.of(), deadline);
-  }
-
+  ///
   /// @param added further headers of the request
-  ObjectValue call(Endpoint webhook, ObjectValue review, List<Header> added, Deadline deadline)
+  static ObjectValue call(
+      Endpoint webhook, ObjectValue review, List<Header> added, Deadline deadline)
       throws WebhookException {
     Duration remaining = deadline.remaining();
     Duration timeout = remaining.compareTo(MAX_TIMEOUT) < 0 ? remaining : MAX_TIMEOUT;

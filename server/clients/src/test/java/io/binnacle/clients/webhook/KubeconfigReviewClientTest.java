@@ -34,12 +34,7 @@ class KubeconfigReviewClientTest {
     Path file = directory.resolve("webhook.kubeconfig");
     Files.writeString(file, content);
     return KubeconfigReviewClient.fromFile(
-        file,
-        (namespace, name, port) -> {
-          throw new AssertionError("no Service is configured");
-        },
-        (defect, host) -> reported.add(defect.id() + "/" + host),
-        new SplittableRandom(1));
+        file, (defect, host) -> reported.add(defect.id() + "/" + host), new SplittableRandom(1));
   }
 
   private static String kubeconfig(TestWebhook webhook) {

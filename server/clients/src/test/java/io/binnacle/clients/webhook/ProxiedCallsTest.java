@@ -46,7 +46,12 @@ class ProxiedCallsTest {
           throw new WebhookException("the proxy resolves the name");
         };
     WebhookClient client =
-        new WebhookClient(unused, WebhookUsers.none(), CertificateObserver.NONE, proxies);
+        new WebhookClient(
+            unused,
+            WebhookUsers.none(),
+            CertificateObserver.NONE,
+            proxies,
+            /* balancesCalls= */ false);
     ObjectValue config =
         ObjectValue.of("caBundle", Value.of(caBundle))
             .withAt(Value.of("team"), "service", "namespace")

@@ -179,7 +179,8 @@ class WebhookClientTest {
       throws WebhookException {
     WebhookClient.Endpoint endpoint = client.endpoint(config);
     Deadline deadline = Deadline.after(time);
-    Throwable error = catchThrowable(() -> client.call(endpoint, review, deadline));
+    Throwable error =
+        catchThrowable(() -> WebhookClient.call(endpoint, review, List.of(), deadline));
     assertThat(error).hasMessageEndingWith(" context deadline exceeded");
     assertThat(deadline.passed()).as("the deadline has passed").isTrue();
     return String.valueOf(error.getMessage());

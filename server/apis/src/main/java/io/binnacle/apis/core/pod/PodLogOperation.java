@@ -6,7 +6,6 @@ import io.binnacle.apis.proxy.ConnectSteps;
 import io.binnacle.apis.proxy.KubeletErrors;
 import io.binnacle.apis.proxy.KubeletLocator;
 import io.binnacle.clients.http.Destination;
-import io.binnacle.clients.http.OutboundClient;
 import io.binnacle.clients.http.OutboundException;
 import io.binnacle.clients.http.OutboundResponse;
 import io.binnacle.clients.http.Proxy;
@@ -81,7 +80,7 @@ final class PodLogOperation implements Operation {
               kubelet,
               path,
               query,
-              options.follow() ? OutboundClient.IDLE_TIMEOUT : READ_TIMEOUT);
+              options.follow() ? Proxy.IDLE_TIMEOUT : READ_TIMEOUT);
       if (response.status() < 200 || response.status() > 206) {
         throw kubeletError(response, url, request.name());
       }
