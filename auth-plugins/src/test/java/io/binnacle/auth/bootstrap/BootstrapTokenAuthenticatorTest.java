@@ -102,13 +102,13 @@ class BootstrapTokenAuthenticatorTest {
     "auth-extra-groups, system:masters",
     "auth-extra-groups, 'system:bootstrappers:a,system:masters'"
   })
-  void refusesTokensWhoseSecretDoesNotFit(String key, String value) throws Exception {
+  void rejectsTokensThatDoNotMatchTheirSecret(String key, String value) throws Exception {
     assertThat(authenticate(with(secret(), key, value), TOKEN))
         .isEqualTo(AuthenticationResult.noOpinion());
   }
 
   @Test
-  void refusesSecretsOfAnotherTypeOrThatAreDeleted() throws Exception {
+  void rejectsDeletedSecretsAndOtherTypes() throws Exception {
     for (ObjectValue other :
         List.of(
             secret().with("type", Value.of("Opaque")),

@@ -208,7 +208,7 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
-  void aTokenShowsTheServiceAccountAndWhatItIsBoundTo() throws SpiException {
+  void tokenIdentifiesServiceAccountAndBoundObjects() throws SpiException {
     object("serviceaccounts", "sa", "u1");
     object("pods", "p", "u2");
 
@@ -278,7 +278,7 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
-  void aTokenIsGoodUntilItsKeyIsRemoved() throws SpiException {
+  void tokenIsValidUntilItsKeyIsRemoved() throws SpiException {
     object("serviceaccounts", "sa", "u1");
     ServiceAccountAuthenticator authenticator = authenticator();
     KeyPair added = pair();
@@ -302,7 +302,7 @@ class ServiceAccountAuthenticatorTest {
         "-3600 | service account token is not valid yet",
         "3661 | service account token has expired",
       })
-  void aTokenIsGoodForItsTime(long later, String why) throws SpiException {
+  void rejectsTokenOutsideItsValidityPeriod(long later, String why) throws SpiException {
     object("serviceaccounts", "sa", "u1");
     now = NOW.plusSeconds(later);
 
@@ -311,7 +311,7 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
-  void aTokenIsGoodForItsAudiences() throws SpiException {
+  void tokenIsValidOnlyForItsAudiences() throws SpiException {
     object("serviceaccounts", "sa", "u1");
 
     assertThat(ask(authenticator(), token(Map.of()), "other", "third"))
@@ -338,7 +338,7 @@ class ServiceAccountAuthenticatorTest {
         "nodes | x | | service account token has been invalidated",
         "nodes | x | new | node UID (new) does not match service account node ref claim (u2)",
       })
-  void aTokenEndsWithWhatItIsBoundTo(
+  void rejectsTokenWhoseBoundObjectIsGone(
       String resource, String name, @org.jspecify.annotations.Nullable String uid, String why)
       throws SpiException {
     object("serviceaccounts", "sa", "u1");
@@ -355,7 +355,7 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
-  void aGoodTokenIsLookedAtAgainAfterTenSeconds() throws SpiException {
+  void revalidatesTokenAfterTenSeconds() throws SpiException {
     object("serviceaccounts", "sa", "u1");
     ServiceAccountAuthenticator authenticator = authenticator();
     String token = token(Map.of());
@@ -413,7 +413,7 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
-  void aTokenThatItsSecretHasIsGood() throws SpiException {
+  void acceptsLegacyTokenThatMatchesItsSecret() throws SpiException {
     object("serviceaccounts", "sa", "u1");
     String token = signed(legacyClaims().build(), KEY);
     legacySecret(token, "any");
@@ -455,7 +455,7 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
-  void aTokenInASecretIsNotedAndCounted() throws SpiException {
+  void auditsAndCountsLegacyTokens() throws SpiException {
     object("serviceaccounts", "sa", "u1");
     String token = signed(legacyClaims().build(), KEY);
     legacySecret(token, "any");
@@ -518,7 +518,7 @@ class ServiceAccountAuthenticatorTest {
   }
 
   @Test
-  void aTokenThatShouldHaveBeenRefreshedIsNotedAndCounted() throws SpiException {
+  void auditsAndCountsStaleTokens() throws SpiException {
     object("serviceaccounts", "sa", "u1");
 
     assertThat(notes(token(Map.of("warnafter", NOW.getEpochSecond() - 30))))

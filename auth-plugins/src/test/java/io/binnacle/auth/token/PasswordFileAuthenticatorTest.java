@@ -94,7 +94,7 @@ class PasswordFileAuthenticatorTest {
         ",bob,2|the password is empty",
         "x,bob|a line needs at least password, user and uid",
       })
-  void namesTheLineThatIsWrong(String line, String reason) {
+  void reportsInvalidLine(String line, String reason) {
     assertThatThrownBy(() -> reading("secret,alice,1\n" + line))
         .isInstanceOf(SpiException.class)
         .hasMessage(directory.resolve("passwords.csv") + ":2: " + reason);

@@ -73,7 +73,7 @@ class TokenFileAuthenticatorTest {
   }
 
   @Test
-  void thereIsNoOpinionOnWhatTheFileDoesNotHold() throws Exception {
+  void hasNoOpinionOnUnknownTokens() throws Exception {
     TokenFileAuthenticator authenticator = reading("t1,alice,1");
     for (Optional<String> token :
         List.of(Optional.<String>empty(), Optional.of("T1"), Optional.of("t"), Optional.of(""))) {
@@ -82,7 +82,7 @@ class TokenFileAuthenticatorTest {
   }
 
   @Test
-  void linesMayEndAsOnWindows() throws Exception {
+  void acceptsWindowsLineEndings() throws Exception {
     TokenFileAuthenticator authenticator = reading("t1,alice,1\r", "t2,bob,2,devs\r", "");
     assertThat(user(authenticator, "t1").uid()).isEqualTo("1");
     assertThat(user(authenticator, "t2").groups()).containsExactly("devs");
@@ -102,7 +102,7 @@ class TokenFileAuthenticatorTest {
         "t1\talice\t1|a line needs at least token, user and uid, separated by commas and not by"
             + " tabs",
       })
-  void aLineThatIsWrongIsNamedWithoutItsToken(String line, String why) {
+  void reportsInvalidLineWithoutItsToken(String line, String why) {
     SpiException failure =
         catchThrowableOfType(SpiException.class, () -> reading("t0,first,0", "", line));
     assertThat(failure).hasMessage(file() + ":3: " + why);
@@ -119,8 +119,7 @@ class TokenFileAuthenticatorTest {
         "Token,User,UID|is treated as a header line",
         "#t1,alice,1|is a comment",
       })
-  void aLineThatSaysSomethingElseThanItSeemsToIsTakenWithAWarning(String line, String warning)
-      throws Exception {
+  void acceptsMisleadingLineWithWarning(String line, String warning) throws Exception {
     Files.writeString(file(), line + "\nt2,bob,2\n");
     List<String> warnings = new ArrayList<>();
     assertThat(new UserFile(file(), UserFile.Secret.TOKEN, warnings::add).read())
@@ -131,7 +130,7 @@ class TokenFileAuthenticatorTest {
   }
 
   @Test
-  void aRowOfTitlesLetsNobodyIn() throws Exception {
+  void headerRowDefinesNoUser() throws Exception {
     TokenFileAuthenticator authenticator = reading("Token,User Name,UID,Groups", "t1,alice,1,devs");
     assertThat(authenticate(authenticator, Optional.of("Token")))
         .isEqualTo(AuthenticationResult.noOpinion());
@@ -151,7 +150,7 @@ class TokenFileAuthenticatorTest {
   }
 
   @Test
-  void anotherEncodingIsRefusedWithItsLine() throws Exception {
+  void anotherEncodingIsRejectedWithItsLine() throws Exception {
     for (Charset other : List.of(StandardCharsets.ISO_8859_1, StandardCharsets.UTF_16LE)) {
       Files.write(file(), "t1,alice,1\nt2,j\u00FCrgen,2\n".getBytes(other));
       assertThat(
@@ -164,7 +163,7 @@ class TokenFileAuthenticatorTest {
   }
 
   @Test
-  void aFileThatCannotBeReadIsNamed() {
+  void reportsUnreadableFile() {
     SpiException failure =
         catchThrowableOfType(
             SpiException.class,

@@ -77,7 +77,7 @@ class ClientCertificateAuthenticatorTest {
   }
 
   @Test
-  void theNameMayHoldAUid() {
+  void readsUidFromSubject() {
     assertThat(user("CN=u," + uid("1234-5678")).uid()).isEqualTo("1234-5678");
     assertThat(authenticate("CN=u," + uid("1") + "," + uid("2")))
         .isInstanceOf(AuthenticationResult.Rejected.class);

@@ -67,7 +67,7 @@ class AbacAuthorizerTest {
     "x+older, get, /metrics, '', true",
     "x+older, delete, /secrets, b, false",
   })
-  void aPolicyAllowsWhatItNames(
+  void policyAllowsMatchingRequests(
       String user, String verb, String target, String namespace, boolean allowed) throws Exception {
     boolean isPath = namespace.isEmpty();
     String[] parts = target.split("/", 2);
@@ -102,7 +102,7 @@ class AbacAuthorizerTest {
         "{\"apiVersion\": \"v1\", \"kind\": \"Policy\"} | :2: must have \"apiVersion\"",
         "{“user”: “a”} | :2: ",
       })
-  void whatIsNoPolicyIsRefusedWithItsLine(String line, String message) {
+  void rejectsInvalidPolicyWithLineNumber(String line, String message) {
     assertThat(
             catchThrowableOfType(SpiException.class, () -> authorizer("# one\r\n" + line + "\r\n")))
         .hasMessageStartingWith(directory.resolve("policies") + message);

@@ -16,7 +16,7 @@ class BindingIndexTest {
 
   /// Otherwise each request would be slower the more bindings others have.
   @Test
-  void bindingsOfOthersAreNotLookedAt() {
+  void skipsBindingsOfOtherSubjects() {
     bind("team", "own", "User/alice");
     bind("team", "shared", "Group/devs");
     bind("team", "of-another-user", "User/bob");

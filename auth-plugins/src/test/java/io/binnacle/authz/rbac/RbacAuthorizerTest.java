@@ -45,7 +45,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void aClusterRoleBindingHoldsEverywhere() throws Exception {
+  void clusterRoleBindingAppliesInAllNamespaces() throws Exception {
     objects.put(role("", "reader", PODS));
     objects.put(binding("", "readers", "ClusterRole/reader", "User/alice", "Group/devs"));
     assertThat(allows(UserInfo.of("alice"), "get", "ns")).isTrue();
@@ -57,7 +57,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void aRoleBindingHoldsInItsNamespace() throws Exception {
+  void roleBindingAppliesInItsNamespace() throws Exception {
     objects.put(role("", "reader", PODS));
     objects.put(role("ns", "writer", "verbs=* apiGroups=* resources=*"));
     objects.put(binding("ns", "readers", "ClusterRole/reader", "User/alice"));
@@ -73,7 +73,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void aServiceAccountIsOneOfItsNamespace() throws Exception {
+  void serviceAccountSubjectIsNamespaced() throws Exception {
     objects.put(role("", "reader", PODS));
     objects.put(
         binding(
@@ -139,7 +139,7 @@ class RbacAuthorizerTest {
   }
 
   @Test
-  void changesAndRemovalsHoldAtOnce() throws Exception {
+  void updatesAndDeletionsApplyImmediately() throws Exception {
     UserInfo alice = UserInfo.of("alice");
     objects.put(role("", "reader", PODS));
     objects.put(binding("ns", "b", "ClusterRole/reader", "User/alice"));
@@ -156,7 +156,7 @@ class RbacAuthorizerTest {
 
   /// Rights must not outlive a binding that was removed while the server did not see it.
   @Test
-  void whatIsNotToldAgainAfterARestartIsGone() throws Exception {
+  void removesObjectsMissingAfterRelist() throws Exception {
     objects.put(role("", "reader", PODS));
     for (String namespace : List.of("", "ns")) {
       objects.put(binding(namespace, "kept", "ClusterRole/reader", "User/kept"));
@@ -212,7 +212,7 @@ class RbacAuthorizerTest {
         + "'',true",
     "system:serviceaccount:kube-system:generic-garbage-collector,,delete,batch,jobs,'',true",
   })
-  void theDefaultRolesGiveWhatKubernetesGives(
+  void defaultRolesGrantKubernetesPermissions(
       String user,
       String group,
       String verb,

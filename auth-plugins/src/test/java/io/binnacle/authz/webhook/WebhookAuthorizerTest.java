@@ -98,7 +98,7 @@ class WebhookAuthorizerTest {
   }
 
   @Test
-  void theReviewHasWhatIsKnownOfTheRequest() throws Exception {
+  void reviewContainsRequestAttributes() throws Exception {
     assertThat(authorizer(FailurePolicy.DENY).authorize(PODS))
         .isEqualTo(new Decision.Allow("because"));
     ObjectValue expected =
@@ -116,7 +116,7 @@ class WebhookAuthorizerTest {
 
   @ParameterizedTest
   @CsvSource({"true, 300", "false, 30"})
-  void decisionsAreRemembered(boolean allowed, int seconds) throws Exception {
+  void cachesDecisions(boolean allowed, int seconds) throws Exception {
     status = Optional.of(status(allowed, !allowed));
     WebhookAuthorizer authorizer = authorizer(FailurePolicy.DENY);
     Decision first = authorizer.authorize(PODS);
@@ -130,7 +130,7 @@ class WebhookAuthorizerTest {
 
   @ParameterizedTest
   @CsvSource({"DENY, true", "NO_OPINION, false"})
-  void aFailureIsWhatThePolicySays(FailurePolicy policy, boolean denied) throws Exception {
+  void appliesFailurePolicy(FailurePolicy policy, boolean denied) throws Exception {
     status = Optional.empty();
     WebhookAuthorizer authorizer = authorizer(policy);
     for (int i = 0; i < 2; i++) {
@@ -151,7 +151,7 @@ class WebhookAuthorizerTest {
   }
 
   @Test
-  void theWebhookIsAskedWhenAllConditionsAreTrue() throws Exception {
+  void callsWebhookWhenAllConditionsMatch() throws Exception {
     var _ = authorizer(FailurePolicy.DENY, "true", "true").authorize(PODS);
     assertThat(sent).hasSize(1);
     assertThat(authorizer(FailurePolicy.DENY, "broken", "false").authorize(PODS))

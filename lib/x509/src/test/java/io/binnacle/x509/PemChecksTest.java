@@ -62,7 +62,7 @@ class PemChecksTest {
 
   @ParameterizedTest
   @CsvSource({"RSA,true", "RSA,false", "EC,true", "EC,false", "Ed25519,true"})
-  void aCertificateFitsItsOwnKeyOnly(String algorithm, boolean pkcs8) throws Exception {
+  void certificateMatchesOnlyItsOwnKey(String algorithm, boolean pkcs8) throws Exception {
     KeyPair own = keys(algorithm);
     KeyPair other = keys(algorithm);
 
@@ -101,7 +101,7 @@ class PemChecksTest {
         "CERTIFICATE | X | failed to find PEM block with type ending in \"PRIVATE KEY\" in key"
             + " input after skipping PEM blocks of the following types: [X]",
       })
-  void whatIsMissingIsNamed(
+  void reportsMissingPemBlocks(
       @org.jspecify.annotations.Nullable String certificate,
       @org.jspecify.annotations.Nullable String key,
       String why) {
@@ -116,7 +116,7 @@ class PemChecksTest {
 
   @ParameterizedTest
   @CsvSource({"RSA", "EC"})
-  void aRequestIsKnownByItsBlock(String algorithm) throws Exception {
+  void recognizesCsrByBlockType(String algorithm) throws Exception {
     KeyPair keys = keys(algorithm);
     byte[] request =
         pem(new JcaPKCS10CertificationRequestBuilder(NAME, keys.getPublic()).build(signer(keys)));

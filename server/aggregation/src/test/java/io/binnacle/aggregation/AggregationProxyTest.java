@@ -158,7 +158,7 @@ class AggregationProxyTest {
         API + "/namespaces/ns/toys/a",
         "/openapi/v3/apis/toys.example.com/v1"
       })
-  void thePathsOfTheApiArePassedOn(String path) throws Exception {
+  void thePathsOfTheApiAreForwarded(String path) throws Exception {
     register(true);
     assertThat(text(send(path, Optional.empty()))).isEqualTo("ok");
     assertThat(server.received).extracting(Received::target).containsExactly(path);
@@ -185,7 +185,7 @@ class AggregationProxyTest {
 
   /// Otherwise nobody could undo the registration, or use the cluster.
   @Test
-  void whatTheClusterCannotWorkWithoutStaysHere() {
+  void neverProxiesEssentialGroups() {
     register("v1.apiregistration.k8s.io", "apiregistration.k8s.io", true);
     register("v1.", "", true);
     observer.synced();
@@ -194,7 +194,7 @@ class AggregationProxyTest {
   }
 
   @Test
-  void beforeTheApiServicesAreKnownNobodyIsToldThatAPathDoesNotExist() {
+  void returnsNo404BeforeApiServicesAreLoaded() {
     assertThatThrownBy(() -> proxy.find(API + "/toys"))
         .isInstanceOfSatisfying(
             ApiException.class, e -> assertThat(e.status().code()).isEqualTo(503));
@@ -219,7 +219,7 @@ class AggregationProxyTest {
   }
 
   @Test
-  void aServerThatIsNotAvailableIsNotAsked() throws Exception {
+  void doesNotCallUnavailableServer() throws Exception {
     register(false);
     Response response = send(API + "/toys", Optional.empty());
     assertThat(response.status()).isEqualTo(503);
@@ -234,7 +234,7 @@ class AggregationProxyTest {
     "304, 'ETag: x', 304",
     "404, 'X-Kept: 1', 404"
   })
-  void noServerMaySendClientsElsewhere(int status, String header, int expected) throws Exception {
+  void rejectsRedirects(int status, String header, int expected) throws Exception {
     register(true);
     server.answerBy((_, client) -> client.write(status, header + "\r\n", ""));
     Response response = send(API + "/toys", Optional.empty());
@@ -265,7 +265,7 @@ class AggregationProxyTest {
   /// Headers that are named in `Connection` concern this server only, and are not passed on.
   @ParameterizedTest
   @ValueSource(strings = {"close", "Upgrade"})
-  void aClientCannotHideWhoItIs(String connection) throws Exception {
+  void clientCannotRemoveIdentityHeaders(String connection) throws Exception {
     register(true);
     Headers headers =
         new Headers(
@@ -284,7 +284,7 @@ class AggregationProxyTest {
 
   /// Such a name would begin another header, which could name another group.
   @Test
-  void aNameWithALineBreakIsNotPassedOn() throws Exception {
+  void aNameWithALineBreakIsNotForwarded() throws Exception {
     register(true);
     UserInfo user = UserInfo.of("bob\r\nX-Remote-Group: system:masters");
     Response response = send(API + "/toys", Headers.none(), user, Optional.empty());
@@ -305,7 +305,7 @@ class AggregationProxyTest {
   }
 
   @Test
-  void aServerThatHangsCostsTheTimeOfTheRequest() throws Exception {
+  void hangingServerTimesOutAtRequestDeadline() throws Exception {
     register(true);
     text(send(API + "/toys", Optional.empty()));
     Handler hanging = (_, client) -> client.in().read() < 0;
@@ -317,7 +317,7 @@ class AggregationProxyTest {
   }
 
   @Test
-  void aBundleWithoutCertificatesIsNamed() throws Exception {
+  void reportsBundleWithoutCertificates() throws Exception {
     register(true);
     ObjectValue broken =
         Objects.requireNonNull(apiServices.all().get("v1.toys.example.com"))
@@ -336,7 +336,7 @@ class AggregationProxyTest {
     "false, toys.default.svc, SHA1, 503, insecure-sha1, insecure_sha1",
     "true, toys.default.svc, SHA1, 200, insecure-sha1, insecure_sha1"
   })
-  void defectsOfTheCertificateAreNotedAndCounted(
+  void auditsAndCountsCertificateDefects(
       boolean skips, String name, String hash, int status, String annotation, String counter)
       throws Exception {
     server.close();

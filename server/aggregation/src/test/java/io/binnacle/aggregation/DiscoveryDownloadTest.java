@@ -66,7 +66,7 @@ class DiscoveryDownloadTest {
   }
 
   @Test
-  void aServerWithoutAggregatedDiscoveryIsAskedForItsList() throws Exception {
+  void fallsBackToUnaggregatedDiscovery() throws Exception {
     server.answerBy(
         (request, client) ->
             request.target().equals("/apis")
@@ -121,7 +121,7 @@ class DiscoveryDownloadTest {
 
   /// Its document becomes a part of this server's, which all clients read.
   @Test
-  void aDocumentOfAnotherFormIsRefused() throws Exception {
+  void aDocumentOfAnotherFormIsRejected() throws Exception {
     server.answerBy(
         (_, client) -> client.write(200, AGGREGATED, "{\"items\":[{\"versions\":\"text\"}]}"));
     assertThatThrownBy(() -> download().resources(apiService))

@@ -114,7 +114,7 @@ class LocalApiServiceControllerTest {
   }
 
   @Test
-  void anApiServiceThatIsRefusedHoldsUpNoOtherAndIsTriedAgain() throws Exception {
+  void retriesRejectedApiServiceWithoutBlockingOthers() throws Exception {
     observer.synced();
     start();
     String name = created.take();

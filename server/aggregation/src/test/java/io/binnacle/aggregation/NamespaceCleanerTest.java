@@ -140,7 +140,7 @@ class NamespaceCleanerTest {
   }
 
   @Test
-  void allAreDeletedAtOnceWhereThatIsPossible() {
+  void usesDeleteCollectionIfSupported() {
     observer.synced();
     discover(
         """
@@ -169,7 +169,7 @@ class NamespaceCleanerTest {
   }
 
   @Test
-  void whatRemainsIsReported() {
+  void reportsRemainingObjects() {
     observer.synced();
     discover(
         """

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RemoteUserHeadersTest {
   @Test
-  void whoTheClientSaysItIsDoesNotCount() {
+  void removesIdentityHeadersOfClient() {
     Headers sent =
         new Headers(
             Map.of(
@@ -25,7 +25,7 @@ class RemoteUserHeadersTest {
   }
 
   @Test
-  void theWholeUserIsPassedOn() {
+  void theWholeUserIsForwarded() {
     UserInfo user =
         new UserInfo(
             "bob", "u-1", List.of("a", "b"), Map.of("example.com/scopes", List.of("x", "y")));

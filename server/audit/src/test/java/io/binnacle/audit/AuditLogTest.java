@@ -226,7 +226,7 @@ class AuditLogTest {
 
   @ParameterizedTest
   @CsvSource({"BLOCKING, true", "BLOCKING_STRICT, false"})
-  void onlyTheStrictModeRefusesRequests(Mode mode, boolean proceeds) throws Exception {
+  void onlyTheStrictModeRejectsRequests(Mode mode, boolean proceeds) throws Exception {
     webhook.createContext("/events", exchange -> answer(exchange, 403, ""));
     BatchOptions options = new BatchOptions(mode, 1, 1, Duration.ZERO, Throttle.NONE);
     try (AuditLog log = toWebhook(options)) {
@@ -259,7 +259,7 @@ class AuditLogTest {
   }
 
   @Test
-  void aDefectCostsOneBatch() throws Exception {
+  void unexpectedErrorLosesOnlyOneBatch() throws Exception {
     AtomicInteger calls = new AtomicInteger();
     AuditBackend defective =
         _ -> {
@@ -353,7 +353,7 @@ class AuditLogTest {
   }
 
   @Test
-  void aLargeEventLosesItsBodiesAndSaysSo() throws Exception {
+  void truncatesAndAnnotatesLargeEvent() throws Exception {
     String patch = "{\"a\":\"" + "x".repeat(5_000) + "\"}";
     assertThat(lastEvent(new TruncateOptions(true, 2_000, 2_000), patch, /* panics= */ false))
         .contains("\"audit.k8s.io/truncated\":\"true\"")

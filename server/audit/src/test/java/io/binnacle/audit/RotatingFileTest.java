@@ -102,7 +102,7 @@ class RotatingFileTest {
   }
 
   @Test
-  void neitherAnInterruptNorTheEndBeginsANewFile() throws Exception {
+  void neitherInterruptNorCloseRotatesFile() throws Exception {
     RotatingFile file = open(new Rotation(1, 0, 0, false));
     try (file) {
       Thread.currentThread().interrupt();

@@ -182,7 +182,7 @@ class EncryptedStoreTest {
     "aescbc, no matching key was found for the provided AES transformer",
     "secretbox, no matching key was found for the provided Secretbox transformer"
   })
-  void aLostKeyIsNamedAfterUpstreamsWords(String provider, String reason) throws Exception {
+  void appendsMissingKeyToUpstreamMessage(String provider, String reason) throws Exception {
     var _ = store("secrets", keys(provider, "one")).commit(Commit.create(SECRET, PLAIN));
     String key = "; the object is encrypted with the " + provider + " key \"one\"";
 

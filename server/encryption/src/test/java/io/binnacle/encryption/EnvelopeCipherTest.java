@@ -55,7 +55,7 @@ class EnvelopeCipherTest {
   }
 
   @Test
-  void anotherServerReadsTheValueAndAsksForTheKeyOnce() throws Exception {
+  void anotherServerReadsValueWithOneKmsCall() throws Exception {
     Entry stored = stored(encryption());
     assertThat(stored.value().utf8()).startsWith("k8s:enc:kms:v2:mine:").doesNotContain("plain");
 
@@ -78,7 +78,7 @@ class EnvelopeCipherTest {
   }
 
   @Test
-  void whileTheServiceIsOutOfOrderTheLastKeyGoesOn() throws Exception {
+  void keepsUsingLastKeyDuringKmsOutage() throws Exception {
     Encryption encryption = encryption();
     keys.works = false;
     encryption.checkKeyServices();

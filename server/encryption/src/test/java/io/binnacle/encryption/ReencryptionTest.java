@@ -108,14 +108,14 @@ class ReencryptionTest {
   }
 
   @Test
-  void aServerThatEncryptsNothingSaysSo() {
+  void reportsThatEncryptionIsDisabled() {
     Encryption none = Encryption.none(new StorageResources(Map.of()));
     assertThatThrownBy(() -> new Reencryption(backend.store(), () -> none).run())
         .hasMessageContaining("start it with --encrypt-secrets");
   }
 
   @Test
-  void oneThatCannotBeDecryptedIsNamedAfterTheOthers() throws Exception {
+  void reportsUndecryptableObjectAfterRewritingOthers() throws Exception {
     Encryption encryption = EncryptionFixture.of(CONFIGURATION);
     store("/registry/secrets/a/lost", "k8s:enc:aesgcm:v1:two:0123456789012345678901234567890");
     store("/registry/secrets/a/plain", PLAIN.utf8());

@@ -41,7 +41,7 @@ class SharedPkiFilesTest {
   }
 
   @Test
-  void theNodesOfOneClusterHaveTheSameKeyForSecrets() throws Exception {
+  void serversOfOneClusterShareSecretsKey() throws Exception {
     Path first = beginCluster("first");
     Path earlier = join("earlier", first);
     assertThat(earlier.resolve(SecretsKeyFile.NAME)).doesNotExist();

@@ -118,7 +118,7 @@ class UnreadableObjectsTest {
   }
 
   @Test
-  void onlyWhatNeedsThemFails() throws Exception {
+  void onlyRequestsForUnreadableObjectsFail() throws Exception {
     encryption.set(encryption("new"));
     try (ObjectStore store = open()) {
       create(store, MAPS, "a/later");
@@ -163,7 +163,7 @@ class UnreadableObjectsTest {
   }
 
   @Test
-  void withTheirKeyTheyAreBack() throws Exception {
+  void objectsAreReadableAgainWithTheirKey() throws Exception {
     encryption.set(encryption("new"));
     try (ObjectStore store = open()) {
       assertThat(failure(() -> list(store, MAPS)).code()).isEqualTo(500);

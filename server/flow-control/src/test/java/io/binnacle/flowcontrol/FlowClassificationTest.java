@@ -117,7 +117,7 @@ final class FlowClassificationTest {
 
   @ParameterizedTest
   @MethodSource("requests")
-  void requestsBelongWhereKubeApiserverPutsThem(String row) {
+  void classifiesRequestsLikeKubeApiserver(String row) {
     String[] columns = row.split(" ", -1);
     List<String> user =
         TABLE.items("users", columns[2]).stream().map(text -> ((TextValue) text).text()).toList();

@@ -85,7 +85,7 @@ class FlowControlPipelineTest {
   }
 
   @Test
-  void aFullPriorityLevelTellsWhenToTryAgain() {
+  void fullPriorityLevelReturnsRetryAfter() {
     assertThat(pipeline.handle(unendingRequest("/api/v1/gizmos")).status()).isEqualTo(200);
     Response refused = pipeline.handle(request("/api/v1/gizmos"));
     assertThat(refused.status()).isEqualTo(429);

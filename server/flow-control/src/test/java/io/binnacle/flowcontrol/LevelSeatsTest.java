@@ -181,7 +181,7 @@ final class LevelSeatsTest {
   }
 
   @Test
-  void onlyFullQueuesRefuse() {
+  void rejectsRequestsOnlyWhenQueueIsFull() {
     LevelSeats level = level(2, Optional.of(new Queuing(1, 3, 1)));
     List<SeatRequest> requests = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -210,7 +210,7 @@ final class LevelSeatsTest {
   }
 
   @Test
-  void aWideRequestIsNotOvertakenForEver() {
+  void wideRequestIsNotStarved() {
     LevelSeats level = level(4, Optional.of(QUEUING));
     SeatRequest first = begin(level, "a", 2);
     SeatRequest wide = begin(level, "b", 4);
@@ -254,7 +254,7 @@ final class LevelSeatsTest {
   }
 
   @Test
-  void whoGivesUpLeavesTheQueue() {
+  void timedOutRequestLeavesQueue() {
     LevelSeats level = level(1, Optional.of(QUEUING));
     SeatRequest first = begin(level, "a", 1);
     SeatRequest second = begin(level, "a", 1);
@@ -269,7 +269,7 @@ final class LevelSeatsTest {
   }
 
   @Test
-  void metricsTellForHowLongTheLevelWasHowFull() {
+  void metricsReportUtilizationOverTime() {
     LevelSeats level = level(2, Optional.of(new Queuing(1, 4, 1)));
     SeatRequest first = begin(level, "a", 1);
     time.advanceMillis(1);

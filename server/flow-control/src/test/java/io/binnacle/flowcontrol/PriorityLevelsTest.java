@@ -173,7 +173,7 @@ final class PriorityLevelsTest {
   }
 
   @Test
-  void retriesAreLaterWhileManyAreRefused() {
+  void retryDelayGrowsWithRejections() {
     RetryDelay delay = new RetryDelay();
     List<Integer> delays = new ArrayList<>();
     for (int second = 100; second < 130; second++) {

@@ -81,7 +81,7 @@ class ClientCertificateTest {
   }
 
   @Test
-  void oneThatExpiresIsRefusedOnTheConnectionThatLivesOn() throws Exception {
+  void rejectsExpiredCertificateOnOpenConnection() throws Exception {
     try (ServedFixture served = serve();
         Http2Socket client = new Http2Socket(served.socket(served.tls(true)))) {
       client.get(1, "/");
@@ -94,7 +94,7 @@ class ClientCertificateTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-  void aResumedSessionIsAsGoodAsItsCertificate(String protocol) throws Exception {
+  void verifiesCertificateOfResumedSession(String protocol) throws Exception {
     try (ServedFixture served = serve()) {
       SSLContext client = served.tls(true);
       assertThat(ask(served, client, protocol, "")).endsWith("known");

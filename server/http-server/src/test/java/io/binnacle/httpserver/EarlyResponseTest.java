@@ -73,7 +73,7 @@ class EarlyResponseTest {
   }
 
   @Test
-  void aClientThatHasMoreToSendGetsIt() throws Exception {
+  void clientGetsResponseWhileStillSending() throws Exception {
     try (SubmissionPublisher<ByteBuffer> body = new SubmissionPublisher<>()) {
       var answer =
           served
@@ -108,7 +108,7 @@ class EarlyResponseTest {
 
   /// Such a client waits for leave to send its body, which it does not get.
   @Test
-  void whoAsksBeforeSendingIsAnsweredAtOnce() throws Exception {
+  void respondsImmediatelyToExpectContinue() throws Exception {
     try (SSLSocket client = served.socket()) {
       send(
           client,
@@ -118,7 +118,7 @@ class EarlyResponseTest {
   }
 
   @Test
-  void whoNeverSendsTheRestIsNotWaitedForWithoutEnd() throws Exception {
+  void timesOutWaitingForRestOfBody() throws Exception {
     Duration patience = Duration.ofMillis(1500);
     HttpTimeouts usual = HttpTimeouts.defaults();
     HttpTimeouts brief = new HttpTimeouts(usual.headers(), usual.idle(), patience, usual.stalled());

@@ -55,7 +55,7 @@ class HostileClientTest {
   }
 
   @Test
-  void whoIsNotAuthenticatedKeepsNoConnection() throws Exception {
+  void closesUnauthenticatedConnection() throws Exception {
     try (Http2Socket client = new Http2Socket(served.socket())) {
       client.get(1, "/unauthenticated");
       boolean answered = false;
@@ -251,7 +251,7 @@ class HostileClientTest {
   /// One field of the table, named again and again: a byte each on the wire. Up to the limit of
   /// what is read it is answered, and all other requests of the connection are.
   @Test
-  void aHeaderThatIsSmallOnTheWireOnlyIsRefused() throws Exception {
+  void aHeaderThatIsSmallOnTheWireOnlyIsRejected() throws Exception {
     byte[] large = Http2Socket.field("a", "b".repeat(3900));
     large[0] = 0x40;
     int ends = Http2Socket.END_STREAM | Http2Socket.END_HEADERS;
@@ -271,7 +271,7 @@ class HostileClientTest {
 
   /// Every stream has an answer that its client does not take.
   @Test
-  void manyAnswersThatNobodyReadsHoldUpNobody() throws Exception {
+  void unreadResponsesDoNotBlockOtherClients() throws Exception {
     try (Http2Socket client = new Http2Socket(served.socket())) {
       client.send(Http2Socket.frame(Http2Socket.SETTINGS, 0, 0, new byte[] {0, 4, 0, 0, 0, 0}));
       for (int i = 0; i < 300; i++) {
@@ -285,7 +285,7 @@ class HostileClientTest {
   }
 
   @Test
-  void halfABeginningIsNoConnection() throws Exception {
+  void incompleteHttp2PrefaceDoesNotBlockOtherClients() throws Exception {
     try (var socket = served.socket()) {
       ServedFixture.send(socket, "PRI * HTTP/2.0\r\n\r\n");
       othersAreServed();

@@ -140,7 +140,7 @@ class HttpServerTest {
 
   /// kube-apiserver takes up to 1 MiB.
   @Test
-  void longHeadersAreTaken() throws Exception {
+  void acceptsLongHeaders() throws Exception {
     try (ServedFixture served =
         serve(
             request -> text(Integer.toString(request.headers().first("x").orElse("").length())))) {
@@ -160,7 +160,7 @@ class HttpServerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void largeAnswersAreZippedForWhoAsks(Version version) throws Exception {
+  void compressesLargeResponsesIfClientAcceptsGzip(Version version) throws Exception {
     byte[] large = "0123456789".repeat(20_000).getBytes(StandardCharsets.UTF_8);
     byte[] half = "0123456789".repeat(10_000).getBytes(StandardCharsets.UTF_8);
     try (ServedFixture served =
@@ -269,7 +269,7 @@ class HttpServerTest {
   /// fabric8's client asks for watches in this way first, and goes on without when it gets a plain
   /// answer; for a 404 it gave up.
   @Test
-  void aWishForAWebSocketReachesTheHandler() throws Exception {
+  void webSocketUpgradeReachesHandler() throws Exception {
     try (ServedFixture served =
             serve(request -> text(request.headers().first("sec-websocket-key").orElse("none")));
         SSLSocket socket = served.socket()) {
@@ -302,7 +302,7 @@ class HttpServerTest {
   }
 
   @Test
-  void anAddressInUseIsNamed() throws Exception {
+  void reportsAddressInUse() throws Exception {
     try (ServedFixture first = serve(request -> text("ok"))) {
       int port = first.port();
       var pki = Pki.open(directory, List.of(), Clock.systemUTC());

@@ -199,7 +199,7 @@ class ManyWaitingTest {
   }
 
   @Test
-  void compressedResponsesThatKeepEveryProcessorBusy() throws Exception {
+  void compressedResponsesThatSaturateAllCores() throws Exception {
     begin();
     int count = 50;
     List<Socket> sockets = new ArrayList<>();
@@ -243,7 +243,7 @@ class ManyWaitingTest {
 
   /// Bodies that nobody reads once filled the window of the whole connection.
   @Test
-  void uploadsThatNobodyReadsBesideOneOnTheSameConnection() throws Exception {
+  void unreadUploadsDoNotBlockAnotherOnSameConnection() throws Exception {
     begin();
     byte[] piece = new byte[16 << 10];
     try (Http2Socket client = new Http2Socket(served.socket(tls))) {

@@ -205,7 +205,7 @@ class SlowClientTest {
   /// It was taken for an error of the connection.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aStreamWithNothingToTellIsNotLate(boolean multiplexed) throws Exception {
+  void idleStreamDoesNotTimeOut(boolean multiplexed) throws Exception {
     long begun = System.nanoTime();
     try (ServedFixture served = serve(new HttpTimeouts(patience, patience, patience, patience));
         SSLSocket socket = served.socket()) {
@@ -243,7 +243,7 @@ class SlowClientTest {
   }
 
   @Test
-  void anAnswerOverHttp2ThatIsNotRead() throws Exception {
+  void aResponseOverHttp2ThatIsNotRead() throws Exception {
     try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, patience, LONG));
         Http2Socket client = new Http2Socket(served.socket())) {
       client.get(1, "/large");
@@ -254,7 +254,7 @@ class SlowClientTest {
   }
 
   @Test
-  void anAnswerThatIsNotRead() throws Exception {
+  void aResponseThatIsNotRead() throws Exception {
     try (ServedFixture served = serve(new HttpTimeouts(LONG, LONG, patience, LONG));
         SSLSocket socket = served.socket()) {
       send(socket, "GET /large HTTP/1.1\r\nHost: a\r\n\r\n");

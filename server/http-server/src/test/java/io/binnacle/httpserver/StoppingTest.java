@@ -40,7 +40,7 @@ class StoppingTest {
   /// The outcome of a write must not become unknown because the server was stopped.
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void whatWasCarriedOutIsAcknowledged(Version version) throws Exception {
+  void completedRequestsAreAcknowledged(Version version) throws Exception {
     Set<String> carriedOut = ConcurrentHashMap.newKeySet();
     Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     Semaphore done = new Semaphore(0);
@@ -94,7 +94,7 @@ class StoppingTest {
   }
 
   @Test
-  void http2ClientsAreToldFirst() throws Exception {
+  void http2ClientsReceiveGoAwayFirst() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch finish = new CountDownLatch(1);
     ServedFixture served =
@@ -123,7 +123,7 @@ class StoppingTest {
   }
 
   @Test
-  void aRequestOverHttp1IsRefusedUntilTheOthersHaveEnded() throws Exception {
+  void aRequestOverHttp1IsRejectedUntilTheOthersHaveEnded() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch finish = new CountDownLatch(1);
     ServedFixture served =

@@ -130,7 +130,7 @@ class StreamingTest {
 
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void anAnswerIsWrittenAsItIsMade(Version version) throws Exception {
+  void streamsResponseWhileItIsGenerated(Version version) throws Exception {
     CountDownLatch read = new CountDownLatch(1);
     BodyWriter body =
         out -> {
@@ -155,7 +155,7 @@ class StreamingTest {
   /// Else a client would take a part for the whole.
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void anAnswerThatFailsOnTheWayIsBrokenOff(Version version) throws Exception {
+  void abortsResponseThatFailsMidway(Version version) throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     BodyWriter body =
         out -> {

@@ -205,7 +205,7 @@ class UpgradeTest {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void aClientThatLeavesASilentAnswerIsNoticed(HttpClient.Version version) throws Exception {
+  void aClientThatLeavesASilentResponseIsNoticed(HttpClient.Version version) throws Exception {
     Silence silence = new Silence();
     try (ServedFixture served =
         new ServedFixture(directory, LARGEST, request -> silent(request, silence))) {
@@ -220,7 +220,7 @@ class UpgradeTest {
   }
 
   @Test
-  void aClientThatLeavesBeforeTheAnswerBeginsIsNoticed() throws Exception {
+  void aClientThatLeavesBeforeTheResponseBeginsIsNoticed() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     CompletableFuture<Boolean> left = new CompletableFuture<>();
     try (ServedFixture served =
@@ -242,7 +242,7 @@ class UpgradeTest {
   }
 
   @Test
-  void anAwaitedAnswerOfHttp1KeepsItsConnection() throws Exception {
+  void anAwaitedResponseOfHttp1KeepsItsConnection() throws Exception {
     try (ServedFixture served =
             new ServedFixture(
                 directory,
@@ -261,7 +261,7 @@ class UpgradeTest {
   }
 
   @Test
-  void aSourceThatBreaksOffBreaksTheAnswerOff() throws Exception {
+  void abortsResponseWhenItsSourceFails() throws Exception {
     ProxiedBody breaking =
         new ProxiedBody() {
           private boolean told;

@@ -98,7 +98,7 @@ class WatchWriterTest {
 
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void whatIsThereAndWhatComesIsSentInOrderAndThenTheEnd(Version version) throws Exception {
+  void sendsExistingAndNewFramesInOrderThenEnds(Version version) throws Exception {
     Lines lines = new Lines();
     int many = 20_000;
     IntStream.range(0, many).forEach(i -> lines.add("line " + i));

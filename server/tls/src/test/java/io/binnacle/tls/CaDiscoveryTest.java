@@ -108,14 +108,14 @@ class CaDiscoveryTest {
   }
 
   @Test
-  void whereNobodyListensIsTold() throws Exception {
+  void reportsUnreachableServer() throws Exception {
     int port = ReservedPorts.next();
     assertThatThrownBy(() -> CaDiscovery.fetchCa(HOST, port, hash(ca), PATIENCE))
         .hasMessageStartingWith("--join: cannot connect to https://" + HOST + ":" + port + ": ");
   }
 
   @Test
-  void aHashIsWrittenInOneWay() throws Exception {
+  void acceptsOnlyOneHashFormat() throws Exception {
     String hash = hash(ca);
     assertThat(CaHash.isWellFormed(hash)).isTrue();
     for (String other :

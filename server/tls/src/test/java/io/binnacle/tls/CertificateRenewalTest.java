@@ -63,7 +63,7 @@ class CertificateRenewalTest {
   }
 
   @Test
-  void aClockThatWasAheadForAWhileLeavesNoCertificateOfTheFuture() throws Exception {
+  void renewsCertificatesIssuedWhileClockWasAhead() throws Exception {
     Pki.open(data.resolve("pki"), List.of("localhost"), clock);
     CertificateRenewal upkeep = renewal();
     upkeep.renewIfDue();
@@ -80,7 +80,7 @@ class CertificateRenewalTest {
   }
 
   @Test
-  void aClockThatWasBehindForAWhileChangesNothingThatIsGood() throws Exception {
+  void keepsValidCertificatesAfterClockWasBehind() throws Exception {
     Pki.open(data.resolve("pki"), List.of("localhost"), clock);
     CertificateRenewal upkeep = renewal();
     upkeep.renewIfDue();
@@ -116,7 +116,7 @@ class CertificateRenewalTest {
   }
 
   @Test
-  void aMissingFileHoldsUpNoOtherCertificate() throws Exception {
+  void missingFileDoesNotBlockOtherCertificates() throws Exception {
     Pki.open(data.resolve("pki"), List.of("localhost"), clock);
     KeyPairFiles files = KeyPairFiles.of(data, "client");
     files.write(Wish.client("old").signedBy(Wish.ca("ca", 0).selfSigned()));

@@ -46,7 +46,7 @@ class ClientCertificateAuthenticationTest {
   /// A good token counts beside a bad certificate; without one the caller is refused, not
   /// anonymous.
   @Test
-  void aCertificateThatIsNotGoodIsSeenByNobodyAndHindersNoToken() throws Exception {
+  void invalidCertificateIsIgnoredAndTokenStillWorks() throws Exception {
     TestClientCertificates clients = TestClientCertificates.create();
     List<Integer> seen = new ArrayList<>();
     Authenticator byCertificate =

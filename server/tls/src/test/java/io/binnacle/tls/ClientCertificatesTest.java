@@ -162,7 +162,7 @@ class ClientCertificatesTest {
   }
 
   @Test
-  void whoShowsNothingIsNotRefused() throws Exception {
+  void acceptsClientWithoutCertificate() throws Exception {
     assertThat(verify(Wish.ca("ca", 0).selfSigned(), NOW, List.of()))
         .isEqualTo(new Verified(List.of()));
   }
@@ -189,7 +189,7 @@ class ClientCertificatesTest {
   }
 
   @Test
-  void aVerdictIsRememberedUntilADateOfTheChain() throws Exception {
+  void cachesVerdictUntilChainValidityChanges() throws Exception {
     CertificateAndKey root = Wish.ca("ca", 0).selfSigned();
     Instant end = NOW.plusSeconds(20);
     List<X509Certificate> shown =

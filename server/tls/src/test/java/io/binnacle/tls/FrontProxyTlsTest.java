@@ -43,7 +43,7 @@ class FrontProxyTlsTest {
   }
 
   @Test
-  void itIsRenewedAndReloadedWhileTheServerRuns() throws Exception {
+  void renewsAndReloadsCertificateWithoutRestart() throws Exception {
     Pki.open(directory(), List.of(), clock);
     FrontProxyTls identity = FrontProxyTls.open(directory(), clock);
     ClientTls.Credentials first = identity.credentials();

@@ -151,7 +151,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void aMemberOfAnotherClusterIsRefused() throws Exception {
+  void aMemberOfAnotherClusterIsRejected() throws Exception {
     refused(
         stranger(Optional.of(identity(open("foreign", "b", now), "foreign"))),
         "it is not signed by this cluster's peer CA");
@@ -163,19 +163,19 @@ class PeerTlsTest {
   }
 
   @Test
-  void anExpiredMemberIsRefused() throws Exception {
+  void anExpiredMemberIsRejected() throws Exception {
     PeerTls late = joined("late", Clock.offset(now, YEAR.plusDays(1).negated()));
     refused(stranger(Optional.of(identity(late, "late"))), "it expired at ");
   }
 
   @Test
-  void aMemberOfTheFutureIsRefused() throws Exception {
+  void rejectsCertificateThatIsNotYetValid() throws Exception {
     PeerTls early = joined("early", Clock.offset(now, Duration.ofDays(1)));
     refused(stranger(Optional.of(identity(early, "early"))), "it is not valid before ");
   }
 
   @Test
-  void whoShowsNoCertificateIsRefused() throws Exception {
+  void rejectsPeerWithoutCertificate() throws Exception {
     assertThat(meet(member.tls(), stranger(Optional.empty())).serverSaw()).startsWith("refused");
   }
 
@@ -198,7 +198,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void aMemberMayOnlyDoWhatItsCertificateIsFor() throws Exception {
+  void enforcesKeyUsageOfPeerCertificates() throws Exception {
     SSLContext clientOnly =
         stranger(Optional.of(peers.issueClient("b", List.of(PeerCertificateCheck.ORGANIZATION))));
     assertThat(meet(clientOnly, member.tls()).clientSaw()).contains("it is not for a TLS server");
@@ -206,7 +206,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void olderProtocolsAreRefused() throws Exception {
+  void olderProtocolsAreRejected() throws Exception {
     SSLContext other = stranger(Optional.of(identity(joined("b", now), "b")));
     assertThat(meet(member.tls(), other, "TLSv1.2").serverSaw())
         .startsWith("refused")
@@ -214,7 +214,7 @@ class PeerTlsTest {
   }
 
   @Test
-  void aRenewedCertificateIsShownAfterTheReload() throws Exception {
+  void presentsRenewedCertificateAfterReload() throws Exception {
     PeerTls other = joined("b", now);
     X509Certificate old =
         KeyPairFiles.of(directory.resolve("b"), "peer").readMatching().certificate();

@@ -45,7 +45,7 @@ class PemFileTest {
   /// As editors, Windows and people who paste leave them.
   @ParameterizedTest
   @ValueSource(strings = {"plain", "crlf", "bom", "utf16", "indented", "trailing", "one line"})
-  void aFileIsReadAsPeopleSaveIt(String form) throws Exception {
+  void readsHandEditedFiles(String form) throws Exception {
     String both = "# the old one\n\n" + certificate + "\nsubject=CN=n\u00e9w\n" + certificate;
     String text =
         switch (form) {
@@ -73,7 +73,7 @@ class PemFileTest {
         "key | : contains no certificate as PEM, only PRIVATE KEY",
         "empty | : contains no certificate as PEM",
       })
-  void aDamagedFileIsRefusedWithItsLine(String form, String message) {
+  void aDamagedFileIsRejectedWithItsLine(String form, String message) {
     String text =
         switch (form) {
           case "cut" -> certificate.substring(0, 200);

@@ -83,7 +83,7 @@ class PkiRotationTest {
   /// @param written how many files the switch has written after its own
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})
-  void aStartCompletesASwitchThatWasInterrupted(int written) throws Exception {
+  void startupCompletesInterruptedSwitch(int written) throws Exception {
     CaRotation rotation = start().withPhase(RotationPhase.SWITCHED);
     List<Map.Entry<String, String>> writes =
         List.of(
@@ -104,7 +104,7 @@ class PkiRotationTest {
   }
 
   @Test
-  void aStartCompletesAnEndThatWasInterrupted() throws Exception {
+  void startupCompletesInterruptedFinalPhase() throws Exception {
     CaRotation rotation = start();
     files.enter(rotation.withPhase(RotationPhase.SWITCHED));
     Path file = CaRotation.file(directory);
@@ -119,7 +119,7 @@ class PkiRotationTest {
   }
 
   @Test
-  void aDamagedFileIsNamed() throws Exception {
+  void reportsDamagedFile() throws Exception {
     String text = start().text();
     Path file = CaRotation.file(directory);
     for (String damaged : List.of("", "[]", text.replace("MI", "?"), text.substring(0, 99))) {
@@ -130,7 +130,7 @@ class PkiRotationTest {
   }
 
   @Test
-  void onlyTheOldKeyOpensTheNewOnes() throws Exception {
+  void onlyOldKeyDecryptsNewKeys() throws Exception {
     CaRotation rotation = files.prepare(new SecureRandom());
     String sealed = files.seal(rotation);
     assertThat(files.unseal(rotation.id(), sealed).text()).isEqualTo(rotation.text());

@@ -85,7 +85,7 @@ class PkiTest {
   }
 
   @Test
-  void theFirstStartMakesEverythingAndSecretsAreTheOwnersAlone() throws Exception {
+  void firstStartupCreatesAllFilesWithOwnerOnlyKeys() throws Exception {
     open();
     assertThat(files())
         .containsOnlyKeys(
@@ -129,7 +129,7 @@ class PkiTest {
   }
 
   @Test
-  void theServingCertificateNamesTheServerInEveryWay() throws Exception {
+  void servingCertificateCoversAllServerNames() throws Exception {
     open();
     assertThat(certificate("apiserver.crt").getSubjectAlternativeNames())
         .extracting(name -> name.get(0) + " " + name.get(1))
@@ -180,7 +180,7 @@ class PkiTest {
   /// Data directories of earlier releases have one: whoever wrote Nodes could lead the server to
   /// the API itself and was an administrator there.
   @Test
-  void aCertificateForKubeletsThatIsAnAdministratorsIsReplacedAndTheRestStays() throws Exception {
+  void replacesOnlyKubeletClientCertificateWithAdminRights() throws Exception {
     writeAdministratorForKubelets();
     Map<String, String> old = files();
     open();
@@ -232,7 +232,7 @@ class PkiTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"ca.key", "apiserver.key", "admin.key", "ca.crt", "apiserver.crt", "admin.crt"})
-  void aDamagedFileIsNamedOnOneLine(String name) throws Exception {
+  void reportsDamagedFileOnOneLine(String name) throws Exception {
     open();
     Path file = directory.resolve(name);
     String sound = Files.readString(file);
@@ -252,7 +252,7 @@ class PkiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ca.key", "apiserver.key", "admin.key"})
-  void aMissingKeyIsNamed(String name) throws Exception {
+  void reportsMissingKey(String name) throws Exception {
     open();
     Files.delete(directory.resolve(name));
     assertThat(catchThrowableOfType(SpiException.class, this::open).getMessage())
@@ -261,7 +261,7 @@ class PkiTest {
 
   /// A stop between the two writes of a renewal leaves the new key beside the old certificate.
   @Test
-  void aLeafWhoseKeyIsNotItsOwnIsMadeAnew() throws Exception {
+  void reissuesLeafWithMismatchedKey() throws Exception {
     open();
     Files.copy(
         directory.resolve("admin.key"),

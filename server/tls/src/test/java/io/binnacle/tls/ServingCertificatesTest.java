@@ -49,8 +49,7 @@ class ServingCertificatesTest {
     "b.example.net,wildcard",
     "c.example.net,named",
   })
-  void theCertificateIsChosenByTheNameThatTheClientAsksFor(
-      @org.jspecify.annotations.Nullable String name, String chosen) {
+  void selectsCertificateBySni(@org.jspecify.annotations.Nullable String name, String chosen) {
     assertThat(
             certificates
                 .choose(Optional.ofNullable(name))

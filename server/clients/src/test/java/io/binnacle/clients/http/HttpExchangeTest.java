@@ -58,7 +58,7 @@ class HttpExchangeTest {
   }
 
   @Test
-  void aRefusalJustBeforeTheEndOfTheBodyIsTheResponse() throws Exception {
+  void returnsErrorResponseSentBeforeEndOfBody() throws Exception {
     try (ServerSocket backend = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         OutboundConnection connection =
             OutboundConnection.open(

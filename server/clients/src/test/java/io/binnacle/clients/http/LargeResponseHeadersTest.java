@@ -108,7 +108,7 @@ class LargeResponseHeadersTest {
   }
 
   @Test
-  void aWatchBesideThemGoesOn() throws Exception {
+  void watchOnSameConnectionContinues() throws Exception {
     try (Http2Socket client = new Http2Socket(served.socket())) {
       client.get(1, "/watch");
       int stream = 3;

@@ -188,7 +188,7 @@ class PersistentProxyTest {
   }
 
   @Test
-  void aServerThatHangsIsLeftAtTheDeadline() throws Exception {
+  void timesOutWhenServerHangs() throws Exception {
     // Later requests need no handshake, which may take long.
     send("GET", "");
     AtomicBoolean arrived = new AtomicBoolean();

@@ -164,7 +164,7 @@ class ProxyTest {
   }
 
   @Test
-  void whatLetsTheCallerInHereStaysHere() throws Exception {
+  void doesNotForwardClientCredentials() throws Exception {
     answer("HTTP/1.1 204 No Content\r\n\r\n", false);
     Map<String, List<String>> headers = new HashMap<>();
     headers.put("Authorization", List.of("Bearer secret"));
@@ -193,7 +193,7 @@ class ProxyTest {
   }
 
   @Test
-  void whatSpeaksOfTheBackendAloneDoesNotComeBack() throws Exception {
+  void dropsBackendSpecificResponseHeaders() throws Exception {
     answer(
         "HTTP/1.1 200 Fine\r\nConnection: close, X-Mine\r\nX-Mine: 1\r\nKeep-Alive: 1\r\n"
             + "Access-Control-Allow-Origin: *\r\nX-Kept: 1\r\nContent-Type: a/b\r\n\r\nto the end",
@@ -218,7 +218,7 @@ class ProxyTest {
   }
 
   @Test
-  void chunksComeBackJoined() throws Exception {
+  void decodesChunkedResponse() throws Exception {
     answer(
         String.join(
             "\r\n",
@@ -250,7 +250,7 @@ class ProxyTest {
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nshort\r\n",
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nshort\r\nxyz\r\n\r\n"
       })
-  void aPartIsNotTheWhole(String answer) throws Exception {
+  void truncatedResponseFails(String answer) throws Exception {
     answer(answer, true);
     Response response = proxy.forward(get(Map.of()), there(), "/x");
     assertThatThrownBy(() -> body(response)).isInstanceOf(UncheckedIOException.class);
@@ -270,7 +270,7 @@ class ProxyTest {
         "/a b | /pods/p/proxy/a%20b",
         "/a%zz | /a%zz"
       })
-  void redirectionsLeadBackThroughTheProxy(String location, String expected) throws Exception {
+  void rewritesRedirects(String location, String expected) throws Exception {
     String told = location.replace("BACKEND", there().authority());
     answer("HTTP/1.1 302 Found\r\nLocation: " + told + "\r\nContent-Length: 0\r\n\r\n", false);
     Response response = proxy.forward(get(Map.of()), there(), "/x");
@@ -289,7 +289,7 @@ class ProxyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"text/html", "text/html ; charset=utf-8"})
-  void linksInHtmlLeadBackThroughTheProxy(String type) throws Exception {
+  void rewritesHtmlLinks(String type) throws Exception {
     Response response = forwardPage("Content-Type: " + type, PAGE);
     assertThat(response.contentType()).isEqualTo(type);
     assertThat(response.headers()).as("the length has changed").isEmpty();
@@ -352,7 +352,7 @@ class ProxyTest {
       Map.of("Connection", List.of("Upgrade"), "Upgrade", List.of("echo"));
 
   @Test
-  void aTunnelCarriesWhatFollowsTheSwitchAndEndsWithTheBackend() throws Exception {
+  void tunnelForwardsBytesUntilBackendCloses() throws Exception {
     answer("HTTP/1.1 101 Switching Protocols\r\nUpgrade: echo\r\n\r\nfirst", true);
     Response.Upgrade switched = (Response.Upgrade) proxy.tunnel(get(LEAVING), there(), "/x", "a=b");
     assertThat(switched.headers()).containsExactly(new Header("Upgrade", "echo"));
@@ -401,7 +401,7 @@ class ProxyTest {
   }
 
   @Test
-  void aTunnelThatIsClosedHangsUp() throws Exception {
+  void closingTunnelDisconnectsBackend() throws Exception {
     answer("HTTP/1.1 101 Switching Protocols\r\nUpgrade: echo\r\n\r\n", false);
     ByteTunnel tunnel = ((Response.Upgrade) proxy.tunnel(get(LEAVING), there(), "/x", "")).tunnel();
     tunnel.close();
@@ -409,7 +409,7 @@ class ProxyTest {
   }
 
   @Test
-  void whatDoesNotSwitchIsNoTunnel() throws Exception {
+  void rejectsInvalidUpgradeResponse() throws Exception {
     answer("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n", false);
     assertThatThrownBy(() -> proxy.tunnel(get(LEAVING), there(), "/x", ""))
         .isInstanceOfSatisfying(
@@ -419,7 +419,7 @@ class ProxyTest {
   }
 
   @Test
-  void aRefusalToSwitchIsPassedOn() throws Exception {
+  void forwardsRejectionOfUpgrade() throws Exception {
     answer("HTTP/1.1 403 Forbidden\r\nContent-Length: 2\r\n\r\nno", false);
     Response response = proxy.tunnel(get(LEAVING), there(), "/x", "");
     assertThat(response.status()).isEqualTo(403);
@@ -427,7 +427,7 @@ class ProxyTest {
   }
 
   @Test
-  void aClientThatLeavesEndsTheWaitForABackendThatHangs() throws Exception {
+  void clientDisconnectCancelsRequestToHangingBackend() throws Exception {
     answer("", false);
     Leaver client = new Leaver();
     Thread.ofVirtual().start(() -> leaveOnceAsked(client));
@@ -443,7 +443,7 @@ class ProxyTest {
   }
 
   @Test
-  void aBackendThatHangsIsNotWaitedForLongerThanAgreed() throws Exception {
+  void timesOutWhenBackendHangs() throws Exception {
     answer("", false);
     assertThatThrownBy(() -> proxy.get(get(Map.of()), there(), "/x", "", Duration.ofMillis(200)))
         .hasMessage("net/http: timeout awaiting response headers");
@@ -458,7 +458,7 @@ class ProxyTest {
         "SSH-2.0-OpenSSH | malformed HTTP response \"SSH-2.0-OpenSSH\"",
         "HTTP/1.1 999 | malformed HTTP response \"HTTP/1.1 999\""
       })
-  void whatSpeaksNoHttpIsToldAsSuch(String line, String words) throws Exception {
+  void reportsMalformedHttpResponse(String line, String words) throws Exception {
     answer(line.isEmpty() ? "" : line + "\r\n", true);
     assertThatThrownBy(() -> proxy.forward(get(Map.of()), there(), "/x"))
         .isInstanceOfSatisfying(
@@ -467,7 +467,7 @@ class ProxyTest {
   }
 
   @Test
-  void failuresHaveGosWords() throws Exception {
+  void errorMessagesMatchGo() throws Exception {
     Destination nobody =
         new Destination(false, "127.0.0.1", ReservedPorts.next(), OutboundTls.Backend.WORKLOAD);
     String refused = "dial tcp " + nobody.authority() + ": connect: connection refused";

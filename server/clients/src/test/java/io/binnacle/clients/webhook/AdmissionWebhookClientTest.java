@@ -37,7 +37,7 @@ class AdmissionWebhookClientTest {
         "200 | {\"kind\": \"Pod\", \"apiVersion\": \"v1\"} | 503 | no kind \"Pod\" is registered"
             + " for version \"v1\" in scheme \"pkg/runtime/scheme.go:111\""
       })
-  void theStatusOfAnErrorIsTold(int status, String body, int code, String message)
+  void reportsStatusCodeOfError(int status, String body, int code, String message)
       throws Exception {
     try (TestWebhook webhook = TestWebhook.start(TestWebhook.answering(status, "", body))) {
       CallFailure failure = failure(webhook.clientConfig());

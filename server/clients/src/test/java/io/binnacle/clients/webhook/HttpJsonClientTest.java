@@ -27,7 +27,7 @@ class HttpJsonClientTest {
   }
 
   @Test
-  void verifiesTheServerUnlessToldNotTo() throws Exception {
+  void verifiesServerUnlessInsecure() throws Exception {
     String ca =
         new String(
             Base64.getDecoder().decode(TestWebhook.tls().caBundle()), StandardCharsets.UTF_8);

@@ -100,7 +100,7 @@ class KubeconfigReviewClientTest {
   }
 
   @Test
-  void verifiesTheServerAsTheFileSays() throws Exception {
+  void verifiesServerAsConfigured() throws Exception {
     try (TestWebhook webhook = TestWebhook.start(TestWebhook.answering(201, "", REVIEW))) {
       String trusted = kubeconfig(webhook);
       String unverified =
@@ -120,7 +120,7 @@ class KubeconfigReviewClientTest {
   }
 
   @Test
-  void repeatsWhatMaySucceedLater() throws Exception {
+  void retriesTemporaryFailures() throws Exception {
     int[] calls = {0};
     try (TestWebhook webhook =
         TestWebhook.start(
@@ -136,7 +136,7 @@ class KubeconfigReviewClientTest {
   }
 
   @Test
-  void doesNotRepeatWhatIsRefused() throws Exception {
+  void doesNotRetryRejectedRequests() throws Exception {
     try (TestWebhook webhook = TestWebhook.start(TestWebhook.answering(403, "", "no"))) {
       KubeconfigReviewClient client = open(kubeconfig(webhook));
 
@@ -162,7 +162,7 @@ class KubeconfigReviewClientTest {
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", proxy-url: "ftp://y"}}]} | cluster "b": invalid proxy-url: the proxy scheme "ftp" is not supported; use http, https or socks5
           {current-context: a, contexts: [{name: a, context: {cluster: b}}], clusters: [{name: b, cluster: {server: "https://x", insecure-skip-tls-verify: true, certificate-authority-data: eA==}}]} | cluster "b": specifying a root certificates file with the insecure flag is not allowed
           """)
-  void saysWhatIsWrongWithTheFile(String content, String reason) {
+  void reportsInvalidKubeconfig(String content, String reason) {
     assertThatThrownBy(() -> open(content))
         .isInstanceOf(SpiException.class)
         .hasMessage(directory.resolve("webhook.kubeconfig") + ": " + reason);

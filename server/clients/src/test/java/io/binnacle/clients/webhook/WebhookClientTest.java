@@ -94,7 +94,7 @@ class WebhookClientTest {
   }
 
   @Test
-  void aRequestThatMeetsTheEndOfAKeptConnectionIsSentAgain() throws Exception {
+  void retriesRequestWhenReusedConnectionCloses() throws Exception {
     AtomicInteger requests = new AtomicInteger();
     Handler closingAtTheSecond =
         (request, socket) -> requests.incrementAndGet() != 2 && ECHO.answer(request, socket);
@@ -115,7 +115,7 @@ class WebhookClientTest {
   }
 
   @Test
-  void aWebhookThatAsksForTimeIsAskedAgain() throws Exception {
+  void honorsRetryAfter() throws Exception {
     AtomicInteger requests = new AtomicInteger();
     Handler busyAtFirst =
         (request, socket) -> {
@@ -141,7 +141,7 @@ class WebhookClientTest {
         "HTTP/1.1 200 OK;Content-Length: 9;;{ | unexpected error when reading response body. "
             + "Please retry. Original error:"
       })
-  void aWebhookThatHangsIsLeftAtTheDeadline(String beginning, String error) throws Exception {
+  void timesOutWhenWebhookHangs(String beginning, String error) throws Exception {
     ShortTimeout.retryUntil(
         "the call fails with " + error,
         Duration.ofMillis(900),
@@ -187,7 +187,7 @@ class WebhookClientTest {
   }
 
   @Test
-  void aWebhookThatDoesNotReadIsLeftAtTheDeadline() throws Exception {
+  void timesOutWhenWebhookDoesNotRead() throws Exception {
     ObjectValue large = REVIEW.with("text", Value.of("x".repeat(32 << 20)));
     try (ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       ObjectValue config =
@@ -239,7 +239,7 @@ class WebhookClientTest {
   }
 
   @Test
-  void aResponseThatIsMuchLongerThanTheRequestIsRefused() throws Exception {
+  void aResponseThatIsMuchLongerThanTheRequestIsRejected() throws Exception {
     String long4Mib = JsonWriter.text(REVIEW.with("text", Value.of("x".repeat(4 << 20))));
     try (TestWebhook webhook = TestWebhook.start(TestWebhook.answering(200, "", long4Mib))) {
       assertThatThrownBy(() -> call(webhook.clientConfig()))
@@ -339,7 +339,7 @@ class WebhookClientTest {
           w              | hooks.team.svc | SHA256 SHA1  | true  | insecure-sha1 | ''
           w              | hooks.team.svc | SHA256       | true  | ''            | ''
           """)
-  void certificatesThatGoRefusesAreRefusedAndReported(
+  void rejectsAndReportsCertificatesThatGoRejects(
       String commonName, String name, String hashes, boolean isTrusted, String defect, String error)
       throws Exception {
     TestServerTls tls = TestServerTls.withDefects(commonName, name, hashes);
@@ -382,7 +382,7 @@ class WebhookClientTest {
   }
 
   @Test
-  void aPortOnWhichNobodyListensRefuses() throws Exception {
+  void reportsConnectionRefused() throws Exception {
     try (Socket bound = new Socket()) {
       bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String address = "127.0.0.1:" + bound.getLocalPort();

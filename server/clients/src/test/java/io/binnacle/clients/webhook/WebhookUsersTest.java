@@ -97,7 +97,7 @@ class WebhookUsersTest {
         "{client-certificate-data: aa} | user \"u\": client-certificate is set without client-key",
         "{client-certificate: none}    | none cannot be read: there is no such file or directory"
       })
-  void whatCannotBeUsedIsToldAtTheStart(String user, String error) {
+  void reportsInvalidCredentialsAtStartup(String user, String error) {
     assertThatThrownBy(() -> read("users: [{name: u, user: " + user + "}]"))
         .hasMessageStartingWith(directory.resolve("kubeconfig") + ": ")
         .hasMessageEndingWith(error);

@@ -82,7 +82,7 @@ class RequestTracerTest {
 
   @ParameterizedTest
   @CsvSource({"4090, true", "4091, false"})
-  void baggageIsPassedOnWithoutASpan(int valueLength, boolean isPassedOn) {
+  void baggageIsForwardedWithoutASpan(int valueLength, boolean isPassedOn) {
     String member = "b=" + "x".repeat(valueLength);
     RequestTrace trace = new RequestTrace();
     RequestTracer.off().begin(new Headers(Map.of("baggage", List.of("a=1", member))), false, trace);
@@ -92,7 +92,7 @@ class RequestTracerTest {
 
   @ParameterizedTest
   @CsvSource({"512, true", "513, false"})
-  void withoutACollectorTheSpanOfTheClientIsPassedOn(int stateLength, boolean hasState) {
+  void withoutACollectorTheSpanOfTheClientIsForwarded(int stateLength, boolean hasState) {
     String traceparent = "00-" + TRACE + "-" + PARENT + "-01";
     RequestTrace trace = new RequestTrace();
     RequestTracer.off().begin(headers(traceparent, "a".repeat(stateLength)), false, trace);
@@ -112,7 +112,7 @@ class RequestTracerTest {
     "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01-more",
     "ff-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01",
   })
-  void aMalformedHeaderIsAsNone(String header) {
+  void ignoresMalformedHeader(String header) {
     report(0, true, header);
     assertThat(spans).isEmpty();
     report(1_000_000, true, header);
@@ -139,7 +139,7 @@ class RequestTracerTest {
         "endpoint: 'unix://relative' | must be HOST:PORT",
         "sampling: 3 | unknown field \"sampling\"",
       })
-  void aWrongConfigurationIsRefused(String fields, String why) {
+  void aWrongConfigurationIsRejected(String fields, String why) {
     assertThatThrownBy(() -> configuration(fields)).hasMessageContaining(why);
   }
 
@@ -220,7 +220,7 @@ class RequestTracerTest {
         "endpoint: 'http://a:1' | http://a:1/v1/traces",
         "endpoint: 'http://a:1/b' | http://a:1/b",
       })
-  void theEndpointTellsTheProtocol(String fields, URI collector) throws Exception {
+  void endpointSelectsProtocol(String fields, URI collector) throws Exception {
     assertThat(configuration(fields).collector()).isEqualTo(collector);
   }
 
