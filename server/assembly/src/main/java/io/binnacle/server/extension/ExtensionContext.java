@@ -111,8 +111,7 @@ record ExtensionContext(
 
   @Override
   public ReviewClient reviewClient(Path kubeconfig) throws SpiException {
-    return KubeconfigReviewClient.fromFile(
-        kubeconfig, runtime.webhookCertificateDefects(), random);
+    return KubeconfigReviewClient.fromFile(kubeconfig, runtime.webhookCertificateDefects(), random);
   }
 
   @Override

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-
 /// Checks a data directory without the help of its server.
 final class DirectoryChecks {
   private final Configuration configuration;
