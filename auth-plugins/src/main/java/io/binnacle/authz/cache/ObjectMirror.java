@@ -1,8 +1,6 @@
 package io.binnacle.authz.cache;
 
 import io.binnacle.spi.ObjectReader;
-/// Keeps a copy or an index in sync with the objects of a resource. Objects that are not reported
-/// again after a restart of the watch have been deleted.
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
@@ -11,6 +9,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
+/// Keeps a copy or an index in sync with the objects of a resource. Objects that are not reported
+/// again after a restart of the watch have been deleted.
 public final class ObjectMirror implements ObjectReader.Observer {
   private final BiConsumer<ObjectKey, ObjectValue> put;
   private final Consumer<ObjectKey> remove;

@@ -1,8 +1,6 @@
 package io.binnacle.x509;
 
 import java.net.Socket;
-/// A trust manager with one check for clients and one for servers, each of which rejects everything
-/// unless it is overridden. They get the session of the handshake, or null without a connection.
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -11,6 +9,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
+/// A trust manager with one check for clients and one for servers, each of which rejects everything
+/// unless it is overridden. They get the session of the handshake, or null without a connection.
 public abstract class HandshakeTrustManager extends X509ExtendedTrustManager {
   protected void checkClient(X509Certificate[] chain, @Nullable SSLSession session)
       throws CertificateException {

@@ -1,14 +1,14 @@
 package io.binnacle.x509;
 
 import java.security.GeneralSecurityException;
-/// Verifies signatures with the JDK. A malformed signature, or a key of another type, is a
-// mismatch.
 import java.security.Key;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 
+/// Verifies signatures with the JDK. A malformed signature, or a key of another type, is a
+/// mismatch.
 public final class Signatures {
   private Signatures() {}
 
