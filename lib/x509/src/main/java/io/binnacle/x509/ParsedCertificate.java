@@ -19,23 +19,7 @@ import java.util.Optional;
 
 /// An X.509 certificate as Go's `x509.ParseCertificate` reads it. The JDK's parser rejects
 /// certificates that are common in Kubernetes, such as those with an empty issuer. Immutable.
-///
-/// @param encoded the whole certificate in DER
-/// @param encodedKey the `SubjectPublicKeyInfo` in DER
-/// @param publicKey empty unless it is an RSA, ECDSA or Ed25519 key
-public record ParsedCertificate(
-    Bytes encoded,
-    int version,
-    BigInteger serialNumber,
-    Bytes encodedIssuer,
-    Instant notBefore,
-    Instant notAfter,
-    Bytes encodedSubject,
-    DistinguishedName subject,
-    Bytes encodedKey,
-    Optional<PublicKey> publicKey,
-    CertificateExtensions extensions,
-    CertificateSignature signature) {
+public final class ParsedCertificate {
   private static final String MALFORMED = "x509: malformed certificate";
   private static final int VERSION = 0xa0;
   private static final int ISSUER_UNIQUE_ID = 0x81;
@@ -50,13 +34,27 @@ public record ParsedCertificate(
           .toFormatter(Locale.ROOT)
           .withResolverStyle(ResolverStyle.STRICT);
 
-  private static ParsedCertificate read(Der certificate) throws CertificateParsingException {
+  private final Bytes encoded;
+  private final int version;
+  private final BigInteger serialNumber;
+  private final Bytes encodedIssuer;
+  private final Instant notBefore;
+  private final Instant notAfter;
+  private final Bytes encodedSubject;
+  private final DistinguishedName subject;
+  private final Bytes encodedKey;
+  private final Optional<PublicKey> publicKey;
+  private final CertificateExtensions extensions;
+  private final CertificateSignature signature;
+
+  private ParsedCertificate(Der certificate) throws CertificateParsingException {
+    encoded = Bytes.wrap(certificate.encoded());
     Der fields = certificate.next(Der.SEQUENCE);
-    int version = fields.hasNext(VERSION) ? fields.next().next(Der.INTEGER).count() + 1 : 1;
+    version = fields.hasNext(VERSION) ? fields.next().next(Der.INTEGER).count() + 1 : 1;
     if (version < 1 || version > 3) {
       throw new CertificateParsingException("x509: invalid version");
     }
-    BigInteger serialNumber = fields.next(Der.INTEGER).integer();
+    serialNumber = fields.next(Der.INTEGER).integer();
     if (serialNumber.signum() < 0) {
       throw new CertificateParsingException("x509: negative serial number");
     }
@@ -65,32 +63,20 @@ public record ParsedCertificate(
       throw new CertificateParsingException(
           "x509: inner and outer signature algorithm identifiers don't match");
     }
-    Bytes encodedIssuer = Bytes.wrap(fields.next(Der.SEQUENCE).encoded());
+    encodedIssuer = Bytes.wrap(fields.next(Der.SEQUENCE).encoded());
     Der validity = fields.next(Der.SEQUENCE);
-    Instant notBefore = time(validity.next());
-    Instant notAfter = time(validity.next());
+    notBefore = time(validity.next());
+    notAfter = time(validity.next());
     Der name = fields.next(Der.SEQUENCE);
-    DistinguishedName subject = DistinguishedName.readLeniently(name);
+    encodedSubject = Bytes.wrap(name.encoded());
+    subject = DistinguishedName.readLeniently(name);
     Der key = fields.next(Der.SEQUENCE);
-    Optional<PublicKey> publicKey = PublicKeys.read(key);
-    CertificateExtensions extensions =
-        version == 3 ? readExtensions(fields) : CertificateExtensions.NONE;
-    CertificateSignature signature =
+    encodedKey = Bytes.wrap(key.encoded());
+    publicKey = PublicKeys.read(key);
+    extensions = version == 3 ? extensions(fields) : CertificateExtensions.NONE;
+    signature =
         CertificateSignature.of(
             algorithm, fields.encoded(), certificate.next(Der.BIT_STRING).bits());
-    return new ParsedCertificate(
-        Bytes.wrap(certificate.encoded()),
-        version,
-        serialNumber,
-        encodedIssuer,
-        notBefore,
-        notAfter,
-        Bytes.wrap(name.encoded()),
-        subject,
-        Bytes.wrap(key.encoded()),
-        publicKey,
-        extensions,
-        signature);
   }
 
   /// Parses a certificate in DER.
@@ -99,7 +85,7 @@ public record ParsedCertificate(
   ///   Go's most general one
   public static ParsedCertificate parse(byte[] der) throws CertificateParsingException {
     try {
-      return read(Der.sequenceOf(der));
+      return new ParsedCertificate(Der.sequenceOf(der));
     } catch (CertificateParsingException e) {
       throw String.valueOf(e.getMessage()).startsWith("x509: ")
           ? e
@@ -107,8 +93,7 @@ public record ParsedCertificate(
     }
   }
 
-  private static CertificateExtensions readExtensions(Der fields)
-      throws CertificateParsingException {
+  private static CertificateExtensions extensions(Der fields) throws CertificateParsingException {
     var _ = fields.optional(ISSUER_UNIQUE_ID);
     var _ = fields.optional(SUBJECT_UNIQUE_ID);
     return fields.hasNext(EXTENSIONS)
@@ -130,6 +115,21 @@ public record ParsedCertificate(
       throw new CertificateParsingException(
           "x509: malformed " + (century.isEmpty() ? "GeneralizedTime" : "UTCTime"), e);
     }
+  }
+
+  /// Returns the whole certificate in DER.
+  public Bytes encoded() {
+    return encoded;
+  }
+
+  /// Returns the `SubjectPublicKeyInfo` in DER.
+  public Bytes encodedKey() {
+    return encodedKey;
+  }
+
+  /// Returns the key; empty unless it is an RSA, ECDSA or Ed25519 key.
+  public Optional<PublicKey> publicKey() {
+    return publicKey;
   }
 
   /// Returns whether the certificate has the extension `subjectAltName`.
@@ -154,5 +154,41 @@ public record ParsedCertificate(
   /// Returns whether the issuer's name equals the subject's.
   public boolean isSelfIssued() {
     return encodedIssuer.equals(encodedSubject);
+  }
+
+  int version() {
+    return version;
+  }
+
+  BigInteger serialNumber() {
+    return serialNumber;
+  }
+
+  Bytes encodedIssuer() {
+    return encodedIssuer;
+  }
+
+  Bytes encodedSubject() {
+    return encodedSubject;
+  }
+
+  DistinguishedName subject() {
+    return subject;
+  }
+
+  public Instant notBefore() {
+    return notBefore;
+  }
+
+  public Instant notAfter() {
+    return notAfter;
+  }
+
+  CertificateExtensions extensions() {
+    return extensions;
+  }
+
+  CertificateSignature signature() {
+    return signature;
   }
 }

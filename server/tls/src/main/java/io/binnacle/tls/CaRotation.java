@@ -16,19 +16,25 @@ import java.util.Optional;
 /// A rotation of the cluster's CAs in one of its phases, as `DATA/pki/rotation.json` has it while
 /// the rotation lasts. That one file decides; [PkiRotation] makes all others agree with it.
 /// Immutable.
-///
-/// @param id tells rotations apart; the names of the new CAs end with it
-/// @param replacements that of `ca`, then that of `peer-ca` where there is one
-/// @param crossCertificate the new `ca`, signed by the old one
-public record CaRotation(
-    String id,
-    RotationPhase phase,
-    List<CaReplacement> replacements,
-    X509Certificate crossCertificate) {
+public final class CaRotation {
   static final String FILE = "rotation.json";
 
-  public CaRotation {
-    replacements = List.copyOf(replacements);
+  private final String id;
+  private final RotationPhase phase;
+  private final List<CaReplacement> replacements;
+  private final X509Certificate crossCertificate;
+
+  /// @param replacements that of `ca`, then that of `peer-ca` where there is one
+  /// @param crossCertificate the new `ca`, signed by the old one
+  CaRotation(
+      String id,
+      RotationPhase phase,
+      List<CaReplacement> replacements,
+      X509Certificate crossCertificate) {
+    this.id = id;
+    this.phase = phase;
+    this.replacements = List.copyOf(replacements);
+    this.crossCertificate = crossCertificate;
   }
 
   /// Returns the file, which exists only during a rotation. It is read as a tree, so that startup
@@ -111,8 +117,21 @@ public record CaRotation(
         : Optional.empty();
   }
 
+  /// Tells rotations apart; the names of the new CAs end with it.
+  public String id() {
+    return id;
+  }
+
+  public RotationPhase phase() {
+    return phase;
+  }
+
   public CaRotation withPhase(RotationPhase newPhase) {
     return new CaRotation(id, newPhase, replacements, crossCertificate);
+  }
+
+  List<CaReplacement> replacements() {
+    return replacements;
   }
 
   /// Returns the certificate of the old `ca`.
