@@ -44,15 +44,7 @@ final class WatchWriter implements Callback {
     WRITING,
     /// Frames are being taken or written, and more have become ready since.
     WRITING_WITH_MORE,
-    ENDED;
-
-    State withFramesReady() {
-      return switch (this) {
-        case IDLE -> QUEUED;
-        case WRITING -> WRITING_WITH_MORE;
-        case QUEUED, WRITING_WITH_MORE, ENDED -> this;
-      };
-    }
+    ENDED
   }
 
   /// @param stallTimeout how long a write may wait for the client to read
@@ -86,8 +78,24 @@ final class WatchWriter implements Callback {
   }
 
   private void framesReady() {
-    if (state.getAndUpdate(State::withFramesReady) == State.IDLE) {
-      connection.add(this);
+    while (true) {
+      State now = state.get();
+      switch (now) {
+        case IDLE -> {
+          if (state.compareAndSet(State.IDLE, State.QUEUED)) {
+            connection.add(this);
+            return;
+          }
+        }
+        case WRITING -> {
+          if (state.compareAndSet(State.WRITING, State.WRITING_WITH_MORE)) {
+            return;
+          }
+        }
+        case QUEUED, WRITING_WITH_MORE, ENDED -> {
+          return;
+        }
+      }
     }
   }
 
@@ -160,7 +168,11 @@ final class WatchWriter implements Callback {
   /// Queues the watch again. This thread continues with the connection's queue anyway, so no other
   /// thread is started.
   private void requeue() {
-    if (state.updateAndGet(now -> now == State.ENDED ? now : State.QUEUED) == State.QUEUED) {
+    State now = state.get();
+    while (now != State.ENDED && !state.compareAndSet(now, State.QUEUED)) {
+      now = state.get();
+    }
+    if (now != State.ENDED) {
       connection.requeue(this);
     }
   }

@@ -1,6 +1,8 @@
 package io.binnacle.clients.http;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,8 +27,16 @@ final class Timeout implements AutoCloseable {
 
   private final long end;
 
-  /// Completes with true when the time has passed, or with false when the timeout is cancelled.
-  private final CompletableFuture<Boolean> expired = new CompletableFuture<>();
+  /// Guarded by this object, like the state.
+  private final List<Runnable> actions = new ArrayList<>(1);
+
+  private State state = State.WAITING;
+
+  private enum State {
+    WAITING,
+    EXPIRED,
+    CANCELLED
+  }
 
   private Timeout(long end) {
     this.end = end;
@@ -62,8 +72,7 @@ final class Timeout implements AutoCloseable {
     long next = Long.MAX_VALUE;
     for (Timeout timeout : WAITING) {
       if (timeout.end <= now) {
-        WAITING.remove(timeout);
-        timeout.expired.complete(true);
+        timeout.expire();
       } else {
         next = Math.min(next, timeout.end);
       }
@@ -71,32 +80,47 @@ final class Timeout implements AutoCloseable {
     checkAt(next);
   }
 
-  /// Adds an action, which runs at once if the time has passed.
-  void thenRun(Runnable action) {
-    var _ =
-        expired.thenAccept(
-            hasExpired -> {
-              if (hasExpired) {
-                run(action);
-              }
-            });
+  private void expire() {
+    List<Runnable> due;
+    synchronized (this) {
+      WAITING.remove(this);
+      if (state != State.WAITING) {
+        return;
+      }
+      state = State.EXPIRED;
+      due = List.copyOf(actions);
+    }
+    for (Runnable action : due) {
+      try {
+        action.run();
+      } catch (RuntimeException failed) {
+        // The other timeouts must still run.
+        LOG.atWarn().setCause(failed).log("cannot abort a request that has timed out");
+      }
+    }
   }
 
-  private static void run(Runnable action) {
-    try {
-      action.run();
-    } catch (RuntimeException failed) {
-      LOG.atWarn().setCause(failed).log("cannot abort a request that has timed out");
+  /// Adds an action, which runs at once if the time has passed.
+  void thenRun(Runnable action) {
+    synchronized (this) {
+      if (state != State.EXPIRED) {
+        actions.add(action);
+        return;
+      }
     }
+    action.run();
   }
 
   /// Cancels the timeout.
   ///
   /// @return false if the time had passed before
-  boolean cancel() {
+  synchronized boolean cancel() {
+    if (state == State.EXPIRED) {
+      return false;
+    }
+    state = State.CANCELLED;
     WAITING.remove(this);
-    expired.complete(false);
-    return !expired.join();
+    return true;
   }
 
   @Override
