@@ -138,7 +138,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
       }
       TokenNotes notes = new TokenNotes();
       AuthenticationResult result =
-          authenticate(claims.get(), token, credentials.audiences(), now, notes);
+          authenticate(claims.get(), token, credentials.audiences(), clock.instant(), notes);
       cachedResults.put(key, new CachedResult(result, notes, trust, validUntil(claims.get(), now)));
       notes.addTo(context);
       return result;
