@@ -85,7 +85,9 @@ class AddressChangeTest {
 
   private List<String> listedAddresses(String name) {
     try {
-      return cluster.member(name).member().members().stream().map(Member::address).toList();
+      return cluster.member(name).member().membership().members().stream()
+          .map(Member::address)
+          .toList();
     } catch (StorageException e) {
       return List.of();
     }
