@@ -4,6 +4,8 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.registry.ResourceCache.Update;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.util.ArrayList;
@@ -49,13 +51,13 @@ final class ConversionQueue {
   }
 
   /// The cache is behind, because some of its objects cannot be converted.
-  static final class Failure extends Exception {
+  static final class Failure extends SpiException {
     private static final long serialVersionUID = 1L;
 
     private final ApiException error;
 
     private Failure(ApiException error) {
-      super(error);
+      super(ErrorKind.UNAVAILABLE, "NOT_CONVERTED", error.status().message(), error);
       this.error = error;
     }
 

@@ -24,8 +24,8 @@ class WatchCacheTest {
   @Test
   void theCacheSharesTheObjectsOfWritesThatReturnedBeforeItReceivedThem() {
     fixture.backend.holdFeed();
-    ObjectVersion first = fixture.create("ns/a", "1");
-    ObjectVersion second = fixture.create("ns/b", "2");
+    DerivedForms first = fixture.create("ns/a", "1").forms();
+    DerivedForms second = fixture.create("ns/b", "2").forms();
     fixture.backend.releaseFeed();
 
     assertThat(cached()).containsExactly(first, second);
@@ -35,15 +35,15 @@ class WatchCacheTest {
   void onlyALimitedSizeOfWritesIsKeptForACacheThatIsBehind() {
     String text = "x".repeat(PendingWrites.MAX_COMMITTED_BYTES * 2 / 5);
     fixture.backend.holdFeed();
-    ObjectVersion first = fixture.create("ns/a", text);
-    ObjectVersion second = fixture.create("ns/b", text);
-    ObjectVersion third = fixture.create("ns/c", text);
+    DerivedForms first = fixture.create("ns/a", text).forms();
+    DerivedForms second = fixture.create("ns/b", text).forms();
+    DerivedForms third = fixture.create("ns/c", text).forms();
     fixture.backend.releaseFeed();
 
     assertThat(cached()).hasSize(3).startsWith(first, second).doesNotContain(third);
 
     fixture.backend.holdFeed();
-    ObjectVersion later = fixture.create("ns/d", text);
+    DerivedForms later = fixture.create("ns/d", text).forms();
     fixture.backend.releaseFeed();
 
     assertThat(cached()).endsWith(later);
@@ -104,9 +104,9 @@ class WatchCacheTest {
     }
   }
 
-  private List<ObjectVersion> cached() {
+  private List<DerivedForms> cached() {
     List<ObjectVersion> objects = new ArrayList<>();
     fixture.store.snapshot(GIZMOS, new ListVersion.Latest(), soon()).in("").forEach(objects::add);
-    return objects;
+    return objects.stream().map(ObjectVersion::forms).toList();
   }
 }
