@@ -1,7 +1,6 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.cache.ParsedObjectCache;
-import io.binnacle.apimachinery.cache.SharedLabels;
 import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -71,8 +70,7 @@ public final class ObjectVersion implements ObjectHandle {
     this.stored = stored;
     this.parsedCache = parsedCache;
     this.metadataStart = StoredJson.metadataStart(json);
-    this.labels =
-        SharedLabels.share(value.object("metadata", "labels").orElse(ObjectValue.empty()));
+    this.labels = value.object("metadata", "labels").orElse(ObjectValue.empty());
     this.firstField = context.textAt(0, value);
     this.secondField = context.textAt(1, value);
     this.outdated = outdated;

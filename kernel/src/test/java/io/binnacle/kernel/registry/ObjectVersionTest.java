@@ -95,7 +95,9 @@ class ObjectVersionTest {
   @Test
   void objectsWithEqualLabelsShareThem() {
     String json = "{\"metadata\":{\"labels\":{\"app\":\"web\",\"tier\":\"front\"}}}";
-    assertThat(load(json, 1).labels()).isSameAs(load(json, 2).labels());
+    // The parser shares a subtree once it has recurred.
+    var _ = load(json, 1);
+    assertThat(load(json, 2).labels()).isSameAs(load(json, 3).labels());
     assertThat(load(json.replace("web", "db"), 3).labels().text("app")).hasValue("db");
   }
 

@@ -2,8 +2,6 @@ package io.binnacle.spi.value;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicReferenceArray;
-import org.jspecify.annotations.Nullable;
 
 /// Writes JSON byte for byte as Go's `json.Marshal` does: `<`, `>`, `&`, U+2028 and U+2029 are
 /// escaped.
@@ -30,12 +28,6 @@ final class JsonEncoder {
 
   /// Objects that keep their JSON can be inside of one another, so this limits the copies.
   private static final int MAX_KEPT_DEPTH = 6;
-
-  /// Buffers that no encoder is using, so that a write allocates only its result.
-  private static final AtomicReferenceArray<byte @Nullable []> SPARE_BUFFERS =
-      new AtomicReferenceArray<>(8);
-
-  private static final int MAX_SPARE_BYTES = 64 << 10;
 
   /// The ASCII characters that are not escaped.
   private static final boolean[] UNESCAPED = unescapedCharacters();
@@ -64,14 +56,9 @@ final class JsonEncoder {
 
   /// Writes compact JSON without a line break at the end.
   static byte[] write(Value value) {
-    int slot = (int) (Thread.currentThread().threadId() % SPARE_BUFFERS.length());
-    byte[] spare = SPARE_BUFFERS.getAndSet(slot, null);
-    JsonEncoder writer =
-        new JsonEncoder(spare == null ? new byte[1024] : spare, /* pretty= */ false);
+    JsonEncoder writer = new JsonEncoder(new byte[1024], /* pretty= */ false);
     writer.writeValue(value);
-    byte[] json = Arrays.copyOf(writer.buffer, writer.length);
-    SPARE_BUFFERS.set(slot, writer.buffer.length <= MAX_SPARE_BYTES ? writer.buffer : spare);
-    return json;
+    return Arrays.copyOf(writer.buffer, writer.length);
   }
 
   /// Writes compact JSON as a String.

@@ -65,7 +65,7 @@ public final class FieldsV1 {
         hasSelf = true;
         continue;
       }
-      Optional<Step> step = StepCache.decode(name);
+      Optional<Step> step = Step.decode(name);
       if (step.isPresent()) {
         branches.add(new FieldSet.Branch(step.get(), decode(name, tree.valueAt(i))));
       }
