@@ -28,7 +28,7 @@ class WatchCacheTest {
     DerivedForms second = fixture.create("ns/b", "2").forms();
     fixture.backend.releaseFeed();
 
-    assertThat(cached()).containsExactly(first, second);
+    assertThat(cachedForms()).containsExactly(first, second);
   }
 
   @Test
@@ -40,13 +40,13 @@ class WatchCacheTest {
     DerivedForms third = fixture.create("ns/c", text).forms();
     fixture.backend.releaseFeed();
 
-    assertThat(cached()).hasSize(3).startsWith(first, second).doesNotContain(third);
+    assertThat(cachedForms()).hasSize(3).startsWith(first, second).doesNotContain(third);
 
     fixture.backend.holdFeed();
     DerivedForms later = fixture.create("ns/d", text).forms();
     fixture.backend.releaseFeed();
 
-    assertThat(cached()).endsWith(later);
+    assertThat(cachedForms()).endsWith(later);
   }
 
   @Test
@@ -104,9 +104,13 @@ class WatchCacheTest {
     }
   }
 
-  private List<DerivedForms> cached() {
+  private List<DerivedForms> cachedForms() {
+    return cached().stream().map(ObjectVersion::forms).toList();
+  }
+
+  private List<ObjectVersion> cached() {
     List<ObjectVersion> objects = new ArrayList<>();
     fixture.store.snapshot(GIZMOS, new ListVersion.Latest(), soon()).in("").forEach(objects::add);
-    return objects.stream().map(ObjectVersion::forms).toList();
+    return objects;
   }
 }

@@ -1,18 +1,14 @@
 package io.binnacle.apimachinery.codec;
 
+import io.binnacle.apimachinery.cache.SlotTable;
 import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /// Caches the field names of JSON objects, so that objects of a kind share one String for each
-/// name.
-///
-/// The hash of a name decides its slot. A new name replaces the one in its slot, so lookups stay
-/// fast whatever names clients choose. Thread-safe: a race only creates another String.
+/// name. Thread-safe.
 public final class JsonNameCache {
-  private static final int SLOTS = 4096;
   private static final int MAX_NAME_LENGTH = 48;
 
-  private static final @Nullable String[] NAMES = new String[SLOTS];
+  private static final SlotTable<String> NAMES = new SlotTable<>(4096);
 
   private JsonNameCache() {}
 
@@ -21,12 +17,11 @@ public final class JsonNameCache {
     if (name.length() > MAX_NAME_LENGTH) {
       return name;
     }
-    int slot = slot(name.hashCode());
-    String cached = NAMES[slot];
+    String cached = NAMES.candidate(name.hashCode());
     if (cached != null && cached.equals(name)) {
       return cached;
     }
-    NAMES[slot] = name;
+    NAMES.put(name.hashCode(), name);
     return name;
   }
 
@@ -34,7 +29,7 @@ public final class JsonNameCache {
   ///
   /// @param hash the `hashCode` of the name as a String
   static String intern(byte[] ascii, int start, int end, int hash) {
-    String cached = NAMES[slot(hash)];
+    String cached = NAMES.candidate(hash);
     return cached != null && matches(cached, ascii, start, end)
         ? cached
         : intern(new String(ascii, start, end - start, StandardCharsets.ISO_8859_1));
@@ -50,9 +45,5 @@ public final class JsonNameCache {
       }
     }
     return true;
-  }
-
-  private static int slot(int hash) {
-    return (hash ^ (hash >>> 12)) & (SLOTS - 1);
   }
 }

@@ -92,15 +92,15 @@ final class JsonTreeParser {
 
   private Value readShared(String name) throws MalformedException {
     int start = tokens.position();
-    int slot = SubtreeCache.slot(name, json, start);
-    SubtreeCache.Entry cached = SubtreeCache.find(slot, json, start);
+    int hash = SubtreeCache.hash(name, json, start);
+    SubtreeCache.Entry cached = SubtreeCache.find(hash, json, start);
     if (cached != null) {
       tokens.advance(cached.length());
       return cached.value();
     }
     Value value = readValue();
     if (!tokens.hasRejectedNumber()) {
-      SubtreeCache.offer(slot, json, start, tokens.position(), value);
+      SubtreeCache.offer(hash, json, start, tokens.position(), value);
     }
     return value;
   }
