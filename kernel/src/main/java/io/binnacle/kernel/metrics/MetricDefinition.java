@@ -7,8 +7,8 @@ import java.util.List;
 /// @param labels in the order in which callers pass their values
 /// @param buckets the upper bounds of a histogram in ascending order, without infinity
 public record MetricDefinition(
-    Type type, String name, List<String> labels, List<Double> buckets, String help) {
-  public enum Type {
+    MetricType type, String name, List<String> labels, List<Double> buckets, String help) {
+  public enum MetricType {
     COUNTER,
     GAUGE,
     HISTOGRAM

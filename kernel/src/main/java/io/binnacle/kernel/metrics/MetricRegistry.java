@@ -1,6 +1,6 @@
 package io.binnacle.kernel.metrics;
 
-import io.binnacle.kernel.metrics.MetricDefinition.Type;
+import io.binnacle.kernel.metrics.MetricDefinition.MetricType;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -51,7 +51,7 @@ public final class MetricRegistry {
             .labelNames(metric.labelNames())
             .withoutExemplars()
             .build();
-    add(metric, Type.COUNTER, counter);
+    add(metric, MetricType.COUNTER, counter);
     return counter;
   }
 
@@ -63,17 +63,17 @@ public final class MetricRegistry {
             .labelNames(metric.labelNames())
             .withoutExemplars()
             .build();
-    add(metric, Type.GAUGE, gauge);
+    add(metric, MetricType.GAUGE, gauge);
     return gauge;
   }
 
   public Histogram histogram(MetricDefinition metric) {
     Histogram histogram = new Histogram(metric);
-    add(metric, Type.HISTOGRAM, histogram);
+    add(metric, MetricType.HISTOGRAM, histogram);
     return histogram;
   }
 
-  private void add(MetricDefinition metric, Type type, Collector collector) {
+  private void add(MetricDefinition metric, MetricType type, Collector collector) {
     String name = metric.name();
     if (metric.type() != type) {
       throw new IllegalArgumentException("the metric " + name + " is not a " + type);
@@ -93,7 +93,7 @@ public final class MetricRegistry {
       MetricDefinition metric, Labels constant, Consumer<CounterWithCallback.Callback> reader) {
     add(
         metric,
-        Type.COUNTER,
+        MetricType.COUNTER,
         () ->
             CounterWithCallback.builder()
                 .name(metric.name())
@@ -116,7 +116,7 @@ public final class MetricRegistry {
   public void gaugesFrom(MetricDefinition metric, Consumer<GaugeWithCallback.Callback> reader) {
     add(
         metric,
-        Type.GAUGE,
+        MetricType.GAUGE,
         () ->
             GaugeWithCallback.builder()
                 .name(metric.name())

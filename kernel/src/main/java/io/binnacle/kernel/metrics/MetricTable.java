@@ -74,7 +74,7 @@ public final class MetricTable {
         default -> throw new IllegalArgumentException("metrics.txt has an unknown field: " + line);
       }
     }
-    var type = MetricDefinition.Type.valueOf(heading.get(0).toUpperCase(Locale.ROOT));
+    var type = MetricDefinition.MetricType.valueOf(heading.get(0).toUpperCase(Locale.ROOT));
     return new MetricDefinition(type, heading.get(1), labels, buckets, help);
   }
 

@@ -1,12 +1,6 @@
 package io.binnacle.kernel.registry;
 
 import static io.binnacle.kernel.registry.ObjectVersion.withoutResourceVersion;
-/// Everything that is derived from the JSON of one [ObjectVersion]: its parsed value, its
-// encodings, its size, and which checks it has passed. Any of it may be missing, and is then
-// derived again. [DerivedFormsCache] decides how long the value and the encodings stay.
-///
-/// Thread-safe. Fields that are neither volatile nor guarded may lose an update, which only repeats
-// some work.
 
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
@@ -17,6 +11,12 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
+/// Everything that is derived from the JSON of one [ObjectVersion]: its parsed value, its
+/// encodings, its size, and which checks it has passed. Any of it may be missing, and is then
+/// derived again. [DerivedFormsCache] decides how long the value and the encodings stay.
+///
+/// Thread-safe. Fields that are neither volatile nor guarded may lose an update, which only repeats
+/// some work.
 public final class DerivedForms {
   private static final int RECENT_SECONDS = 10;
 

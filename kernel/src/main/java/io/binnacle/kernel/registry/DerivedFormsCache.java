@@ -6,11 +6,11 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
-/// Limits the parsed values and encodings in the [DerivedForms] of all objects: drops those that
-// were not used for some seconds, or when together they take too much memory. Unlike with a map
-// such as Caffeine's, a reader needs no lookup, only a field of the object. Thread-safe.
 import java.util.concurrent.locks.ReentrantLock;
 
+/// Limits the parsed values and encodings in the [DerivedForms] of all objects: drops those that
+/// were not used for some seconds, or when together they take too much memory. Unlike with a map
+/// such as Caffeine's, a reader needs no lookup, only a field of the object. Thread-safe.
 final class DerivedFormsCache {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 

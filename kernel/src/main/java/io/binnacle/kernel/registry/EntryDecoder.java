@@ -38,7 +38,7 @@ final class EntryDecoder {
   private volatile boolean sharesLoadedObjects;
 
   private sealed interface Decoded {
-    record Readable(ObjectVersion object) implements Decoded {}
+    record Parsed(ObjectVersion object) implements Decoded {}
 
     record Undecryptable(String reason) implements Decoded {}
 
@@ -106,7 +106,7 @@ final class EntryDecoder {
       Map<ObjectKey, String> unreadable = new HashMap<>();
       for (LoadedEntry each : byCache.getOrDefault(cache, List.of())) {
         switch (each.decoded()) {
-          case Decoded.Readable(ObjectVersion object) -> objects.add(object);
+          case Decoded.Parsed(ObjectVersion object) -> objects.add(object);
           case Decoded.Undecryptable(String reason) ->
               unreadable.put(each.key().objectKey(), reason);
           case Decoded.Malformed(RuntimeException cause) ->
@@ -125,7 +125,7 @@ final class EntryDecoder {
     }
     Entry entry = put.entry();
     switch (decode(entry.value(), () -> written(entry, key))) {
-      case Decoded.Readable(ObjectVersion object) -> {
+      case Decoded.Parsed(ObjectVersion object) -> {
         return Optional.of(new Update(key.objectKey(), Optional.of(object)));
       }
       case Decoded.Undecryptable(String reason) -> {
@@ -154,7 +154,7 @@ final class EntryDecoder {
       return new Decoded.Undecryptable(undecryptable.get());
     }
     try {
-      return new Decoded.Readable(parser.get());
+      return new Decoded.Parsed(parser.get());
     } catch (UncheckedIOException fileFailed) {
       throw fileFailed;
     } catch (RuntimeException malformed) {

@@ -7,12 +7,13 @@ import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.registry.ObjectStore.UpdateAction;
-/// The one way in which the server changes an object without [ObjectWriter], so without admission
-// and validation: for a binding, a deletion, an eviction or the defaults of a new version.
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
+/// The one way in which the server changes an object without [ObjectWriter], so without admission
+/// and validation: for a binding, a deletion, an eviction or the defaults of a new version.
+///
 /// The new version stays known as complete if it is, but never as valid.
 public final class ServerUpdate {
   private ServerUpdate() {}

@@ -14,7 +14,7 @@ class InflightRequestsTest {
   private final Histogram utilization =
       registry.histogram(
           new MetricDefinition(
-              MetricDefinition.Type.HISTOGRAM, "u", List.of("l"), List.of(0.0, 0.5), ""));
+              MetricDefinition.MetricType.HISTOGRAM, "u", List.of("l"), List.of(0.0, 0.5), ""));
   private final InflightRequests peak =
       new InflightRequests(now::get, utilization.labelValues("k"));
 

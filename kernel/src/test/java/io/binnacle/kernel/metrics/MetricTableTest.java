@@ -3,7 +3,7 @@ package io.binnacle.kernel.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.kernel.metrics.MetricDefinition.Type;
+import io.binnacle.kernel.metrics.MetricDefinition.MetricType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +27,13 @@ class MetricTableTest {
         """;
     assertThat(MetricTable.parse(text).values())
         .containsExactlyInAnyOrder(
-            new MetricDefinition(Type.COUNTER, "a_total", List.of(), List.of(), "One."),
+            new MetricDefinition(MetricType.COUNTER, "a_total", List.of(), List.of(), "One."),
             new MetricDefinition(
-                Type.HISTOGRAM, "b", List.of("y", "x"), List.of(0.5, 1.0), "Two labels here."));
+                MetricType.HISTOGRAM,
+                "b",
+                List.of("y", "x"),
+                List.of(0.5, 1.0),
+                "Two labels here."));
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.binnacle.kernel.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.kernel.metrics.MetricDefinition.Type;
+import io.binnacle.kernel.metrics.MetricDefinition.MetricType;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.testing.Tier;
@@ -51,7 +51,7 @@ class MetricsTest {
         .orElseThrow(() -> new AssertionError("no line of " + name + " in\n" + scrape()));
   }
 
-  private static MetricDefinition metric(Type type, String name, String... labels) {
+  private static MetricDefinition metric(MetricType type, String name, String... labels) {
     return new MetricDefinition(type, name, List.of(labels), List.of(), "Help.");
   }
 
@@ -102,8 +102,8 @@ class MetricsTest {
 
   @Test
   void aChildRegistryAllowsACounterNamedLikeAGauge() {
-    metrics.registry().gauge(metric(Type.GAUGE, "x")).set(1);
-    metrics.registry().newChild().counter(metric(Type.COUNTER, "x_total")).inc(2);
+    metrics.registry().gauge(metric(MetricType.GAUGE, "x")).set(1);
+    metrics.registry().newChild().counter(metric(MetricType.COUNTER, "x_total")).inc(2);
     assertThat(scrape())
         .contains("# TYPE x gauge\nx 1.0\n", "# TYPE x_total counter\nx_total 2.0\n");
   }
@@ -114,7 +114,7 @@ class MetricsTest {
     metrics
         .registry()
         .gaugesFrom(
-            metric(Type.GAUGE, "g", "name"),
+            metric(MetricType.GAUGE, "g", "name"),
             series -> values.forEach((name, value) -> series.call(value, name)));
     assertThat(scrape()).contains("# HELP g Help.\n# TYPE g gauge\ng{name=\"\\\"a\"} 255.0\n");
     values.clear();
