@@ -29,10 +29,17 @@ public final class MemberChangeResponse {
   }
 
   /// @throws StorageException the refusal, unless the answer is [#DONE]
+  /// @throws IOException if the other member is stopping, as when it has already closed the
+  ///   connection
   static void checkDone(byte[] answer) throws StorageException, IOException {
     if (answer.length > 0) {
       DataInputStream in = new DataInputStream(new ByteArrayInputStream(answer));
-      throw new StorageException(code(in.readUTF()), in.readUTF());
+      StorageException.Code code = code(in.readUTF());
+      String message = in.readUTF();
+      if (code == StorageException.Code.CLOSED) {
+        throw new IOException("the member that received the change is stopping: " + message);
+      }
+      throw new StorageException(code, message);
     }
   }
 
