@@ -28,7 +28,6 @@ public final class ObservedServer implements AutoCloseable {
   private final ApiClient administrator;
   private final Webhooks webhooks;
   private final AuditLog auditLog;
-  private final ErrorWording wording;
   private final BlockingQueue<String> idleUsers = new LinkedBlockingQueue<>(USERS);
   private final AtomicInteger sessions = new AtomicInteger(100_000);
 
@@ -68,7 +67,6 @@ public final class ObservedServer implements AutoCloseable {
   public ObservedServer(Path folder, String address, Path ca) throws Exception {
     HttpClient http = TestHttp.client(ca);
     administrator = new ApiClient(http, address, ADMINISTRATOR);
-    wording = ErrorWording.of(administrator.get("/version"));
     webhooks = new Webhooks(folder, administrator);
     auditLog = new AuditLog(folder.resolve(AUDIT_LOG));
   }
@@ -88,8 +86,7 @@ public final class ObservedServer implements AutoCloseable {
     }
     ApiClient client = new ApiClient(administrator.http(), administrator.address(), user);
     String name = "seq" + sessions.incrementAndGet();
-    try (Session session =
-        new Session(name, target, client, administrator, webhooks, auditLog, wording)) {
+    try (Session session = new Session(name, target, client, administrator, webhooks, auditLog)) {
       return steps.apply(session);
     } finally {
       idleUsers.add(user);

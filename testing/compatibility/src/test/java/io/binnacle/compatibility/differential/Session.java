@@ -22,7 +22,6 @@ final class Session implements AutoCloseable {
   private final ApiClient observer;
   private final Webhooks webhooks;
   private final AuditLog auditLog;
-  private final ErrorWording wording;
   private Optional<ObjectWatch> watch = Optional.empty();
   private Optional<String> crdPath = Optional.empty();
   private JsonElement stored = JsonNull.INSTANCE;
@@ -37,14 +36,12 @@ final class Session implements AutoCloseable {
       ApiClient user,
       ApiClient observer,
       Webhooks webhooks,
-      AuditLog auditLog,
-      ErrorWording wording) {
+      AuditLog auditLog) {
     this.name = name;
     this.user = user;
     this.observer = observer;
     this.webhooks = webhooks;
     this.auditLog = auditLog;
-    this.wording = wording;
     this.target =
         new Sequence.Target(
             target.collection().replace("$name", name), target.name().replace("$name", name));
@@ -146,12 +143,11 @@ final class Session implements AutoCloseable {
     // This order numbers the placeholders, and a report shows the first differences.
     observed.addProperty("code", sent.result().code());
     observed.add("stored", placeholders.mask(stored));
-    observed.add("response", placeholders.mask(wording.comparedPartOf(sent.result().body())));
+    observed.add("response", placeholders.mask(sent.result().body()));
     observed.add("warnings", placeholders.mask("warnings", Json.of(sent.result().warnings())));
     observed.add("events", placeholders.mask(Json.of(events)));
     observed.add("reviews", placeholders.mask(Json.of(sent.reviews())));
-    observed.add(
-        "audit", placeholders.mask(wording.comparedPartOf(Json.of(auditLog.eventsOf(auditId)))));
+    observed.add("audit", placeholders.mask(Json.of(auditLog.eventsOf(auditId))));
     return observed;
   }
 
