@@ -145,6 +145,9 @@ class ConfigurationTest {
         new InvalidFile("storage: {h2: 3}", "b.yaml: storage.h2: must be a YAML mapping"),
         new InvalidFile("```yaml\nstore: h2\n```", "; line 1 is a Markdown code fence"),
         new InvalidFile("store:\u00a0h2\nname: a", "; line 1 has a no-break space"),
+        new InvalidFile("storage:\n\th2: {}", "; line 2 is indented with a tab"),
+        new InvalidFile("\tstore: h2", "; line 1 is indented with a tab"),
+        new InvalidFile("a: |\n  b\n  \tc\nd:\n  \te: f", "; line 5 is indented with a tab"),
         new InvalidFile("- a", "b.yaml: must be a YAML mapping"));
   }
 

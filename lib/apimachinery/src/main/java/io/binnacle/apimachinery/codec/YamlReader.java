@@ -45,6 +45,14 @@ public final class YamlReader {
     return toParsedDocument(tree(Yaml::onlyDocument, yaml, error -> hint(error, yaml)));
   }
 
+  /// Like [#parseFile], for a file that [YamlWriter#rewrite] will replace: numbers keep their
+  /// digits, even those that a float cannot hold.
+  public static ParsedDocument parseFileForRewrite(byte[] yaml) throws MalformedException {
+    return toParsedDocument(
+        tree(Yaml::onlyDocument, yaml, error -> hint(error, yaml)),
+        YamlScalarResolver::resolveKeepingDigits);
+  }
+
   /// Reads the first document of a configuration file, and ignores the others.
   public static ParsedDocument parseFirstOfFile(byte[] yaml) throws MalformedException {
     return toParsedDocument(tree(Yaml::firstDocument, yaml, error -> hint(error, yaml)));
@@ -85,13 +93,23 @@ public final class YamlReader {
   private static String hint(YamlSyntaxException error, byte[] yaml) {
     return error.reason() == YamlSyntaxException.Reason.NOT_UTF_8
         ? "; the file is not UTF-8 text, so save it as UTF-8"
-        : CopyPasteArtifacts.findLeftover(yaml).map(found -> "; " + found).orElse("");
+        : CopyPasteArtifacts.findLeftover(yaml, error.line()).map(found -> "; " + found).orElse("");
   }
 
   private static ParsedDocument toParsedDocument(Optional<YamlDocument> document)
       throws MalformedException {
+    return toParsedDocument(document, YamlScalarResolver::resolve);
+  }
+
+  private interface Scalars {
+    Value resolve(YamlNode.Scalar scalar) throws MalformedException;
+  }
+
+  private static ParsedDocument toParsedDocument(Optional<YamlDocument> document, Scalars scalars)
+      throws MalformedException {
     DocumentReader reader =
         new DocumentReader(
+            scalars,
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
@@ -120,6 +138,7 @@ public final class YamlReader {
   /// @param nullKeyValues the values of null keys, which YAML allows and JSON does not
   /// @param aliasLimit limits the expansion of aliases
   private record DocumentReader(
+      Scalars scalars,
       List<String> duplicates,
       List<String> errors,
       List<Value> nullKeyValues,
@@ -144,7 +163,7 @@ public final class YamlReader {
       }
       if (node instanceof YamlNode.Scalar scalar) {
         aliasLimit.countText(scalar.text());
-        return YamlScalarResolver.resolve(scalar);
+        return scalars.resolve(scalar);
       }
       return readAlias((YamlNode.Alias) node, path, depth);
     }

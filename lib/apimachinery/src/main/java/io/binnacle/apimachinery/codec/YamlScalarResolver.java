@@ -50,6 +50,8 @@ final class YamlScalarResolver {
               + "|(?<dec>0|[1-9][0-9]*))");
   private static final Pattern FLOAT =
       Pattern.compile("[-+]?(?:\\.[0-9]+|[0-9]+(?:\\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?");
+  private static final Pattern JSON_NUMBER =
+      Pattern.compile("-?(?:0|[1-9][0-9]*+)(?:\\.[0-9]++)?(?:[eE][-+]?[0-9]++)?");
 
   private static final Pattern BASE_60 =
       Pattern.compile("[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])++(?:\\.[0-9_]*)?");
@@ -89,6 +91,23 @@ final class YamlScalarResolver {
           resolveTagged(node.tag().substring(TAG_PREFIX.length()), text);
       default -> new TextValue(text);
     };
+  }
+
+  /// Like [#resolve], but a number that becomes a float keeps the digits that it was written with.
+  static Value resolveKeepingDigits(YamlNode.Scalar node) throws MalformedException {
+    Value value = resolve(node);
+    if (!(value instanceof NumberValue.FloatNumber real)) {
+      return value;
+    }
+    String digits = node.text().replace("_", "");
+    Optional<String> exact =
+        JSON_NUMBER.matcher(digits).matches()
+            ? Optional.of(digits)
+            : parseBigInteger(digits).map(BigInteger::toString);
+    return exact
+        .filter(text -> Double.parseDouble(text) == real.number())
+        .map(text -> new NumberValue.FloatNumber(real.number(), text))
+        .orElse(real);
   }
 
   /// Returns whether every YAML parser reads a plain scalar as a string, even those that read
@@ -182,7 +201,7 @@ final class YamlScalarResolver {
     return parseInteger(digits).or(() -> parseFloat(digits)).orElseGet(() -> new TextValue(text));
   }
 
-  private static Optional<Value> parseInteger(String digits) {
+  private static Optional<BigInteger> parseBigInteger(String digits) {
     Matcher matcher = INTEGER.matcher(digits);
     if (!matcher.matches()) {
       return Optional.empty();
@@ -198,12 +217,20 @@ final class YamlScalarResolver {
         magnitude = new BigInteger(matched, base.getValue());
       }
     }
-    BigInteger number = matcher.group(1).equals("-") ? magnitude.negate() : magnitude;
+    return Optional.of(matcher.group(1).equals("-") ? magnitude.negate() : magnitude);
+  }
+
+  private static Optional<Value> parseInteger(String digits) {
+    Optional<BigInteger> parsed = parseBigInteger(digits);
+    if (parsed.isEmpty()) {
+      return Optional.empty();
+    }
+    BigInteger number = parsed.get();
     if (number.bitLength() < Long.SIZE) {
       return Optional.of(NumberValue.of(number.longValueExact()));
     }
     // Integers beyond int64 become floats when Go reads the JSON.
-    boolean unsigned = matcher.group(1).isEmpty() && number.compareTo(TWO_TO_64) < 0;
+    boolean unsigned = Character.isDigit(digits.charAt(0)) && number.compareTo(TWO_TO_64) < 0;
     return unsigned ? Optional.of(NumberValue.of(number.doubleValue())) : Optional.empty();
   }
 

@@ -33,8 +33,17 @@ public final class YamlWriter {
 
   private final int maxLength;
 
-  private YamlWriter(int maxLength) {
+  /// Whether floats are written with their own text instead of Go's.
+  private final boolean keepsDigits;
+
+  private YamlWriter(int maxLength, boolean keepsDigits) {
     this.maxLength = maxLength;
+    this.keepsDigits = keepsDigits;
+  }
+
+  /// Writes what [YamlReader#parseFileForRewrite] has read. Unlike Go, it rounds no number.
+  public static byte[] rewrite(Value value) {
+    return text(value, /* keepsDigits= */ true).getBytes(StandardCharsets.UTF_8);
   }
 
   public static byte[] write(Value value) {
@@ -44,19 +53,27 @@ public final class YamlWriter {
   /// Returns JSON, which is YAML too, if the block style would be long and many times its size.
   /// Indentation can turn a megabyte of deeply nested JSON into a gigabyte.
   public static String text(Value value) {
-    String yaml = prefix(value, LONG_TEXT);
+    return text(value, /* keepsDigits= */ false);
+  }
+
+  private static String text(Value value, boolean keepsDigits) {
+    String yaml = prefix(value, LONG_TEXT, keepsDigits);
     if (yaml.length() < LONG_TEXT) {
       return yaml;
     }
     String json = JsonWriter.text(value);
     int limit = Math.clamp(MAX_GROWTH * json.length(), LONG_TEXT, Integer.MAX_VALUE);
-    yaml = prefix(value, limit);
+    yaml = prefix(value, limit, keepsDigits);
     return yaml.length() < limit ? yaml : json + "\n";
   }
 
   /// Returns the first characters of the value in block style.
   public static String prefix(Value value, int maxLength) {
-    YamlWriter writer = new YamlWriter(maxLength);
+    return prefix(value, maxLength, /* keepsDigits= */ false);
+  }
+
+  private static String prefix(Value value, int maxLength, boolean keepsDigits) {
+    YamlWriter writer = new YamlWriter(maxLength, keepsDigits);
     writer.writeValue(value, 0, Position.LINE_START);
     writer.beginLine(0);
     return writer.out.substring(0, Math.min(maxLength, writer.out.length()));
@@ -89,7 +106,8 @@ public final class YamlWriter {
           writeWord(Long.toString(integer.number()), position);
       case NumberValue.FloatNumber real ->
           writeWord(
-              isUnsigned(real.text()) ? real.text() : GoFloat.format(real.number()), position);
+              keepsDigits || isUnsigned(real.text()) ? real.text() : GoFloat.format(real.number()),
+              position);
       case BoolValue flag -> writeWord(Boolean.toString(flag.flag()), position);
       case NullValue _ -> writeWord("null", position);
     }

@@ -12,11 +12,13 @@ public final class YamlSyntaxException extends Exception {
   }
 
   private final Reason reason;
+  private final int line;
 
   /// @param line the line that the message shows; 0 for none
   YamlSyntaxException(Reason reason, int line, String problem) {
     super("yaml: " + (line == 0 ? "" : "line " + line + ": ") + problem);
     this.reason = reason;
+    this.line = line;
   }
 
   YamlSyntaxException(int line, String problem) {
@@ -25,5 +27,10 @@ public final class YamlSyntaxException extends Exception {
 
   public Reason reason() {
     return reason;
+  }
+
+  /// The line that the message shows; 0 for none.
+  public int line() {
+    return line;
   }
 }

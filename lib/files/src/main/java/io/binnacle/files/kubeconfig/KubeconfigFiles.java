@@ -104,7 +104,7 @@ public final class KubeconfigFiles {
       return ObjectValue.empty();
     }
     try {
-      ParsedDocument parsed = YamlReader.parseFile(yaml.get());
+      ParsedDocument parsed = YamlReader.parseFileForRewrite(yaml.get());
       if (!parsed.duplicates().isEmpty()) {
         throw new MalformedException(parsed.duplicates().getFirst() + " is set more than once");
       }

@@ -107,7 +107,7 @@ public final class KubeconfigEditor {
       throw new AccessDeniedException(file.toString());
     }
     Path unfinished = file.resolveSibling(file.getFileName() + ".binnacle.tmp");
-    byte[] yaml = YamlWriter.write(content);
+    byte[] yaml = YamlWriter.rewrite(content);
     try {
       DurableFile.write(
           file,

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KubeconfigEditorTest {
@@ -80,6 +81,22 @@ class KubeconfigEditorTest {
         .isEqualTo("https://127.0.0.1:16443");
     remove();
     assertThat(KubeconfigFiles.readForUpdate(file)).isEqualTo(before.without("current-context"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "12345678901234567890, 12345678901234567890",
+    "-123456789012345678901234567890, -123456789012345678901234567890",
+    "0xFFFFFFFFFFFFFFFF, 18446744073709551615",
+    "0.12345678901234567890123, 0.12345678901234567890123",
+    "1.30, 1.30",
+    "2.0, 2.0",
+    "1000000.5, 1000000.5"
+  })
+  void numbersOfOtherEntriesKeepTheirDigits(String written, String kept) throws Exception {
+    Files.writeString(file, OTHERS.replace("future: true", "future: " + written));
+    add(context, file);
+    assertThat(file).content().contains("future: " + kept + "\n");
   }
 
   @Test

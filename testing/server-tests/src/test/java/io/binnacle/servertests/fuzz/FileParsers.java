@@ -158,7 +158,7 @@ final class FileParsers {
     ObjectValue added = context.select(context.addTo(before, file));
     ObjectValue written =
         (ObjectValue)
-            Parser.surely(() -> KubeconfigFiles.readForUpdate(file(YamlWriter.write(added))));
+            Parser.surely(() -> KubeconfigFiles.readForUpdate(file(YamlWriter.rewrite(added))));
     Parser.same(context.contextsIn(added), () -> context.contextsIn(written));
     return Parser.same(List.of(), () -> context.contextsIn(context.removeFrom(written, List.of())));
   }
