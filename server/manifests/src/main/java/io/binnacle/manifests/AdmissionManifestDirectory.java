@@ -64,7 +64,7 @@ public record AdmissionManifestDirectory(
         content.writeBytes(bytes);
         content.write(0);
         objects.addAll(
-            ManifestReader.read(file.toString(), TextFile.decode(file.toString(), bytes)));
+            ManifestReader.readStrictly(file.toString(), TextFile.decode(file.toString(), bytes)));
       }
     }
     return objects;

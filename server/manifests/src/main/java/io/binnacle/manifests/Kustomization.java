@@ -70,7 +70,7 @@ record Kustomization(Path directory) {
       throw error("kubectl kustomize failed: " + message);
     }
     message.lines().forEach(line -> warnings.accept(directory + ": " + line));
-    return ManifestReader.read(directory + " (output of kubectl kustomize)", output);
+    return ManifestReader.read(directory + " (output of kubectl kustomize)", output, warnings);
   }
 
   private ManifestException error(String problem) {

@@ -6,11 +6,12 @@ import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
   /// order of their paths.
   List<ManifestObject> read(Path path, Consumer<String> warnings) throws SpiException {
     if (path.toString().equals(StartupManifests.STANDARD_INPUT)) {
-      return parse("standard input", standardInput::readAllBytes);
+      return parse("standard input", standardInput::readAllBytes, warnings);
     }
     if (URL.matcher(path.toString()).matches() && !Files.exists(path)) {
       throw new ManifestException(
@@ -41,13 +42,22 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
       return kustomization.get().render(kubectl, warnings);
     }
     List<ManifestObject> objects = new ArrayList<>();
-    for (Path file : Files.isDirectory(path) ? filesBelow(path) : List.of(path)) {
-      objects.addAll(parse(file.toString(), () -> Files.readAllBytes(file)));
+    for (Path file :
+        Files.isDirectory(path) ? filesBelow(path, new HashSet<>(), warnings) : List.of(path)) {
+      objects.addAll(parse(file.toString(), () -> Files.readAllBytes(file), warnings));
     }
     return objects;
   }
 
-  private static List<Path> filesBelow(Path directory) throws ManifestException {
+  /// Follows symlinks, and reads each directory once, however many of them lead to it.
+  ///
+  /// @param visited the real paths of the directories that have been read or are being read
+  private static List<Path> filesBelow(Path directory, Set<Path> visited, Consumer<String> warnings)
+      throws ManifestException {
+    Path real = realPath(directory);
+    if (!visited.add(real)) {
+      return List.of();
+    }
     requirePlainFiles(directory);
     List<Path> entries;
     try (Stream<Path> listed = Files.list(directory)) {
@@ -62,13 +72,25 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
       if (name.startsWith(".")) {
         continue;
       }
-      if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-        files.addAll(filesBelow(entry));
+      if (Files.isDirectory(entry) && real.startsWith(realPath(entry))) {
+        warnings.accept(entry + ": skipped, because it links to a directory that contains it");
+      } else if (Files.isDirectory(entry)) {
+        files.addAll(filesBelow(entry, visited, warnings));
       } else if (hasManifestExtension(entry)) {
         files.add(entry);
+      } else if (Files.isSymbolicLink(entry) && !Files.exists(entry)) {
+        warnings.accept(entry + ": skipped, because the target of this symlink does not exist");
       }
     }
     return files;
+  }
+
+  private static Path realPath(Path directory) throws ManifestException {
+    try {
+      return directory.toRealPath();
+    } catch (IOException e) {
+      throw unreadable(directory.toString(), e);
+    }
   }
 
   static boolean hasManifestExtension(Path file) {
@@ -94,9 +116,10 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     byte[] read() throws IOException;
   }
 
-  private static List<ManifestObject> parse(String name, Content content) throws SpiException {
+  private static List<ManifestObject> parse(String name, Content content, Consumer<String> warnings)
+      throws SpiException {
     try {
-      return ManifestReader.read(name, TextFile.decode(name, content.read()));
+      return ManifestReader.read(name, TextFile.decode(name, content.read()), warnings);
     } catch (IOException e) {
       throw unreadable(name, e);
     }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -13,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads the objects in the text of a manifest: YAML documents, JSON values, and Lists of objects.
 public final class ManifestReader {
@@ -25,26 +28,42 @@ public final class ManifestReader {
   private static final Pattern BYTE_ORDER_MARK = Pattern.compile("(?m)^\\uFEFF");
 
   private static final Pattern TEMPLATE_ACTION = Pattern.compile("\\{\\{-?\\s*+[.$/a-z]");
-  private static final Pattern YAML_SEPARATOR = Pattern.compile("(?m)^---(?=\\s|$)");
-  private static final Pattern JSON_SEPARATOR = Pattern.compile("(?m)(?<=\\}\\R{1,9})^(?=\\{)");
+  private static final Pattern YAML_SEPARATOR = Pattern.compile("(?m)^---(?=[\\s#]|$)");
   private static final Pattern NO_CONTENT = Pattern.compile("(?m)\\A(\\s|#.*$)*+\\z");
   private static final Pattern LINE_IN_MESSAGE = Pattern.compile("line (\\d+): ");
 
-  private final String file;
-  private final boolean isStrict;
-  private final List<ManifestObject> objects = new ArrayList<>();
-
-  private ManifestReader(String file, boolean isStrict) {
-    this.file = file;
-    this.isStrict = isStrict;
+  private enum Mode {
+    /// As kube-apiserver reads its own files.
+    STRICT,
+    /// As kubectl reads them, except that no object may be lost.
+    CHECKED,
+    LENIENT
   }
 
-  /// Returns the objects in the order of the text. Rejects what would lose a part of the text:
-  /// duplicate keys, which a missing `---` causes, and text after the end of a document.
+  private final String file;
+  private final Mode mode;
+  private final Consumer<String> warnings;
+  private final List<ManifestObject> objects = new ArrayList<>();
+
+  private ManifestReader(String file, Mode mode, Consumer<String> warnings) {
+    this.file = file;
+    this.mode = mode;
+    this.warnings = warnings;
+  }
+
+  /// Returns the objects in the order of the text. Accepts what `kubectl apply` accepts, unless an
+  /// object would be lost: by duplicate keys at the top level, which a missing `---` causes, or as
+  /// text after the end of a document. Of other duplicate keys, the last one counts.
   ///
-  /// @param file the name for error messages
-  static List<ManifestObject> read(String file, String text) throws ManifestException {
-    return new ManifestReader(file, /* isStrict= */ true).readAll(text);
+  /// @param file the name for messages
+  public static List<ManifestObject> read(String file, String text, Consumer<String> warnings)
+      throws ManifestException {
+    return new ManifestReader(file, Mode.CHECKED, warnings).readAll(text);
+  }
+
+  /// Like [#read], but rejects all duplicate keys, and documents that are `null`.
+  static List<ManifestObject> readStrictly(String file, String text) throws ManifestException {
+    return new ManifestReader(file, Mode.STRICT, _ -> {}).readAll(text);
   }
 
   /// Returns the objects in the order of the text. Of duplicate keys, the last one counts.
@@ -53,18 +72,15 @@ public final class ManifestReader {
   /// @throws ManifestException if the text is malformed or has a document that is not an object
   public static List<ManifestObject> readLeniently(String file, String text)
       throws ManifestException {
-    return new ManifestReader(file, /* isStrict= */ false).readAll(text);
+    return new ManifestReader(file, Mode.LENIENT, _ -> {}).readAll(text);
   }
 
   private List<ManifestObject> readAll(String text) throws ManifestException {
     int line = 1;
     for (String part : YAML_SEPARATOR.split(BYTE_ORDER_MARK.matcher(text).replaceAll(""), -1)) {
-      // jq prints one value after another.
-      for (String document : isJson(part) ? JSON_SEPARATOR.split(part, -1) : new String[] {part}) {
+      for (String document : isJson(part) ? JsonStream.split(part) : List.of(part)) {
         if (!NO_CONTENT.matcher(document).find()) {
-          // As kubectl does, send 80.0 as 80.
-          Value value = NumberNormalizer.normalize(parse(document, line));
-          add(value, new SourceLocation(file, document, line, ""));
+          readDocument(new SourceLocation(file, document, line, ""));
         }
         line += lineBreaks(document);
       }
@@ -72,12 +88,30 @@ public final class ManifestReader {
     return objects;
   }
 
+  private void readDocument(SourceLocation location) throws ManifestException {
+    ParsedDocument parsed = parse(location.text(), location.firstLine());
+    List<String> duplicates = parsed.duplicates();
+    if (!duplicates.isEmpty()) {
+      warnings.accept(
+          "%s: %s is set more than once%s; the last value counts"
+              .formatted(
+                  location.of(duplicates.getFirst()),
+                  duplicates.getFirst(),
+                  duplicates.size() == 1 ? "" : " (1 of " + duplicates.size() + " repeated keys)"));
+    }
+    // Templates print null for an object that is disabled.
+    if (parsed.value() != NullValue.NULL || mode == Mode.STRICT) {
+      // As kubectl does, send 80.0 as 80.
+      add(NumberNormalizer.normalize(parsed.value()), location);
+    }
+  }
+
   private static boolean isJson(String text) {
     return text.stripLeading().startsWith("{");
   }
 
-  private Value parse(String document, int firstLine) throws ManifestException {
-    Optional<Value> json = isJson(document) ? parseJson(document) : Optional.empty();
+  private ParsedDocument parse(String document, int firstLine) throws ManifestException {
+    Optional<ParsedDocument> json = isJson(document) ? parseJson(document) : Optional.empty();
     if (json.isPresent()) {
       return json.get();
     }
@@ -90,26 +124,46 @@ public final class ManifestReader {
 
   /// JSON has escapes that YAML lacks. What is wrong with other text is left to the YAML parser,
   /// whose messages have lines.
-  private static Optional<Value> parseJson(String document) {
+  private Optional<ParsedDocument> parseJson(String document) {
     try {
       return Optional.of(JsonReader.parse(document.getBytes(StandardCharsets.UTF_8)))
-          .filter(parsed -> parsed.duplicates().isEmpty())
-          .map(ParsedDocument::value);
+          .filter(parsed -> rejectedDuplicate(parsed).isEmpty());
     } catch (MalformedException e) {
       return Optional.empty();
     }
   }
 
-  private Value parseYaml(String document) throws MalformedException {
-    if (!isStrict) {
-      return YamlReader.parse(document).value();
+  private ParsedDocument parseYaml(String document) throws MalformedException {
+    if (mode == Mode.LENIENT) {
+      return YamlReader.parse(document);
     }
     ParsedDocument parsed = YamlReader.parseFile(document.getBytes(StandardCharsets.UTF_8));
-    if (!parsed.duplicates().isEmpty()) {
-      String first = parsed.strictErrors().getFirst().lines().skip(1).findFirst().orElse("");
-      throw new MalformedException(first.strip() + "; is a \"---\" missing between two objects?");
+    Optional<String> path = rejectedDuplicate(parsed);
+    if (path.isEmpty()) {
+      return parsed;
     }
-    return parsed.value();
+    Stream<String> errors = parsed.strictErrors().getFirst().lines().skip(1).map(String::strip);
+    if (!isTopLevel(parsed, path.get())) {
+      throw new MalformedException(errors.findFirst().orElseThrow());
+    }
+    String key = "key " + FieldError.quote(path.get());
+    throw new MalformedException(
+        errors.filter(error -> error.contains(key)).findFirst().orElse(key + " already set in map")
+            + "; is a \"---\" missing between two objects?");
+  }
+
+  private Optional<String> rejectedDuplicate(ParsedDocument parsed) {
+    Optional<String> topLevel =
+        parsed.duplicates().stream().filter(path -> isTopLevel(parsed, path)).findFirst();
+    return switch (mode) {
+      case STRICT -> topLevel.or(() -> parsed.duplicates().stream().findFirst());
+      case CHECKED -> topLevel;
+      case LENIENT -> Optional.empty();
+    };
+  }
+
+  private static boolean isTopLevel(ParsedDocument parsed, String path) {
+    return parsed.value() instanceof ObjectValue object && object.has(path);
   }
 
   /// Parses the document again at its place in the file, so that messages have the file's lines.
@@ -152,7 +206,7 @@ public final class ManifestReader {
       addItems(object, location);
     } else if (!object.text("apiVersion").orElse("").startsWith("kustomize.config.k8s.io/")) {
       objects.add(new ManifestObject(object, location));
-    } else if (isStrict) {
+    } else if (mode != Mode.LENIENT) {
       throw new ManifestException(
           location.of(""),
           "a kustomization must be in a file of its own that is named kustomization.yaml");
@@ -161,7 +215,7 @@ public final class ManifestReader {
 
   private void addItems(ObjectValue list, SourceLocation location) throws ManifestException {
     Value content = list.get("items").orElseThrow();
-    if (isStrict && !(content instanceof ListValue) && content != NullValue.NULL) {
+    if (mode != Mode.LENIENT && !(content instanceof ListValue) && content != NullValue.NULL) {
       throw new ManifestException(location.of("items"), "the items of a List must be a list");
     }
     String kind = list.text("kind").orElseThrow().replaceFirst("List$", "");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StartupManifestsTest {
   private static final String FIRST = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n";
@@ -46,6 +47,9 @@ class StartupManifestsTest {
         new Mistake("# comment\nname: b\n", 6, "it has no apiVersion or no kind"),
         new Mistake(FIRST.replace("ConfigMap", "''"), 5, "it has no apiVersion or no kind"),
         new Mistake(FIRST + FIRST, 8, "is a \"---\" missing"),
+        new Mistake(FIRST + "data: {k: v, k: v}\n" + FIRST, 9, "is a \"---\" missing"),
+        new Mistake(FIRST + "data:\n\tk: v\n", 9, "line 9 is indented with a tab"),
+        new Mistake(json("b") + "\n" + json("c") + "{\"kind\": \"Secret\"}", 6, "no apiVersion"),
         new Mistake(FIRST + "data: {k: v}\n", 5, "is already defined differently at "),
         new Mistake("apiVersion: v1\nkind: Secret\n", 5, "metadata.name is required"),
         new Mistake(FIRST.replace("ConfigMap", "Configmap"), 6, "did you mean"),
@@ -115,6 +119,76 @@ class StartupManifestsTest {
             names(
                 StartupManifests.readUnchecked(List.of(folder)).checkedFor(BuiltInApis.defaults())))
         .containsExactly("n", "a", "b");
+  }
+
+  private static String json(String name) {
+    return """
+    {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "%s"}, "data": {"k": "}\\"{\\\\"}}\
+    """
+        .formatted(name);
+  }
+
+  private static Stream<String> streamsOfAAndB() {
+    String second = FIRST.replace("a}", "b}");
+    return Stream.of(
+        json("a") + json("b"),
+        json("a") + " \t" + json("b") + " # the end",
+        json("a") + "\nnull\n  " + json("b") + "\nnull\n",
+        json("a") + "\n" + second,
+        json("a").replace(", \"data\"", ", # }\n \"data\"") + "\n" + json("b"),
+        FIRST + "---\nnull\n---\n~ # disabled\n---\n" + second,
+        FIRST + "...\n---# the second\n" + second);
+  }
+
+  @ParameterizedTest
+  @MethodSource("streamsOfAAndB")
+  void readsEveryStreamThatKubectlReads(String text) throws Exception {
+    StartupManifests manifests = read(text);
+    assertThat(names(manifests)).containsExactly("a", "b");
+    assertThat(manifests.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        FIRST + "data: {k: first, k: a/b}",
+        """
+        # Because of its escape, this document is JSON
+        # but not YAML, so the warning has the line
+        # at which it starts.
+        --- {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"},
+         "data": {"k": "first", "k": "a\\/b"}}
+        """
+      })
+  void ofRepeatedNestedKeysTheLastCountsWithAWarning(String text) throws Exception {
+    StartupManifests manifests = read(text);
+    assertThat(manifests.objects().getFirst().value().text("data", "k")).contains("a/b");
+    assertThat(manifests.warnings())
+        .containsExactly(
+            folder.resolve("m.yaml") + ":4: data.k is set more than once; the last value counts");
+  }
+
+  @Test
+  void followsLinksToDirectoriesOnceAndNeverUpward() throws Exception {
+    Path manifests = Files.createDirectory(folder.resolve("manifests"));
+    Path shared = Files.createDirectory(folder.resolve("shared"));
+    Files.writeString(folder.resolve("outside.yaml"), "not a manifest");
+    Files.writeString(shared.resolve("a.yaml"), FIRST);
+    Files.createSymbolicLink(shared.resolve("back"), manifests);
+    Files.createSymbolicLink(manifests.resolve("first"), shared);
+    Files.createSymbolicLink(manifests.resolve("gone"), folder.resolve("missing"));
+    Files.createSymbolicLink(manifests.resolve("second"), shared);
+    Files.createSymbolicLink(manifests.resolve("up"), folder);
+
+    StartupManifests read = readWithoutKubectl(manifests, "");
+
+    assertThat(names(read)).containsExactly("a");
+    assertThat(read.warnings())
+        .containsExactly(
+            manifests.resolve("gone")
+                + ": skipped, because the target of this symlink does not exist",
+            manifests.resolve("up")
+                + ": skipped, because it links to a directory that contains it");
   }
 
   private static StartupManifests readWithoutKubectl(Path path, String input) throws Exception {
