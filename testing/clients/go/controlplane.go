@@ -53,7 +53,7 @@ func (c *ControlPlane) KubernetesVersion() string {
 }
 
 // Kubeconfig returns the administrator's kubeconfig, for clientcmd.RESTConfigFromKubeConfig. Its
-// certificate is valid for a year by the control plane's clock.
+// certificate stays valid after any [ControlPlane.Advance].
 func (c *ControlPlane) Kubeconfig() []byte {
 	return []byte(c.description.Kubeconfig)
 }

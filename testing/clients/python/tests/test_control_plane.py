@@ -1,6 +1,8 @@
 """The methods of a control plane, observed through the official client."""
 
+import base64
 import json
+import re
 import ssl
 import threading
 from datetime import timedelta
@@ -8,6 +10,10 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from kubernetes import client, config, watch
 
 from pytest_binnacle import BinnacleError, ControlPlane, UnmatchedFaultWarning
@@ -61,6 +67,45 @@ def test_an_error_names_the_manifest(control_plane: ControlPlane, tmp_path: Path
     file.write_text(json.dumps(config_map("Not A Name")))
     with pytest.raises(BinnacleError, match="wrong.yaml"):
         control_plane.load(file)
+
+
+def test_the_kubeconfig_outlives_a_year_also_in_a_fork(control_plane: ControlPlane) -> None:
+    control_plane.advance(timedelta(days=400))
+    for plane in (control_plane, control_plane.fork()):
+        core = client.CoreV1Api(config.new_client_from_config(str(plane.kubeconfig_path)))
+        assert core.read_namespace("default").metadata.name == "default"
+
+
+def test_another_certificate_expires_and_the_report_says_so(control_plane: ControlPlane, tmp_path: Path) -> None:
+    key = ec.generate_private_key(ec.SECP256R1())
+    subject = x509.Name.from_rfc4514_string("CN=operator")
+    pem = x509.CertificateSigningRequestBuilder().subject_name(subject).sign(key, SHA256()).public_bytes(Encoding.PEM)
+    spec = {
+        "request": base64.b64encode(pem).decode(),
+        "signerName": "kubernetes.io/kube-apiserver-client",
+        "usages": ["client auth"],
+        "expirationSeconds": 3600,
+    }
+    requests = client.CertificatesV1Api()
+    csr = requests.create_certificate_signing_request({"metadata": {"name": "operator"}, "spec": spec})
+    csr.status.conditions = [client.V1CertificateSigningRequestCondition(type="Approved", status="True")]
+    requests.replace_certificate_signing_request_approval("operator", csr)
+    control_plane.await_quiescence()
+    file = tmp_path / "operator.pem"
+    file.write_bytes(
+        base64.b64decode(requests.read_certificate_signing_request("operator").status.certificate)
+        + key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    )
+    settings = client.Configuration.get_default_copy()
+    settings.cert_file = settings.key_file = str(file)
+    operator = client.CoreApi(client.ApiClient(settings))
+    assert operator.get_api_versions().versions == ["v1"]
+
+    control_plane.advance(timedelta(hours=2))
+
+    with pytest.raises(client.ApiException, match="401"):
+        operator.get_api_versions()
+    assert re.search(r"(?s)Clock advanced by 2h0m0s.*401 get +/api.*CN=operator.*expired", control_plane.report())
 
 
 def test_a_fault_applies_to_the_selected_requests_until_it_is_removed(control_plane: ControlPlane) -> None:

@@ -62,6 +62,12 @@ public final class AuthenticationChain {
   /// @throws ApiException 401 when no authenticator accepts the credentials; the store's error when
   ///   one of them could not read from the store
   public UserInfo authenticate(RawRequest request, AuthenticationContext context) {
+    return authenticate(request, context, _ -> {});
+  }
+
+  /// @param reasons receives each reason for which credentials are rejected
+  public UserInfo authenticate(
+      RawRequest request, AuthenticationContext context, Consumer<String> reasons) {
     CertificateVerifier.Verdict verdict = certificates.verify(request.clientCertificates());
     WebSocketToken protocol = WebSocketToken.of(request);
     boolean hasInvalidCredentials =
@@ -84,15 +90,16 @@ public final class AuthenticationChain {
       if (found.isPresent()) {
         return found.get().user();
       }
+      rejections.forEach(reasons);
       if (rejections.isEmpty() && token.isPresent()) {
-        logRejection("no authenticator recognizes the bearer token");
+        reject("no authenticator recognizes the bearer token", reasons);
       }
     }
     if (verdict instanceof CertificateVerifier.Refused(String reason)) {
-      logRejection(reason);
+      reject(reason, reasons);
     }
     if (protocol instanceof WebSocketToken.Invalid(String reason)) {
-      logRejection(reason);
+      reject(reason, reasons);
     }
     throw ApiErrors.unauthorized();
   }
@@ -107,6 +114,11 @@ public final class AuthenticationChain {
     return fromHeader.isPresent()
         ? List.of(fromHeader, Optional.of(token))
         : List.of(Optional.of(token));
+  }
+
+  private static void reject(String reason, Consumer<String> reasons) {
+    logRejection(reason);
+    reasons.accept(reason);
   }
 
   private static void logRejection(String reason) {
@@ -165,8 +177,7 @@ public final class AuthenticationChain {
           rejected = true;
         }
         case AuthenticationResult.Rejected refusal -> {
-          logRejection(refusal.reason());
-          rejections.accept(refusal.reason());
+          reject(refusal.reason(), rejections);
           rejected = true;
         }
         case AuthenticationResult.NoOpinion none -> {

@@ -57,6 +57,7 @@ public final class RequestPipeline {
   /// The group of those who watch over the cluster.
   private static final String MONITORING = "system:monitoring";
 
+  private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
   private static final int INTERNAL_ERROR = 500;
   private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(60);
@@ -167,8 +168,9 @@ public final class RequestPipeline {
 
   private UserInfo authenticate(RawRequest raw, RequestNotes notes) {
     long started = System.nanoTime();
+    List<String> rejections = new ArrayList<>();
     try {
-      UserInfo user = authentication.authenticate(raw, notes);
+      UserInfo user = authentication.authenticate(raw, notes, rejections::add);
       metrics.access().recordAuthenticated(user.name(), since(started));
       RequestTrace.completed("authentication");
       return user;
@@ -176,6 +178,9 @@ public final class RequestPipeline {
       boolean hasCredentials =
           !raw.clientCertificates().isEmpty() || raw.headers().first("authorization").isPresent();
       metrics.access().recordNotAuthenticated(hasCredentials, since(started));
+      if (refusal.status().code() == UNAUTHORIZED) {
+        interceptor.noteRejected(RequestInfoFactory.resolve(raw), raw, rejections);
+      }
       throw refusal;
     } finally {
       RequestTrace.spent(Latency.AUTHENTICATION, started);

@@ -35,8 +35,8 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// still at each of these moments until their work is done. [#awaitQuiescence] waits for the
   /// result of the last.
   ///
-  /// Timeouts of requests and connections are real time. The certificate in [#kubeconfig] is valid
-  /// for a year by this clock; [#send] needs none.
+  /// Timeouts of requests and connections are real time. The certificate in [#kubeconfig] stays
+  /// valid; other client certificates expire by this clock.
   ///
   /// After the first two minutes, the heartbeats of hollow nodes and the polls of controllers, such
   /// as the autoscaler's, happen less and less often, so that a month takes seconds.
@@ -96,7 +96,8 @@ public interface EmbeddedControlPlane extends AutoCloseable {
 
   /// The last 20,000 requests and Events since the start or the fork, as text for people: a line
   /// each, oldest first, with time, status, verb, path, user, duration and the message of a
-  /// failure. When they exceed 16 MiB, the oldest are forgotten.
+  /// failure. Also has the requests that were not authenticated, and each [#advance]. When they
+  /// exceed 16 MiB, the oldest are forgotten.
   String timeline();
 
   /// Like [#timeline], without the requests of the server and its controllers, unless a fault

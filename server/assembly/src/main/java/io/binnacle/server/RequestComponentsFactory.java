@@ -30,6 +30,7 @@ import io.binnacle.kernel.request.AuditIds;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.options.ControllerOptions;
+import io.binnacle.options.ServerEnvironment.IssuerClock;
 import io.binnacle.options.ServerNames;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.authorization.AuthorizationMetrics;
@@ -265,14 +266,17 @@ record RequestComponentsFactory(
 
   private CertificateVerifier clientCertificates() {
     CertificateVerifier own = clientCertificates(runtime.clock());
-    Optional<Clock> issuerClock = runtime.environment().issuerClock();
+    Optional<IssuerClock> issuerClock = runtime.environment().issuerClock();
     if (issuerClock.isEmpty()) {
       return own;
     }
-    CertificateVerifier ofIssuer = clientCertificates(issuerClock.get());
+    CertificateVerifier ofIssuer = clientCertificates(issuerClock.get().clock());
     return presented -> {
       CertificateVerifier.Verdict verdict = own.verify(presented);
-      return verdict instanceof CertificateVerifier.Refused ? ofIssuer.verify(presented) : verdict;
+      return verdict instanceof CertificateVerifier.Refused
+              && issuerClock.get().certificates().test(presented.getFirst())
+          ? ofIssuer.verify(presented)
+          : verdict;
     };
   }
 

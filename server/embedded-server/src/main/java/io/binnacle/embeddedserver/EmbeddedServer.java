@@ -11,11 +11,13 @@ import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embedded.WebhookCertificate;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.options.ServerEnvironment.IssuerClock;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.ServerTemplate;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.LoopbackCertificate;
+import io.binnacle.tls.Pki;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,6 +30,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class EmbeddedServer implements EmbeddedControlPlane {
   /// How long to wait for the server's caches to receive a change. A busy server is never idle.
   private static final Duration MAX_WAIT_FOR_CACHES = Duration.ofSeconds(10);
+
+  /// The test's own kubeconfig outlasts any advance. Other certificates expire, as in a cluster.
+  private static final IssuerClock ADMIN_CLOCK =
+      new IssuerClock(Clock.systemUTC(), Pki::namesAdmin);
 
   private final SharedSettings settings;
   private final BinnacleServer server;
@@ -79,8 +85,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
     boolean started = false;
     try {
       BinnacleServer server =
-          starter.start(
-              own, instruments.environment(/* listensAtStart= */ false, Optional.empty()));
+          starter.start(own, instruments.environment(/* listensAtStart= */ false, ADMIN_CLOCK));
       started = true;
       instruments.started();
       return new EmbeddedServer(settings, server, instruments);
@@ -145,7 +150,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   @Override
   public void advance(Duration duration) {
     try (ContextClassLoader _ = ContextClassLoader.enter()) {
-      time.advance(duration);
+      instruments.advance(duration);
     }
   }
 

@@ -2,10 +2,10 @@ package io.binnacle.embeddedserver;
 
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.options.ServerEnvironment.IssuerClock;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.server.BinnacleServer;
 import java.time.Clock;
-import java.util.Optional;
 
 /// The instrumentation of an embedded control plane, for a server that the caller starts and stops
 /// itself. Thread-safe.
@@ -23,7 +23,8 @@ public final class ServerInstrumentation {
   /// The environment with which the server must start. The server listens from the start, and an
   /// advance of its time does not expire the client certificates that the caller has issued.
   public ServerEnvironment environment() {
-    return instruments.environment(/* listensAtStart= */ true, Optional.of(Clock.systemUTC()));
+    return instruments.environment(
+        /* listensAtStart= */ true, new IssuerClock(Clock.systemUTC(), _ -> true));
   }
 
   /// Returns the server as a control plane, which need not be closed. To be called once, when the

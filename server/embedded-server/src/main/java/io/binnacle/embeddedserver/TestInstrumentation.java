@@ -16,6 +16,7 @@ import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.options.ServerEnvironment.IssuerClock;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Change;
@@ -23,7 +24,6 @@ import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -60,7 +60,7 @@ final class TestInstrumentation implements RequestInterceptor {
   }
 
   /// The parts of the server that this program replaces.
-  ServerEnvironment environment(boolean listensAtStart, Optional<Clock> issuerClock) {
+  ServerEnvironment environment(boolean listensAtStart, IssuerClock issuerClock) {
     return new ServerEnvironment(
         time,
         this,
@@ -71,7 +71,7 @@ final class TestInstrumentation implements RequestInterceptor {
                 new ObservedStore(SharedHeap.ofProcess().limitedStore(backend), this::record)),
         listensAtStart,
         /* runsNamespaceController= */ true,
-        issuerClock);
+        Optional.of(issuerClock));
   }
 
   Instant now() {
@@ -95,13 +95,12 @@ final class TestInstrumentation implements RequestInterceptor {
             .call(() -> respond(effect, subject, info, request, next));
     // The server's own reads are left out, since they only clutter the timeline.
     if (!user.name().equals(FaultRules.SERVER) || !request.method().equals("GET")) {
-      String query = request.query().text();
       Timeline.Request line =
           new Timeline.Request(
               began,
               user.name(),
               info.verbWord(),
-              request.path() + (query.isEmpty() ? "" : "?" + query),
+              target(request),
               response.status(),
               Duration.ofNanos(System.nanoTime() - start),
               effect.map(met -> "  (fault: " + met + ")").orElse("") + failureMessage(response));
@@ -111,6 +110,35 @@ final class TestInstrumentation implements RequestInterceptor {
       }
     }
     return response;
+  }
+
+  @Override
+  public void noteRejected(RequestInfo info, RawRequest request, List<String> reasons) {
+    addToBoth(
+        new Timeline.Rejection(
+            now(),
+            request.headers().first("user-agent").orElse("an unknown client"),
+            info.verbWord(),
+            target(request),
+            reasons.isEmpty()
+                ? "no credentials"
+                : String.join("; ", reasons).replaceAll("\\R", " ")));
+  }
+
+  private static String target(RawRequest request) {
+    String query = request.query().text();
+    return request.path() + (query.isEmpty() ? "" : "?" + query);
+  }
+
+  private void addToBoth(Timeline.Line line) {
+    timeline.add(line);
+    clientTimeline.add(line);
+  }
+
+  void advance(Duration duration) {
+    Instant began = now();
+    time.advance(duration);
+    addToBoth(new Timeline.ClockJump(began, duration));
   }
 
   private static String failureMessage(Response response) {
@@ -215,8 +243,7 @@ final class TestInstrumentation implements RequestInterceptor {
         result.previous());
     for (Change change : commit.changes()) {
       if (change instanceof Change.Put put && put.key().startsWith(EVENTS)) {
-        timeline.addEvent(now, put.value());
-        clientTimeline.addEvent(now, put.value());
+        addToBoth(new Timeline.Event(now, put.value()));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.binnacle.embeddedserver;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -13,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// The last requests and Events of a control plane, at most [#MAX_LINES] and [#MAX_BYTES].
-/// Thread-safe.
+/// The last requests, Events and jumps of the clock of a control plane, at most [#MAX_LINES] and
+/// [#MAX_BYTES]. Thread-safe.
 final class Timeline {
   private static final int MAX_LINES = 20_000;
 
@@ -64,7 +65,39 @@ final class Timeline {
     }
   }
 
-  private record Event(Instant time, Bytes object) implements Line {
+  /// A request that was not authenticated.
+  ///
+  /// @param userAgent tells the client, since there is no user
+  record Rejection(Instant time, String userAgent, String verb, String target, String reason)
+      implements Line {
+    @Override
+    public String text() {
+      return "401 %-7s %s  by %s  not authenticated: %s".formatted(verb, target, userAgent, reason);
+    }
+
+    @Override
+    public int length() {
+      return userAgent.length() + verb.length() + target.length() + reason.length();
+    }
+  }
+
+  /// @param time when the jump began, so that it precedes what it has caused
+  record ClockJump(Instant time, Duration duration) implements Line {
+    @Override
+    public String text() {
+      return "Clock advanced by %s to %s"
+          .formatted(
+              GoDuration.format(duration), time.plus(duration).truncatedTo(ChronoUnit.MILLIS));
+    }
+
+    @Override
+    public int length() {
+      return 0;
+    }
+  }
+
+  /// @param object an Event as the store has it
+  record Event(Instant time, Bytes object) implements Line {
     @Override
     public String text() {
       ObjectValue event = JsonReader.readStored(object.unsafeArray());
@@ -88,11 +121,6 @@ final class Timeline {
     public int length() {
       return object.length();
     }
-  }
-
-  /// @param object an Event as the store has it
-  void addEvent(Instant time, Bytes object) {
-    add(new Event(time, object));
   }
 
   synchronized void add(Line line) {

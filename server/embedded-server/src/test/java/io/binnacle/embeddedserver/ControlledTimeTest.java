@@ -170,6 +170,13 @@ class ControlledTimeTest {
     assertThat(statusFor(token)).isEqualTo(200);
     controlPlane.advance(Duration.ofMinutes(11));
     assertThat(statusFor(token)).isEqualTo(401);
+    assertThat(List.of(controlPlane.timeline(), controlPlane.clientTimeline()))
+        .allSatisfy(
+            lines ->
+                assertThat(lines)
+                    .containsPattern(
+                        "(?s)Clock advanced by 11m0s to .*401 get +/version [^\n]*not authenticated: [^\n]*expired")
+                    .doesNotContain(token));
     try (EmbeddedControlPlane fork = controlPlane.fork()) {
       assertThat(fork.now()).isAfter(Instant.now().plus(Duration.ofMinutes(10)));
     }

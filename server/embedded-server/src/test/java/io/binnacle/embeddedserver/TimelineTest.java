@@ -14,7 +14,8 @@ class TimelineTest {
 
   @Test
   void longRequestsAndEventsPushOutOlderLines() {
-    timeline.addEvent(Instant.EPOCH, Bytes.utf8("{\"message\":\"" + OVER_HALF + "\"}"));
+    timeline.add(
+        new Timeline.Event(Instant.EPOCH, Bytes.utf8("{\"message\":\"" + OVER_HALF + "\"}")));
     addRequest("/first", OVER_HALF);
     addRequest("/second?" + OVER_HALF, "");
     addRequest("/third", "");

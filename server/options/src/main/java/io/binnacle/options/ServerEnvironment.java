@@ -4,8 +4,10 @@ import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.webhook.WebhookClient;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// What a program that embeds the server can customize.
@@ -18,8 +20,7 @@ import java.util.function.UnaryOperator;
 ///   `BinnacleServer.listen` is called
 /// @param runsNamespaceController whether the server runs the namespace controller, which deletes
 ///   the objects of deleted namespaces; kube-apiserver does not
-/// @param issuerClock the clock of a program that issues client certificates without knowing
-///   `time`; a certificate is also accepted if it is valid by this clock
+/// @param issuerClock keeps client certificates valid when `time` runs ahead
 public record ServerEnvironment(
     ServerTime time,
     RequestInterceptor requests,
@@ -27,7 +28,13 @@ public record ServerEnvironment(
     UnaryOperator<StorageBackend> storage,
     boolean listensAtStart,
     boolean runsNamespaceController,
-    Optional<Clock> issuerClock) {
+    Optional<IssuerClock> issuerClock) {
+  /// The clock by which some client certificates were issued. They are also accepted if they are
+  /// valid by this clock.
+  ///
+  /// @param certificates selects them; gets certificates that are not verified yet
+  public record IssuerClock(Clock clock, Predicate<X509Certificate> certificates) {}
+
   /// Returns the environment of a server that runs in its own process.
   public static ServerEnvironment ofProcess() {
     return new ServerEnvironment(

@@ -2,6 +2,7 @@ package io.binnacle.tls;
 
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
+import io.binnacle.x509.DistinguishedName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -21,6 +22,7 @@ public final class Pki {
   static final String CA = "ca";
   static final String SERVING = "apiserver";
   static final String ADMIN = "admin";
+  private static final String ADMIN_USER = "kubernetes-admin";
   static final String KUBELET_CLIENT = "apiserver-kubelet-client";
 
   static final String TOKEN_KEY = "sa.key";
@@ -57,7 +59,7 @@ public final class Pki {
                 ca,
                 clock,
                 found -> true,
-                () -> ca.issueClient("kubernetes-admin", List.of("system:masters")));
+                () -> ca.issueClient(ADMIN_USER, List.of("system:masters")));
     KeyPairFiles.of(directory, KUBELET_CLIENT)
         .readOrRenew(
             ca,
@@ -170,6 +172,11 @@ public final class Pki {
   public OutboundTls.Settings kubeletClientSettings(Optional<Path> kubeletCa) {
     KeyPairFiles files = KeyPairFiles.of(directory, KUBELET_CLIENT);
     return new OutboundTls.Settings(kubeletCa, files.certificate(), files.key());
+  }
+
+  /// Whether a certificate has the name of the one in the admin's kubeconfig. Verifies nothing.
+  public static boolean namesAdmin(X509Certificate certificate) {
+    return DistinguishedName.subjectOf(certificate).commonName().equals(ADMIN_USER);
   }
 
   /// Writes the admin's kubeconfig, readable by its owner alone.

@@ -28,15 +28,16 @@ public final class ApiUsage {
 
   /// Returns an interceptor that records the requests which pass another one.
   public RequestInterceptor recording(RequestInterceptor inner) {
-    return (user, info, request, next) -> {
-      Response response = inner.intercept(user, info, request, next);
-      if (info instanceof RequestInfo.ResourceInfo target
-          && response.status() != FORBIDDEN
-          && !request.client().isInternal()) {
-        record(target.resource(), user.name());
-      }
-      return response;
-    };
+    return inner.within(
+        (user, info, request, next) -> {
+          Response response = next.get();
+          if (info instanceof RequestInfo.ResourceInfo target
+              && response.status() != FORBIDDEN
+              && !request.client().isInternal()) {
+            record(target.resource(), user.name());
+          }
+          return response;
+        });
   }
 
   private void record(GroupVersionResource resource, String user) {

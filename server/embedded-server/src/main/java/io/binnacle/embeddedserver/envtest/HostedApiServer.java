@@ -117,18 +117,17 @@ public final class HostedApiServer {
   /// its tests finalize namespaces themselves.
   private static ServerEnvironment adapt(
       ServerEnvironment base, EmbeddedSettings settings, CompletableFuture<Void> started) {
-    ServerEnvironment usual = base.withRequests(delayHealthCheck(base.requests(), started));
+    ServerEnvironment usual = base.withRequests(base.requests().within(delayHealthCheck(started)));
     return settings.options().controllers().isEmpty() ? usual.withoutNamespaceController() : usual;
   }
 
   /// Makes `/healthz` wait for the end of the startup, since envtest would sleep 100 ms after a
   /// failure, and since a test may look for the server in the registry after a success. The waits
   /// are limited because a server that stops waits for its requests.
-  private static RequestInterceptor delayHealthCheck(
-      RequestInterceptor others, CompletableFuture<Void> started) {
-    return (user, info, request, next) -> {
+  private static RequestInterceptor delayHealthCheck(CompletableFuture<Void> started) {
+    return (_, _, request, next) -> {
       if (started.isDone() || !request.path().equals("/healthz")) {
-        return others.intercept(user, info, request, next);
+        return next.get();
       }
       await(started, WAIT_BEFORE_HEALTH_CHECK_SECONDS);
       Response response = next.get();
