@@ -1,5 +1,6 @@
 package io.binnacle.kernel.engine;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.operation.EngineOption;
@@ -78,8 +79,10 @@ public record ResourceEngine(
     ListRendering lists = new ListRendering(tables, protobuf);
     ObjectWriter writer = new ObjectWriter(store, steps, knownGood);
     ObjectDeleter deleter = new ObjectDeleter(store, steps);
-    WatchOperation watch = new WatchOperation(store, new WatchEncoding(tables, protobuf), random);
-    ListOperation list = new ListOperation(store, watch, lists, options);
+    KubernetesVersion version = catalog.get().features().version();
+    WatchOperation watch =
+        new WatchOperation(version, store, new WatchEncoding(tables, protobuf), random);
+    ListOperation list = new ListOperation(version, store, watch, lists, options);
 
     Map<Verb, Operation> verbs = new EnumMap<>(Verb.class);
     verbs.put(Verb.GET, new GetOperation(store, rendering));
@@ -92,7 +95,9 @@ public record ResourceEngine(
         Verb.DELETE,
         new DeleteOperation(
             decoder, deleter, new UnsafeDeleter(store, verbAuthorizer, options), rendering));
-    verbs.put(Verb.DELETE_COLLECTION, new DeleteCollectionOperation(decoder, list, deleter, lists));
+    verbs.put(
+        Verb.DELETE_COLLECTION,
+        new DeleteCollectionOperation(version, decoder, list, deleter, lists));
     return new ResourceEngine(catalog, store, admission, decoder, steps, deleter, rendering, verbs);
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.read;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.CorruptObjectErrors;
@@ -38,6 +39,7 @@ public final class ListOperation implements Operation {
   /// Stands for the last key of the previous page where there is no such page.
   private static final String NO_PREVIOUS_PAGE = "";
 
+  private final KubernetesVersion version;
   private final ObjectStore store;
   private final Operation watch;
   private final ListRendering rendering;
@@ -45,7 +47,12 @@ public final class ListOperation implements Operation {
 
   /// @param watch handles lists with `watch` in their options
   public ListOperation(
-      ObjectStore store, Operation watch, ListRendering rendering, Set<EngineOption> options) {
+      KubernetesVersion version,
+      ObjectStore store,
+      Operation watch,
+      ListRendering rendering,
+      Set<EngineOption> options) {
+    this.version = version;
     this.store = store;
     this.watch = watch;
     this.rendering = rendering;
@@ -59,7 +66,7 @@ public final class ListOperation implements Operation {
     if (options.watch()) {
       return watch.execute(target);
     }
-    SelectionPredicate selection = SelectionPredicate.of(target, options);
+    SelectionPredicate selection = SelectionPredicate.of(version, target, options);
     ListPage page = page(target, options, selection);
     store.recordList(target.definition(), page.examined(), page.objects().size());
     return rendering.list(target, format, page);

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.read;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
@@ -50,8 +51,18 @@ public final class SelectionPredicate implements ObjectFilter {
   }
 
   /// The predicate of a list, watch or deletecollection.
+  public static SelectionPredicate of(
+      KubernetesVersion version, RequestTarget target, CollectionOptions options) {
+    return of(LabelSelector.parse(version, options.labelSelector()), target, options);
+  }
+
+  /// The predicate of a request that Kubernetes does not have, so that no version's rules apply.
   public static SelectionPredicate of(RequestTarget target, CollectionOptions options) {
-    LabelSelector labels = LabelSelector.parse(options.labelSelector());
+    return of(LabelSelector.parse(options.labelSelector()), target, options);
+  }
+
+  private static SelectionPredicate of(
+      LabelSelector labels, RequestTarget target, CollectionOptions options) {
     List<Requirement> requirements = new ArrayList<>();
     for (FieldSelector.Requirement requirement :
         FieldSelector.parse(options.fieldSelector()).requirements()) {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.read;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.RequestMemory;
@@ -33,11 +34,17 @@ public final class WatchOperation implements Operation {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
 
+  private final KubernetesVersion version;
   private final ObjectStore store;
   private final WatchEncoding encoding;
   private final RandomGenerator random;
 
-  public WatchOperation(ObjectStore store, WatchEncoding encoding, RandomGenerator random) {
+  public WatchOperation(
+      KubernetesVersion version,
+      ObjectStore store,
+      WatchEncoding encoding,
+      RandomGenerator random) {
+    this.version = version;
     this.store = store;
     this.encoding = encoding;
     this.random = random;
@@ -47,7 +54,7 @@ public final class WatchOperation implements Operation {
   public Response execute(RequestTarget target) {
     OutputFormat format = Negotiation.outputOfWatchableRoute(target);
     CollectionOptions options = CollectionOptions.of(target.request().query());
-    SelectionPredicate selection = SelectionPredicate.of(target, options);
+    SelectionPredicate selection = SelectionPredicate.of(version, target, options);
     WatchStart start = start(options);
     TableRendering.checkIncludeObject(target, format);
     if (format.encoding() == Encoding.YAML) {

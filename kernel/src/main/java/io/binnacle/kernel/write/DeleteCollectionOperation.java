@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
@@ -16,13 +17,19 @@ import io.binnacle.kernel.rendering.ListRendering;
 
 /// DELETE of a collection: deletes each selected object.
 public final class DeleteCollectionOperation implements Operation {
+  private final KubernetesVersion version;
   private final ObjectDecoder decoder;
   private final ListOperation lists;
   private final ObjectDeleter deleter;
   private final ListRendering rendering;
 
   public DeleteCollectionOperation(
-      ObjectDecoder decoder, ListOperation lists, ObjectDeleter deleter, ListRendering rendering) {
+      KubernetesVersion version,
+      ObjectDecoder decoder,
+      ListOperation lists,
+      ObjectDeleter deleter,
+      ListRendering rendering) {
+    this.version = version;
     this.decoder = decoder;
     this.lists = lists;
     this.deleter = deleter;
@@ -35,7 +42,7 @@ public final class DeleteCollectionOperation implements Operation {
     // Checked first: nothing is deleted when the response cannot be written.
     ListRendering.requireList(target, format.shape());
     CollectionOptions options = CollectionOptions.of(target.request().query());
-    SelectionPredicate selection = SelectionPredicate.of(target, options);
+    SelectionPredicate selection = SelectionPredicate.of(version, target, options);
     DeleteOptions deletion = decoder.deleteOptions(target.request());
     deletion.requireValidForCollection();
     target.warnings().addAll(target.strategy().deletionWarnings(deletion.hasPropagationPolicy()));

@@ -48,7 +48,6 @@ public final class Environment {
   static final Map<String, CelType> TYPES = typesByName();
 
   private final KubernetesVersion version;
-  private final Syntax syntax;
   private final Map<String, DeclaredType> variables;
   private final Extra extra;
   private final Map<String, CelType> objectTypes = new HashMap<>();
@@ -56,8 +55,6 @@ public final class Environment {
 
   private Environment(KubernetesVersion version, Map<String, DeclaredType> variables, Extra extra) {
     this.version = version;
-    this.syntax =
-        new Syntax(VersionChange.CEL_QUOTED_FIELDS.isIn(version), extra == Extra.BIND_MACRO);
     this.variables = variables;
     this.extra = extra;
     TYPES.forEach(
@@ -70,7 +67,8 @@ public final class Environment {
 
   /// @param hasQuotedFields whether the name of a field can be in backticks
   /// @param hasBind whether there is the macro `cel.bind`
-  private record Syntax(boolean hasQuotedFields, boolean hasBind) {
+  /// @param hasSortBy whether there is the macro `sortBy`
+  private record Syntax(boolean hasQuotedFields, boolean hasBind, boolean hasSortBy) {
     CelOptions options() {
       return CelOptions.current()
           .enableReservedIds(true)
@@ -85,13 +83,22 @@ public final class Environment {
           .setStandardMacros(List.of())
           .addMacros(Macros.ALL)
           .addMacros(hasBind ? List.of(Macros.BIND) : List.<CelMacro>of())
+          .addMacros(hasSortBy ? List.of(Macros.SORT_BY) : List.<CelMacro>of())
           .build();
     }
   }
 
+  private Syntax syntax(String text, Predicate<String> isStored) {
+    return new Syntax(
+        VersionChange.CEL_QUOTED_FIELDS.isIn(version),
+        extra == Extra.BIND_MACRO,
+        !FunctionTable.of(version).isIntroduced(Macros.SORT_FUNCTION) || isStored.test(text));
+  }
+
   /// Makes a type checker for one expression. It declares only the functions that the expression
   /// calls, since a checker goes through all of its functions each time.
-  private CelChecker checker(String text, CelAbstractSyntaxTree tree, Predicate<String> isStored) {
+  private CelChecker checker(
+      Syntax syntax, String text, CelAbstractSyntaxTree tree, Predicate<String> isStored) {
     FunctionTable functions = FunctionTable.of(version);
     Set<String> called = new HashSet<>(ExpressionTrees.calledFunctions(tree));
     called.removeIf(name -> functions.isIntroduced(name) && !isStored.test(text));
@@ -152,6 +159,7 @@ public final class Environment {
   ///
   /// @param isStored whether the stored object has an expression
   public Compilation compileSubmitted(String text, Predicate<String> isStored) {
+    Syntax syntax = syntax(text, isStored);
     CelParser parser = PARSERS.computeIfAbsent(syntax, Syntax::parser);
     CelValidationResult parsed = parser.parse(text, "<input>");
     if (parsed.hasError()) {
@@ -163,7 +171,7 @@ public final class Environment {
       if (!errors.isEmpty()) {
         return refused(text, errors);
       }
-      CelValidationResult checked = checker(text, raw, isStored).check(raw);
+      CelValidationResult checked = checker(syntax, text, raw, isStored).check(raw);
       if (checked.hasError()) {
         return refused(text, CelGoMessages.typeErrors(checked.getErrors(), raw));
       }

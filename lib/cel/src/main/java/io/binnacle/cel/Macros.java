@@ -45,8 +45,13 @@ final class Macros {
           loop("transformMap", 3, /* variables= */ 2, SIMPLE_NAME, Macros::transformMap),
           loop("transformMap", 4, /* variables= */ 2, SIMPLE_NAME, Macros::transformMap),
           loop("transformMapEntry", 3, /* variables= */ 2, SIMPLE_NAME, Macros::transformMapEntry),
-          loop("transformMapEntry", 4, /* variables= */ 2, SIMPLE_NAME, Macros::transformMapEntry),
-          CelMacro.newReceiverMacro("sortBy", 2, Macros::sortBy));
+          loop("transformMapEntry", 4, /* variables= */ 2, SIMPLE_NAME, Macros::transformMapEntry));
+
+  /// The function that [#SORT_BY] calls.
+  static final String SORT_FUNCTION = "@sortByAssociatedKeys";
+
+  /// The macro `sortBy`, which an expression can use only if it can call [#SORT_FUNCTION].
+  static final CelMacro SORT_BY = CelMacro.newReceiverMacro("sortBy", 2, Macros::sortBy);
 
   /// The macro `cel.bind`, which only CEL selectors for devices can use.
   static final CelMacro BIND = CelMacro.newReceiverMacro("bind", 3, Macros::bind);
@@ -243,7 +248,7 @@ final class Macros {
       return error;
     }
     CelExpr keys = comprehension(f, f.newIdentifier(SORT_INPUT), loop, map(f, loop));
-    CelExpr sorted = f.newReceiverCall("@sortByAssociatedKeys", f.newIdentifier(SORT_INPUT), keys);
+    CelExpr sorted = f.newReceiverCall(SORT_FUNCTION, f.newIdentifier(SORT_INPUT), keys);
     return Optional.of(binding(f, SORT_INPUT, target, sorted));
   }
 

@@ -213,7 +213,8 @@ public final class DefaultsValidator {
     errors.addAll(found);
     RuleNode rules = subSchema.rules();
     if (found.isEmpty() && rules != null) {
-      RuleEvaluation.DefaultResult result = RuleEvaluation.defaultErrors(rules, value, budget);
+      RuleEvaluation.DefaultResult result =
+          RuleEvaluation.defaultErrors(version, rules, value, budget);
       result.errors().forEach(error -> errors.add(withPathPrefix(defaultPath, error)));
       budget = result.budget();
     }

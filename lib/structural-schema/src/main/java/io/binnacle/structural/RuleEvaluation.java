@@ -1,5 +1,7 @@
 package io.binnacle.structural;
 
+import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.codec.GoStrings;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
@@ -41,6 +43,7 @@ final class RuleEvaluation {
   /// The path from a value to itself.
   private static final String VALUE_ITSELF = "";
 
+  private final KubernetesVersion version;
   private final List<FieldError> errors = new ArrayList<>();
   private final Consumer<String> warnings;
   private final ValuePath path = new ValuePath();
@@ -60,7 +63,8 @@ final class RuleEvaluation {
   ///   more rules may be evaluated
   record DefaultResult(List<FieldError> errors, long budget) {}
 
-  private RuleEvaluation(long budget, Consumer<String> warnings) {
+  private RuleEvaluation(KubernetesVersion version, long budget, Consumer<String> warnings) {
+    this.version = version;
     this.budget = budget;
     this.warnings = warnings;
   }
@@ -70,12 +74,13 @@ final class RuleEvaluation {
   /// @param old the object before an update; null for a new one
   /// @param warnings receives the violations in unchanged values, which are no errors
   static List<FieldError> errors(
+      KubernetesVersion version,
       RuleNode rules,
       ObjectValue object,
       @Nullable ObjectValue old,
       CelResultCache results,
       Consumer<String> warnings) {
-    RuleEvaluation evaluation = new RuleEvaluation(OBJECT_COST_LIMIT, warnings);
+    RuleEvaluation evaluation = new RuleEvaluation(version, OBJECT_COST_LIMIT, warnings);
     evaluation.results = results;
     evaluation.check(new RuleSubject(rules, object, old, null, /* isCorrelated= */ old != null));
     return evaluation.errors;
@@ -85,13 +90,15 @@ final class RuleEvaluation {
   /// an update and as a new value.
   ///
   /// @param budget the CEL cost that the rules may use
-  static DefaultResult defaultErrors(RuleNode rules, Value value, long budget) {
+  static DefaultResult defaultErrors(
+      KubernetesVersion version, RuleNode rules, Value value, long budget) {
     DefaultResult unchanged =
-        new RuleEvaluation(budget, _ -> {}).defaultErrors(rules, value, value);
+        new RuleEvaluation(version, budget, _ -> {}).defaultErrors(rules, value, value);
     if (!unchanged.errors().isEmpty()) {
       return unchanged;
     }
-    DefaultResult added = new RuleEvaluation(budget, _ -> {}).defaultErrors(rules, value, null);
+    DefaultResult added =
+        new RuleEvaluation(version, budget, _ -> {}).defaultErrors(rules, value, null);
     return new DefaultResult(added.errors(), Math.min(unchanged.budget(), added.budget()));
   }
 
@@ -134,7 +141,7 @@ final class RuleEvaluation {
   }
 
   private OptionalLong costIfPassing(RuleSubject subject) {
-    RuleEvaluation apart = new RuleEvaluation(budget, _ -> {});
+    RuleEvaluation apart = new RuleEvaluation(version, budget, _ -> {});
     boolean passes = apart.evaluate(subject) && apart.errors.isEmpty() && apart.warningCount == 0;
     return passes ? OptionalLong.of(budget - apart.budget) : OptionalLong.empty();
   }
@@ -335,19 +342,29 @@ final class RuleEvaluation {
 
   private FieldError violation(RuleSubject subject, ValidationRule rule, String message) {
     String at = path(rule.fieldPath());
-    String type = subject.node().type();
-    boolean omitsValue = type.equals("object") || type.equals("array");
+    Optional<String> shown = shownValue(subject);
     return switch (rule.reason()) {
       case "FieldValueForbidden" -> FieldError.forbidden(at, message);
       case "FieldValueRequired" -> FieldError.required(at, message);
       case "FieldValueDuplicate" ->
-          omitsValue
+          shown.isEmpty()
               ? FieldError.withoutValue(FieldError.Type.DUPLICATE, at, "")
-              : FieldError.duplicate(at, GoValues.errorText(subject.value()));
+              : FieldError.duplicate(at, shown.get());
       default ->
-          omitsValue
+          shown.isEmpty()
               ? FieldError.withoutValue(FieldError.Type.INVALID, at, message)
-              : FieldError.invalid(at, GoValues.errorText(subject.value()), message);
+              : FieldError.invalid(at, shown.get(), message);
     };
+  }
+
+  /// Returns what a violation prints as the value; empty if it prints none.
+  private Optional<String> shownValue(RuleSubject subject) {
+    String type = subject.node().type();
+    if (!VersionChange.RULE_ERRORS_SHOW_VALUE.isIn(version)) {
+      return Optional.of(FieldError.quote(type));
+    }
+    return type.equals("object") || type.equals("array")
+        ? Optional.empty()
+        : Optional.of(GoValues.errorText(subject.value()));
   }
 }

@@ -37,7 +37,8 @@ final class ValidationRules {
   List<FieldError> errors(
       ObjectValue object, @Nullable ObjectValue old, Consumer<String> warnings) {
     RuleNode rules = compiled;
-    return RuleEvaluation.errors(rules == null ? compile() : rules, object, old, results, warnings);
+    return RuleEvaluation.errors(
+        version, rules == null ? compile() : rules, object, old, results, warnings);
   }
 
   private synchronized RuleNode compile() {

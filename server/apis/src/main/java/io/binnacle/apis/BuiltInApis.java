@@ -130,7 +130,7 @@ public final class BuiltInApis {
     return List.of(
         // v1
         BindingKind.definition(),
-        ComponentStatusKind.definition(),
+        ComponentStatusKind.definition(features),
         ConfigMapKind.definition(),
         EndpointsKind.definition(),
         EventKind.coreV1(),
@@ -193,8 +193,8 @@ public final class BuiltInApis {
         CsiNodeKind.definition(features),
         CsiStorageCapacityKind.definition(),
         StorageClassKind.definition(features),
-        VolumeAttachmentKind.definition(),
-        VolumeAttributesClassKind.definition(),
+        VolumeAttachmentKind.definition(features),
+        VolumeAttributesClassKind.definition(features),
         // admissionregistration.k8s.io/v1
         MutatingAdmissionPolicyKind.definition(),
         PolicyBindingKind.mutating(),

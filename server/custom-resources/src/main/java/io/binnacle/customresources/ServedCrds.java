@@ -1,5 +1,6 @@
 package io.binnacle.customresources;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.ApiVersionOrder;
@@ -351,11 +352,11 @@ public final class ServedCrds {
     ObjectValue withoutSchemas = crd.withoutSchemas();
     if (hasAcceptedNames(withoutSchemas)) {
       try {
+        KubernetesVersion kubernetes = catalog.get().features().version();
         return createServedCrd(
             revision,
             crd,
-            new CrdVersions(
-                catalog.get().features().version(), crd, converters.create(withoutSchemas)));
+            new CrdVersions(kubernetes, crd, converters.create(kubernetes, withoutSchemas)));
       } catch (RuntimeException invalid) {
         // Other CRDs must be served nevertheless.
         LOG.atError()

@@ -1,6 +1,6 @@
 package io.binnacle.manifests;
 
-import io.binnacle.apimachinery.metadata.ObjectMetaRules;
+import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.value.ListValue;
@@ -75,7 +75,7 @@ final class HollowCopies {
 
   private static ObjectValue annotated(ObjectValue object, String key, String value) {
     // The name of a container can be too long for an annotation.
-    boolean isValid = ObjectMetaRules.labelErrors(ObjectValue.of(key, Value.of(""))).isEmpty();
+    boolean isValid = NameRules.labelKey(key).isEmpty();
     return isValid && object.at("metadata", "annotations", key).isEmpty()
         ? object.withAt(Value.of(value), "metadata", "annotations", key)
         : object;
@@ -103,7 +103,7 @@ final class HollowCopies {
 
   private static ManifestObject missingNode(String name, List<ManifestObject> pods) {
     ObjectValue.Builder labels = ObjectValue.builder().put("kubernetes.io/os", "linux");
-    if (ObjectMetaRules.labelErrors(ObjectValue.of("hostname", Value.of(name))).isEmpty()) {
+    if (NameRules.labelValue(name).isEmpty()) {
       labels.put("kubernetes.io/hostname", name);
     }
     pods.forEach(pod -> pod.value().object("spec", "nodeSelector").ifPresent(labels::putAll));

@@ -45,7 +45,7 @@ public final class ObjectMetaRules {
       ManagedFieldsRules.check(version, managedFields, metadata);
       return new CommonErrors(
           ObjectMetaRules.labelAnnotationAndOwnerErrors(version, metadata),
-          ObjectMetaRules.finalizerErrors(metadata),
+          ObjectMetaRules.finalizerErrors(version, metadata),
           managedFields.toList());
     }
 
@@ -174,23 +174,23 @@ public final class ObjectMetaRules {
   private static List<FieldError> labelAnnotationAndOwnerErrors(
       KubernetesVersion version, ObjectValue metadata) {
     FieldErrorList errors = new FieldErrorList();
-    errors.addAll(labelErrors(metadata.object("labels").orElse(ObjectValue.empty())));
+    errors.addAll(labelErrors(version, metadata.object("labels").orElse(ObjectValue.empty())));
     errors.addAll(
         annotationErrors(
-            "annotations", metadata.object("annotations").orElse(ObjectValue.empty())));
+            version, "annotations", metadata.object("annotations").orElse(ObjectValue.empty())));
     OwnerReferenceRules.check(
         version, errors, path("ownerReferences"), metadata.items("ownerReferences"));
     return errors.toList();
   }
 
   /// Validates `metadata.labels`.
-  public static List<FieldError> labelErrors(ObjectValue labels) {
+  public static List<FieldError> labelErrors(KubernetesVersion version, ObjectValue labels) {
     FieldErrorList errors = new FieldErrorList();
     for (int i = 0; i < labels.size(); i++) {
       String key = labels.nameAt(i);
-      addInvalid(errors, "labels", key, NameRules.labelKey(key));
+      addInvalid(errors, "labels", key, NameRules.labelKey(version, key));
       if (labels.valueAt(i) instanceof TextValue value) {
-        addInvalid(errors, "labels", value.text(), NameRules.labelValue(value.text()));
+        addInvalid(errors, "labels", value.text(), NameRules.labelValue(version, value.text()));
       }
     }
     return errors.toList();
@@ -199,13 +199,14 @@ public final class ObjectMetaRules {
   /// Validates `metadata.annotations`.
   ///
   /// @param name the name of the field in errors
-  public static List<FieldError> annotationErrors(String name, ObjectValue annotations) {
+  public static List<FieldError> annotationErrors(
+      KubernetesVersion version, String name, ObjectValue annotations) {
     FieldErrorList errors = new FieldErrorList();
     long size = 0;
     for (int i = 0; i < annotations.size(); i++) {
       String key = annotations.nameAt(i);
       // An annotation's key is case-insensitive, in its name and in its prefix.
-      addInvalid(errors, name, key, NameRules.labelKey(key.toLowerCase(Locale.ROOT)));
+      addInvalid(errors, name, key, NameRules.labelKey(version, key.toLowerCase(Locale.ROOT)));
       size += NameRules.bytes(key);
       if (annotations.valueAt(i) instanceof TextValue value) {
         size += NameRules.bytes(value.text());
@@ -217,11 +218,11 @@ public final class ObjectMetaRules {
     return errors.toList();
   }
 
-  private static List<FieldError> finalizerErrors(ObjectValue metadata) {
+  private static List<FieldError> finalizerErrors(KubernetesVersion version, ObjectValue metadata) {
     FieldErrorList errors = new FieldErrorList();
     List<String> finalizers = metadata.texts("finalizers");
     for (String finalizer : finalizers) {
-      addInvalid(errors, "finalizers", finalizer, NameRules.labelKey(finalizer));
+      addInvalid(errors, "finalizers", finalizer, NameRules.labelKey(version, finalizer));
     }
     if (finalizers.contains(ORPHAN) && finalizers.contains(FOREGROUND)) {
       errors.add(

@@ -1,5 +1,7 @@
 package io.binnacle.apimachinery.name;
 
+import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.apimachinery.version.VersionChange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,12 +153,23 @@ public final class NameRules {
 
   /// Validates a label key: a name, optionally after a DNS subdomain and a slash. Annotation keys
   /// and finalizers have the same form.
+  public static List<String> labelKey(KubernetesVersion version, String key) {
+    return VersionChange.LABEL_KEY_MESSAGES.isIn(version)
+        ? labelKey(key)
+        : labelKey(key, "a qualified name ", CHARACTERS);
+  }
+
+  /// Validates a label key where the messages do not reach API clients, such as in a configuration.
   public static List<String> labelKey(String key) {
+    return labelKey(key, "a valid label key ", BYTES);
+  }
+
+  private static List<String> labelKey(String key, String subject, String unit) {
     List<String> errors = new ArrayList<>();
     String[] parts = key.split("/", -1);
     if (parts.length > 2) {
       return List.of(
-          "a valid label key "
+          subject
               + namePartMessage()
               + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')");
     }
@@ -164,14 +177,14 @@ public final class NameRules {
       if (parts[0].isEmpty()) {
         errors.add("prefix part must be non-empty");
       } else {
-        subdomain(parts[0], BYTES).forEach(error -> errors.add("prefix part " + error));
+        subdomain(parts[0], unit).forEach(error -> errors.add("prefix part " + error));
       }
     }
     String name = parts[parts.length - 1];
     if (name.isEmpty()) {
       errors.add("name part must be non-empty");
     } else {
-      checkLength(name, LONGEST_LABEL_PART, "name part ", BYTES, errors);
+      checkLength(name, LONGEST_LABEL_PART, "name part ", unit, errors);
     }
     if (!NAME_PART_PATTERN.matcher(name).matches()) {
       errors.add("name part " + namePartMessage());
@@ -183,9 +196,18 @@ public final class NameRules {
     return ruleMessage(NAME_PART_RULE, NAME_PART, "MyName", "my.name", "123-abc");
   }
 
+  public static List<String> labelValue(KubernetesVersion version, String value) {
+    return labelValue(value, VersionChange.LABEL_KEY_MESSAGES.isIn(version) ? BYTES : CHARACTERS);
+  }
+
+  /// Validates a label value where the messages do not reach API clients.
   public static List<String> labelValue(String value) {
+    return labelValue(value, BYTES);
+  }
+
+  private static List<String> labelValue(String value, String unit) {
     List<String> errors = new ArrayList<>();
-    checkLength(value, LONGEST_LABEL_PART, "", BYTES, errors);
+    checkLength(value, LONGEST_LABEL_PART, "", unit, errors);
     if (!value.isEmpty() && !NAME_PART_PATTERN.matcher(value).matches()) {
       errors.add(
           ruleMessage(

@@ -1,5 +1,7 @@
 package io.binnacle.apimachinery.selector;
 
+import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.selector.LabelRequirement.Operator;
 import io.binnacle.spi.value.ObjectValue;
@@ -37,8 +39,15 @@ public final class LabelSelector {
   /// Parses the query parameter `labelSelector`, e.g. `a=b,c in (d,e),!f`.
   ///
   /// @throws ApiException 400 with apimachinery's message if it is malformed
+  public static LabelSelector parse(KubernetesVersion version, String text) {
+    return text.isEmpty()
+        ? EVERYTHING
+        : new LabelSelector(LabelSelectorParser.parse(version, text));
+  }
+
+  /// Parses a selector whose errors do not reach API clients. It accepts what any version accepts.
   public static LabelSelector parse(String text) {
-    return text.isEmpty() ? EVERYTHING : new LabelSelector(LabelSelectorParser.parse(text));
+    return parse(VersionChange.SELECTOR_TRAILING_COMMAS.firstVersion(), text);
   }
 
   /// Converts a `metav1.LabelSelector`. An empty one selects everything, and one with an unknown

@@ -1,5 +1,8 @@
 package io.binnacle.apimachinery.selector;
 
+import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.AggregateError;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
@@ -71,9 +74,13 @@ final class LabelSelectorParser {
                 default -> this == KEY ? COMPARISON : null;
               };
       if (next == null) {
-        throw ApiErrors.badRequest(error.replace("%s", token));
+        throw unexpected(token);
       }
       return next;
+    }
+
+    ApiException unexpected(String token) {
+      return ApiErrors.badRequest(error.replace("%s", token));
     }
 
     private boolean endsRequirement() {
@@ -91,27 +98,38 @@ final class LabelSelectorParser {
 
   private LabelSelectorParser() {}
 
-  static List<LabelRequirement> parse(String text) {
+  static List<LabelRequirement> parse(KubernetesVersion version, String text) {
     List<LabelRequirement> requirements = new ArrayList<>();
     List<String> pending = new ArrayList<>();
     State state = State.NOTHING;
     for (Matcher token = TOKEN.matcher(text); token.find(); ) {
       boolean isWord = token.start("word") >= 0;
       boolean isKey = isWord && (state.startsRequirement() || state == State.NEGATION);
+      if (token.group().equals(")") && !VersionChange.SELECTOR_TRAILING_COMMAS.isIn(version)) {
+        rejectPairedCommas(pending);
+      }
       state = state.after(token.group(), isWord);
       if (isKey) {
         // The error has no field path, which kube-apiserver prints as `<nil>`.
-        reject(invalid("<nil>", token.group(), NameRules.labelKey(token.group())));
+        reject(invalid("<nil>", token.group(), NameRules.labelKey(version, token.group())));
       }
       if (state != State.SEPARATOR) {
         pending.add(token.group());
       }
       if ((state == State.REQUIREMENT || state == State.SEPARATOR) && !pending.isEmpty()) {
-        requirements.add(validated(toRequirement(pending)));
+        requirements.add(validated(version, toRequirement(pending)));
         pending.clear();
       }
     }
     return requirements;
+  }
+
+  /// Older versions read the commas in a set in pairs, and expect more than `)` after a pair.
+  private static void rejectPairedCommas(List<String> tokens) {
+    long commas = tokens.reversed().stream().takeWhile(","::equals).count();
+    if (commas > 0 && commas % 2 == 0) {
+      throw State.SET_COMMA.unexpected(")");
+    }
   }
 
   /// @param tokens `key`, `! key`, or a key, an operator and its values, any of which can be empty
@@ -127,7 +145,8 @@ final class LabelSelectorParser {
         List.of(values.replace("(", "").replace(")", "").split(",", -1)));
   }
 
-  private static LabelRequirement validated(LabelRequirement requirement) {
+  private static LabelRequirement validated(
+      KubernetesVersion version, LabelRequirement requirement) {
     List<String> errors = new ArrayList<>();
     boolean isNumeric =
         requirement.operator() == Operator.GREATER || requirement.operator() == Operator.LESS;
@@ -140,7 +159,8 @@ final class LabelSelectorParser {
                 path, value, List.of("for 'Gt', 'Lt' operators, the value must be an integer")));
       }
       errors.addAll(
-          invalid(path + "[" + requirement.key() + "]", value, NameRules.labelValue(value)));
+          invalid(
+              path + "[" + requirement.key() + "]", value, NameRules.labelValue(version, value)));
     }
     reject(errors);
     return requirement;

@@ -180,6 +180,16 @@ public final class ValidatedField extends FieldContent {
     return change.isIn(features());
   }
 
+  /// Returns the messages for a label key, as the object's Kubernetes version words them.
+  public List<String> labelKeyErrors(String key) {
+    return NameRules.labelKey(features().version(), key);
+  }
+
+  /// Returns the messages for a label value, as the object's Kubernetes version words them.
+  public List<String> labelValueErrors(String text) {
+    return NameRules.labelValue(features().version(), text);
+  }
+
   /// The field at a path of names.
   public ValidatedField field(String... names) {
     ValidatedField part = this;

@@ -23,13 +23,20 @@ public enum VersionChange {
   /// A write without changes encrypts an object again if its key is outdated.
   UNCHANGED_UPDATE_REENCRYPTS(1, 37),
 
-  /// Updates of RBAC objects, PVCs, ReplicationControllers and ResourceClaims are validated once.
-  /// Before, they are first validated as new objects, and clients see most errors twice. The rules
-  /// then run twice here too: which errors repeat, and in which order, differs by kind.
+  /// Updates of RBAC objects, PVCs, ReplicationControllers, ResourceClaims and their templates,
+  /// VolumeAttachments and VolumeAttributesClasses are validated once. Before, they are first
+  /// validated as new objects, and clients see most errors twice. The rules then run twice here
+  /// too: which errors repeat, and in which order, differs by kind.
   SINGLE_UPDATE_VALIDATION(1, 35),
 
   /// The names of ReplicationControllers and DeviceClasses have declarative validation's errors.
   DECLARED_NAME_RULES(1, 35),
+
+  /// Errors say "label key" instead of "qualified name", and give the lengths of labels in bytes.
+  LABEL_KEY_MESSAGES(1, 35),
+
+  /// A set in a label selector can end with an even number of commas.
+  SELECTOR_TRAILING_COMMAS(1, 35),
 
   /// The errors of declarative validation are reported too, and repeated errors only once.
   DECLARED_ERRORS(1, 37),
@@ -56,6 +63,10 @@ public enum VersionChange {
 
   /// The fields that a status write resets apply to all versions with that subresource.
   STATUS_RESET_ACROSS_VERSIONS(1, 35),
+
+  /// The violation of a rule prints a scalar's value instead of the schema's type, and nothing for
+  /// an object or a list.
+  RULE_ERRORS_SHOW_VALUE(1, 35),
 
   /// A format is recognized only on its own type, and unknown ones cause warnings on all types.
   FORMATS_BY_TYPE(1, 36),
@@ -159,6 +170,12 @@ public enum VersionChange {
   /// The status column prefers a failed container's reason to `Completed`.
   POD_COLUMN_SHOWS_ERROR(1, 35),
 
+  /// A rejected eviction reports the budget's condition, not only its numbers of pods.
+  EVICTION_EXPLAINS_BUDGET(1, 35),
+
+  /// The errors about restart policies say "pod `restartPolicy`", and list all allowed actions.
+  RESTART_POLICY_MESSAGES(1, 36),
+
   /// A forbidden resize of an init container is reported on the container instead of `spec`.
   INIT_RESIZE_ERROR_PATH(1, 36),
 
@@ -257,6 +274,9 @@ public enum VersionChange {
   /// The warning about a nonstandard IP or CIDR calls it invalid now, not in a future release.
   NONSTANDARD_ADDRESS_INVALID(1, 36),
 
+  /// The error for a full range of cluster IPs includes the Service's name.
+  FULL_RANGE_NAMES_SERVICE(1, 36),
+
   /// Tables mark the default IngressClass.
   DEFAULT_INGRESS_CLASS_MARK(1, 36),
 
@@ -283,7 +303,10 @@ public enum VersionChange {
   /// A changed StorageClass has the standard errors of immutable fields.
   STORAGE_CLASS_IMMUTABLE_MESSAGES(1, 36),
 
-  /// An update of a VolumeAttachment validates its names again.
+  /// An update of a CSINode is not first validated as a new one, which repeats errors.
+  SINGLE_CSI_NODE_VALIDATION(1, 36),
+
+  /// A VolumeAttachment's names are validated with its other fields, and in updates too.
   ATTACHMENT_NAMES_RECHECKED(1, 36),
 
   /// The error for a VolumeAttachment's long message has its limit instead of that of metadata.
@@ -306,7 +329,8 @@ public enum VersionChange {
   /// Counter sets have their own ResourceSlices, and limits apply to each list instead of totals.
   DRA_SEPARATE_COUNTER_SLICES(1, 35),
 
-  /// Empty names and attributes of devices are reported as invalid instead of required.
+  /// Empty names and attributes of devices are reported as invalid instead of required, and the
+  /// error for a name without a domain describes the form of a fully qualified name.
   DRA_EMPTY_VALUES_INVALID(1, 35),
 
   /// The alternatives of a request that also has `exactly` are not validated.
@@ -454,6 +478,10 @@ public enum VersionChange {
   VersionChange(int major, int minor) {
     this.major = major;
     this.minor = minor;
+  }
+
+  public KubernetesVersion firstVersion() {
+    return new KubernetesVersion(major, minor, 0);
   }
 
   public boolean isIn(KubernetesVersion version) {

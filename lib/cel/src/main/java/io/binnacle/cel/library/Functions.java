@@ -28,7 +28,7 @@ public final class Functions {
     AddressLibrary.addTo(all);
     QuantityLibrary.addTo(all);
     SemverLibrary.addTo(all);
-    NamedFormatLibrary.addTo(all);
+    NamedFormatLibrary.addTo(all, version);
     AuthorizationLibrary.addTo(all);
     return HashTables.copyOf(all.byName);
   }

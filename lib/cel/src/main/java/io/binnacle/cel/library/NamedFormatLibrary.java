@@ -1,5 +1,6 @@
 package io.binnacle.cel.library;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.schema.StringFormats;
@@ -33,40 +34,42 @@ public final class NamedFormatLibrary {
     }
   }
 
-  private static final Map<String, NamedFormatValue> FORMATS =
-      Map.ofEntries(
-          format("dns1123Label", "DNS1123Label", 30, NameRules::dnsLabel),
-          format("dns1123Subdomain", "DNS1123Subdomain", 60, NameRules::dnsSubdomain),
-          format("dns1035Label", "DNS1035Label", 30, NameRules::dns1035Label),
-          format("qualifiedName", "QualifiedName", 60, NameRules::labelKey),
-          format(
-              "dns1123LabelPrefix",
-              "DNS1123LabelPrefix",
-              30,
-              text -> NameRules.dnsLabel(NameRules.maskTrailingDash(text))),
-          format(
-              "dns1123SubdomainPrefix",
-              "DNS1123SubdomainPrefix",
-              60,
-              text -> NameRules.dnsSubdomain(NameRules.maskTrailingDash(text))),
-          format(
-              "dns1035LabelPrefix",
-              "DNS1035LabelPrefix",
-              30,
-              text -> NameRules.dns1035Label(NameRules.maskTrailingDash(text))),
-          format("labelValue", "LabelValue", 40, NameRules::labelValue),
-          format("uri", "URI", 1103, NamedFormatLibrary::uri),
-          format("uuid", "uuid", 70, matching("uuid", "does not match the UUID format")),
-          format("byte", "byte", 84, matching("byte", "invalid base64")),
-          format("date", "date", 71, matching("date", "invalid date")),
-          format("datetime", "datetime", 71, matching("datetime", "invalid datetime")));
+  private static Map<String, NamedFormatValue> formats(KubernetesVersion version) {
+    return Map.ofEntries(
+        format("dns1123Label", "DNS1123Label", 30, NameRules::dnsLabel),
+        format("dns1123Subdomain", "DNS1123Subdomain", 60, NameRules::dnsSubdomain),
+        format("dns1035Label", "DNS1035Label", 30, NameRules::dns1035Label),
+        format("qualifiedName", "QualifiedName", 60, text -> NameRules.labelKey(version, text)),
+        format(
+            "dns1123LabelPrefix",
+            "DNS1123LabelPrefix",
+            30,
+            text -> NameRules.dnsLabel(NameRules.maskTrailingDash(text))),
+        format(
+            "dns1123SubdomainPrefix",
+            "DNS1123SubdomainPrefix",
+            60,
+            text -> NameRules.dnsSubdomain(NameRules.maskTrailingDash(text))),
+        format(
+            "dns1035LabelPrefix",
+            "DNS1035LabelPrefix",
+            30,
+            text -> NameRules.dns1035Label(NameRules.maskTrailingDash(text))),
+        format("labelValue", "LabelValue", 40, text -> NameRules.labelValue(version, text)),
+        format("uri", "URI", 1103, NamedFormatLibrary::uri),
+        format("uuid", "uuid", 70, matching("uuid", "does not match the UUID format")),
+        format("byte", "byte", 84, matching("byte", "invalid base64")),
+        format("date", "date", 71, matching("date", "invalid date")),
+        format("datetime", "datetime", 71, matching("datetime", "invalid datetime")));
+  }
 
-  static void addTo(Functions functions) {
-    FORMATS.forEach((name, format) -> functions.variadic("format." + name, _ -> format));
+  static void addTo(Functions functions, KubernetesVersion version) {
+    Map<String, NamedFormatValue> formats = formats(version);
+    formats.forEach((name, format) -> functions.variadic("format." + name, _ -> format));
     functions.unary(
         "format-named",
         name -> {
-          NamedFormatValue format = FORMATS.get(name.toString());
+          NamedFormatValue format = formats.get(name.toString());
           return format == null ? CelOptional.NONE : CelOptional.of(format);
         });
     functions.binary("format-validate", NamedFormatLibrary::validate);

@@ -1,6 +1,5 @@
 package io.binnacle.apis.admissionregistration;
 
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.StoredExpressions;
 import java.util.HashSet;
@@ -99,7 +98,7 @@ final class AdmissionMatchRules {
       }
       ValidatedField name = condition.field("name");
       if (name.requireNonEmpty()) {
-        name.check(NameRules::labelKey);
+        name.check(name::labelKeyErrors);
         name.requireUnique(names);
       }
     }

@@ -198,7 +198,7 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     Set<String> keys = new HashSet<>();
     for (ValidatedField annotation : annotations.items()) {
       ValidatedField key = annotation.field("key");
-      key.checkText(policy + "/" + key.text(), NameRules::labelKey);
+      key.checkText(policy + "/" + key.text(), key::labelKeyErrors);
       ValidatedField value = annotation.field("valueExpression");
       if (value.text().isBlank()) {
         value.reportRequired("valueExpression is not specified");

@@ -13,8 +13,7 @@ public final class LocalSubjectAccessReviewKind {
     return KindDefinition.namespaced(
             "authorization.k8s.io/v1", "LocalSubjectAccessReview", "localsubjectaccessreviews")
         .review(
-            review ->
-                AccessReviewValidation.checkLocalSubjectAccessReview(features.version(), review),
+            review -> AccessReviewValidation.checkLocalSubjectAccessReview(features, review),
             (reviews, _, review) -> reviews.answerSubjectAccessReview(review));
   }
 }

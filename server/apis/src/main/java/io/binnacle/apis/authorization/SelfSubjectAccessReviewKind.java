@@ -13,8 +13,7 @@ public final class SelfSubjectAccessReviewKind {
     return KindDefinition.clusterScoped(
             "authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
         .review(
-            review ->
-                AccessReviewValidation.checkSelfSubjectAccessReview(features.version(), review),
+            review -> AccessReviewValidation.checkSelfSubjectAccessReview(features, review),
             (reviews, request, review) ->
                 reviews.answerSelfSubjectAccessReview(request.user(), review));
   }

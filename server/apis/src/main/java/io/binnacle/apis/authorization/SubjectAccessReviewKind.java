@@ -13,7 +13,7 @@ public final class SubjectAccessReviewKind {
     return KindDefinition.clusterScoped(
             "authorization.k8s.io/v1", "SubjectAccessReview", "subjectaccessreviews")
         .review(
-            review -> AccessReviewValidation.checkSubjectAccessReview(features.version(), review),
+            review -> AccessReviewValidation.checkSubjectAccessReview(features, review),
             (reviews, _, review) -> reviews.answerSubjectAccessReview(review));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.coordination;
 
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import java.util.List;
@@ -25,7 +24,7 @@ final class LeaseRules implements KindRules {
 
   private static void checkStrategy(ValidatedField strategy) {
     if (strategy.text().contains("/")) {
-      strategy.check(NameRules::labelKey);
+      strategy.check(strategy::labelKeyErrors);
     } else {
       strategy.requireOneOf(List.of("OldestEmulationVersion"));
     }

@@ -80,7 +80,7 @@ final class EndpointSliceRules implements KindRules {
     if (protocol.requirePresent()) {
       protocol.requireOneOf(List.of("SCTP", "TCP", "UDP"));
     }
-    port.field("appProtocol").checkIfPresent(NameRules::labelKey);
+    port.field("appProtocol").checkIfPresent(port::labelKeyErrors);
   }
 
   private static void checkEndpoint(ValidatedField endpoint, String type, boolean allowLoopback) {
@@ -95,7 +95,7 @@ final class EndpointSliceRules implements KindRules {
     endpoint.field("hostname").checkIfPresent(NameRules::dnsLabel);
     ValidatedField zones = endpoint.field("hints", "forZones");
     // Upstream skips the hints for nodes if there are too many for zones.
-    if (checkHints(zones, NameRules::labelValue)) {
+    if (checkHints(zones, zones::labelValueErrors)) {
       checkHints(endpoint.field("hints", "forNodes"), NameRules::dnsSubdomain);
     }
   }

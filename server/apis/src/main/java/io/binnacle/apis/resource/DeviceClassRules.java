@@ -26,6 +26,9 @@ final class DeviceClassRules implements KindRules {
     } else {
       validateCreate(object);
     }
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
+      validateCreate(object);
+    }
   }
 
   @Override

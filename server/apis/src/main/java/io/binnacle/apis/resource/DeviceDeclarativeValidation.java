@@ -130,7 +130,7 @@ final class DeviceDeclarativeValidation {
 
   private static void checkTolerations(ValidatedField owner) {
     for (ValidatedField toleration : owner.field("tolerations").items()) {
-      toleration.field("key").checkIfNotEmpty(NameRules::labelKey);
+      toleration.field("key").checkIfNotEmpty(toleration::labelKeyErrors);
       toleration.field("operator").checkRequiredEnum(List.of("Equal", "Exists"));
       toleration.field("effect").checkEnumIfPresent(EFFECTS);
     }

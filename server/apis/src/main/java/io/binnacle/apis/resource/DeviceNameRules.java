@@ -121,9 +121,13 @@ final class DeviceNameRules {
   /// Validates a name that must have a domain.
   static void checkFullyQualified(ValidatedField name) {
     checkQualified(name.text(), name);
-    if (!name.text().contains("/")
-        && (!name.isEmpty() || name.has(VersionChange.DRA_EMPTY_VALUES_INVALID))) {
+    if (name.text().contains("/")) {
+      return;
+    }
+    if (name.has(VersionChange.DRA_EMPTY_VALUES_INVALID)) {
       name.reportInvalid(NOT_FULLY_QUALIFIED, name.jsonText());
+    } else if (!name.isEmpty()) {
+      name.reportInvalid("must include a domain", name.jsonText());
     }
   }
 

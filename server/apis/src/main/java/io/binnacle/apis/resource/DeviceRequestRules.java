@@ -151,7 +151,7 @@ final class DeviceRequestRules {
         value.reportInvalid("must be empty for operator `Exists`");
       }
     } else if (operator.is("Equal")) {
-      value.check(NameRules::labelValue);
+      value.check(value::labelValueErrors);
     } else if (operator.requireNonEmpty()) {
       operator.requireOneOf(List.of("Equal", "Exists"));
     }

@@ -169,7 +169,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
   /// Validates the key and the value of a taint.
   static void checkTaintLabel(ValidatedField taint) {
     SelectorRules.checkKey(taint.field("key"));
-    taint.field("value").checkIfNotEmpty(NameRules::labelValue);
+    taint.field("value").checkIfNotEmpty(taint::labelValueErrors);
   }
 
   private void checkNodeSelection(ValidatedField device) {

@@ -15,15 +15,19 @@ final class ResourceClaimRules implements KindRules {
     DeviceRequestRules.check(object.field("spec", "devices"));
   }
 
-  /// Checks that the specification is unchanged. 1.34 also validates a changed one.
+  /// Checks that the specification is unchanged. 1.34 also validates a changed one, twice.
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField spec = object.field("spec");
     if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
-      if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
+      boolean validatesSpec = !object.has(VersionChange.SINGLE_UPDATE_VALIDATION);
+      if (validatesSpec) {
         validateCreate(object);
       }
       spec.reportInvalid("field is immutable", GoStruct.RESOURCE_CLAIM_SPEC.toJson(spec));
+      if (validatesSpec) {
+        validateCreate(object);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.apis.resource;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.TemplateMetadataRules;
 import io.binnacle.apis.validation.GoStruct;
@@ -21,6 +22,9 @@ final class ResourceClaimTemplateRules implements KindRules {
     ValidatedField spec = object.field("spec");
     if (!spec.object().equals(old.object("spec").orElse(ObjectValue.empty()))) {
       spec.reportInvalid("field is immutable", GoStruct.RESOURCE_CLAIM_TEMPLATE_SPEC.toJson(spec));
+    }
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
+      validateCreate(object);
     }
   }
 

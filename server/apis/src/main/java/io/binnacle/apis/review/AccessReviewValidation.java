@@ -1,5 +1,6 @@
 package io.binnacle.apis.review;
 
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
@@ -8,7 +9,6 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -22,37 +22,38 @@ public final class AccessReviewValidation {
   private static final String RESOURCE = "resourceAttributes";
   private static final String PATH = "nonResourceAttributes";
 
-  private final KubernetesVersion version;
+  private final KubernetesFeatures features;
   private final ObjectValue review;
   private final Optional<ObjectValue> resource;
   private final Optional<ObjectValue> path;
   private final List<FieldError> errors = new ArrayList<>();
 
-  private AccessReviewValidation(KubernetesVersion version, ObjectValue review) {
-    this.version = version;
+  private AccessReviewValidation(KubernetesFeatures features, ObjectValue review) {
+    this.features = features;
     this.review = review;
     this.resource = review.object("spec", RESOURCE);
     this.path = review.object("spec", PATH);
   }
 
-  public static void checkSelfSubjectAccessReview(KubernetesVersion version, ObjectValue review) {
-    AccessReviewValidation validation = new AccessReviewValidation(version, review);
+  public static void checkSelfSubjectAccessReview(KubernetesFeatures features, ObjectValue review) {
+    AccessReviewValidation validation = new AccessReviewValidation(features, review);
     validation.checkAttributes();
     validation.checkSelectors();
     validation.checkMetadata("", "must be empty");
     validation.throwIfInvalid();
   }
 
-  public static void checkSubjectAccessReview(KubernetesVersion version, ObjectValue review) {
-    AccessReviewValidation validation = new AccessReviewValidation(version, review);
+  public static void checkSubjectAccessReview(KubernetesFeatures features, ObjectValue review) {
+    AccessReviewValidation validation = new AccessReviewValidation(features, review);
     validation.checkSubject();
     validation.checkMetadata("", "must be empty");
     validation.throwIfInvalid();
   }
 
   /// @param review with the namespace of the request
-  public static void checkLocalSubjectAccessReview(KubernetesVersion version, ObjectValue review) {
-    AccessReviewValidation validation = new AccessReviewValidation(version, review);
+  public static void checkLocalSubjectAccessReview(
+      KubernetesFeatures features, ObjectValue review) {
+    AccessReviewValidation validation = new AccessReviewValidation(features, review);
     validation.checkSubject();
     validation.checkMetadata("namespace", "must be empty except for namespace");
     String attributesNamespace =
@@ -109,7 +110,7 @@ public final class AccessReviewValidation {
     }
     String exactlyOne =
         "exactly one of nonResourceAttributes or resourceAttributes must be specified";
-    if (VersionChange.ACCESS_REVIEW_UNION.isIn(version)) {
+    if (VersionChange.ACCESS_REVIEW_UNION.isIn(features)) {
       addInvalid("spec", path.isPresent() ? pathInGoSyntax() : "null", exactlyOne);
     } else if (path.isPresent()) {
       addInvalid(
@@ -124,11 +125,12 @@ public final class AccessReviewValidation {
   /// The attributes with Go's field names: upstream's internal type has no JSON names.
   private String pathInGoSyntax() {
     ObjectValue attributes = path.orElse(ObjectValue.empty());
-    return JsonWriter.text(GoStruct.NON_RESOURCE_ATTRIBUTES.of(attributes, version));
+    return JsonWriter.text(GoStruct.NON_RESOURCE_ATTRIBUTES.of(attributes, features.version()));
   }
 
   private void checkSelectors() {
-    ValidatedField attributes = ValidatedField.root(review, errors).field("spec", RESOURCE);
+    ValidatedField attributes =
+        ValidatedField.root(review, errors).in(features).field("spec", RESOURCE);
     checkSelector(attributes.field("fieldSelector"), SelectorRules::checkReviewedFieldRequirement);
     checkSelector(attributes.field("labelSelector"), SelectorRules::checkReviewedLabelRequirement);
   }

@@ -28,6 +28,9 @@ public final class CsiNodeKind {
                     .traits(traits.withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)))
         .gatedFields(GatedFields.of("CSIVolumeHealth", "status.storageHealth"))
         .metadataChecks("", AS_NEW)
+        .when(
+            !VersionChange.SINGLE_CSI_NODE_VALIDATION.isIn(features),
+            kind -> kind.metadataChecks("", AS_NEW, AS_NEW))
         .rules(new CsiNodeRules())
         .table(CsiNodeKind.class, o -> row(o.name(), o.count("spec", "drivers"), o.age()));
   }

@@ -1,7 +1,7 @@
 package io.binnacle.apis.storage;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.features.FeatureGate;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.apis.validation.GoStruct;
@@ -26,6 +26,9 @@ final class CsiNodeRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     validateCreate(object);
+    if (!object.has(VersionChange.SINGLE_CSI_NODE_VALIDATION)) {
+      validateCreate(object);
+    }
     ValidatedField drivers = object.field("spec", "drivers");
     Map<String, List<ValidatedField>> byName =
         drivers.items().stream()
@@ -62,7 +65,7 @@ final class CsiNodeRules implements KindRules {
       ValidatedField key = item.withPath(driver.path());
       key.requireNonEmpty();
       key.requireUnique(keys);
-      key.check(NameRules::labelKey);
+      key.check(key::labelKeyErrors);
     }
   }
 }

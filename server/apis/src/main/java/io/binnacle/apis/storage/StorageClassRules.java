@@ -1,7 +1,6 @@
 package io.binnacle.apis.storage;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.DeclarativeValidation;
@@ -71,7 +70,7 @@ final class StorageClassRules implements KindRules {
   static void checkProvisioner(ValidatedField name) {
     if (name.requireNonEmpty()) {
       String lower = name.text().toLowerCase(Locale.ROOT);
-      name.checkText(lower, NameRules::labelKey);
+      name.checkText(lower, name::labelKeyErrors);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.binnacle.apis.storage;
 
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.apimachinery.version.VersionChange;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 
@@ -18,7 +20,7 @@ import java.util.List;
 public final class VolumeAttachmentKind {
   private VolumeAttachmentKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped(
             "storage.k8s.io/v1", "VolumeAttachment", "volumeattachments")
         .statusSubresource()
@@ -29,6 +31,10 @@ public final class VolumeAttachmentKind {
                 .withDeletedObjectReturned())
         .metadataChecks("", AS_NEW)
         .metadataChecks("status", AS_NEW)
+        .when(
+            !VersionChange.SINGLE_UPDATE_VALIDATION.isIn(features),
+            kind ->
+                kind.metadataChecks("", AS_NEW, AS_NEW).metadataChecks("status", AS_NEW, AS_NEW))
         .gatedFields(
             GatedFields.of(
                 FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT, "status.attachError.errorCode"),

@@ -21,9 +21,19 @@ final class VolumeAttachmentRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
-    CsiDriverNameRules.check(spec.field("attacher"));
-    checkAllButNames(object);
+    if (object.has(VersionChange.ATTACHMENT_NAMES_RECHECKED)) {
+      CsiDriverNameRules.check(spec.field("attacher"));
+      checkAllButNames(object);
+    } else {
+      checkWithoutNameFormats(object);
+      CsiDriverNameRules.check(spec.field("attacher"));
+    }
     spec.field("source", "persistentVolumeName").checkIfPresent(NameRules::dnsSubdomain);
+  }
+
+  private static void checkWithoutNameFormats(ValidatedField object) {
+    object.field("spec", "attacher").requireNonEmpty();
+    checkAllButNames(object);
   }
 
   private static void checkAllButNames(ValidatedField object) {
@@ -40,8 +50,10 @@ final class VolumeAttachmentRules implements KindRules {
     if (object.has(VersionChange.ATTACHMENT_NAMES_RECHECKED)) {
       validateCreate(object);
     } else {
-      spec.field("attacher").requireNonEmpty();
-      checkAllButNames(object);
+      checkWithoutNameFormats(object);
+    }
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
+      checkWithoutNameFormats(object);
     }
     GoStruct.VOLUME_ATTACHMENT_SPEC.requireUnchanged(spec, object.other(old).field("spec"));
   }

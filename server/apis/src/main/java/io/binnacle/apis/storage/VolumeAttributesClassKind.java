@@ -1,5 +1,7 @@
 package io.binnacle.apis.storage;
 
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.apimachinery.version.VersionChange;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
@@ -12,12 +14,15 @@ import io.binnacle.kernel.strategy.KindTraits;
 public final class VolumeAttributesClassKind {
   private VolumeAttributesClassKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped(
             "storage.k8s.io/v1", "VolumeAttributesClass", "volumeattributesclasses")
         .shortNames("vac")
         .traits(KindTraits.plain().withDeletedObjectReturned())
         .metadataChecks("", AS_CHANGED, AS_NEW)
+        .when(
+            !VersionChange.SINGLE_UPDATE_VALIDATION.isIn(features),
+            kind -> kind.metadataChecks("", AS_NEW, AS_CHANGED, AS_NEW))
         .rules(new VolumeAttributesClassRules())
         .table(VolumeAttributesClassKind.class, o -> row(o.name(), o.text("driverName"), o.age()));
   }

@@ -1,5 +1,6 @@
 package io.binnacle.apis.storage;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -16,6 +17,9 @@ final class VolumeAttributesClassRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
+    if (!object.has(VersionChange.SINGLE_UPDATE_VALIDATION)) {
+      validateCreate(object);
+    }
     ValidatedField before = object.other(old);
     if (!object.field("driverName").is(before.field("driverName").text())) {
       object.field("driverName").reportForbidden("updates to driverName are forbidden.");

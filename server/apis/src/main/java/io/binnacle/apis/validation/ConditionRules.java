@@ -1,6 +1,5 @@
 package io.binnacle.apis.validation;
 
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import java.util.HashSet;
@@ -31,7 +30,7 @@ public final class ConditionRules {
   private static void checkCondition(ValidatedField condition, boolean emptyIsMissing) {
     ValidatedField type = condition.field("type");
     if (!emptyIsMissing || type.requireNonEmpty("is required")) {
-      type.checkString(NameRules::labelKey);
+      type.checkString(type::labelKeyErrors);
     }
     ValidatedField status = condition.field("status");
     if (!emptyIsMissing || status.requireNonEmpty()) {

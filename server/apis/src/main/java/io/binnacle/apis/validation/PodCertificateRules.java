@@ -37,7 +37,7 @@ public final class PodCertificateRules {
   private static void checkKey(ValidatedField key) {
     key.checkRequired(
         text -> {
-          List<String> errors = NameRules.labelKey(text);
+          List<String> errors = key.labelKeyErrors(text);
           return errors.isEmpty() && !text.contains("/")
               ? List.of("must be a domain-prefixed key (such as \"acme.io/foo\")")
               : errors;

@@ -56,7 +56,7 @@ public final class ResourceRules {
   ///
   /// @return whether it is valid
   public static boolean checkName(ValidatedField entry, String name) {
-    List<String> errors = NameRules.labelKey(name);
+    List<String> errors = entry.labelKeyErrors(name);
     if (errors.isEmpty() && !name.contains("/") && !isStandard(name)) {
       errors = List.of("must be a standard resource type or fully qualified");
     }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.validation;
 
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.validation.ValidatedField;
 
@@ -74,22 +73,22 @@ public final class SelectorRules {
 
   /// Validates the key of a label.
   public static void checkKey(ValidatedField key) {
-    key.checkString(NameRules::labelKey);
+    key.checkString(key::labelKeyErrors);
   }
 
   /// Validates strings as label values.
   public static void checkValues(ValidatedField values) {
     for (ValidatedField value : values.items()) {
-      value.check(NameRules::labelValue);
+      value.check(value::labelValueErrors);
     }
   }
 
   /// Validates a map of labels; errors are reported on the map, not on the entry.
   public static void checkLabels(ValidatedField labels) {
     for (String key : labels.keys()) {
-      labels.checkText(key, NameRules::labelKey);
+      labels.checkText(key, labels::labelKeyErrors);
       String value = labels.entry(key).text();
-      labels.checkText(value, NameRules::labelValue);
+      labels.checkText(value, labels::labelValueErrors);
     }
   }
 

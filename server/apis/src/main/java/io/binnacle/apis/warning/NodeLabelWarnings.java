@@ -1,7 +1,6 @@
 package io.binnacle.apis.warning;
 
 import io.binnacle.apimachinery.error.WarningList;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class NodeLabelWarnings {
     for (ValidatedField expression : term.field("matchExpressions").items()) {
       checkKey(expression, warnings);
       for (ValidatedField value : expression.field("values").items()) {
-        for (String error : NameRules.labelValue(value.text())) {
+        for (String error : value.labelValueErrors(value.text())) {
           warnings.add(value.path() + ": " + value.text() + " is invalid, " + error);
         }
       }

@@ -1,5 +1,6 @@
 package io.binnacle.apis.review;
 
+import io.binnacle.spi.model.KubernetesFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -18,7 +19,6 @@ import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.authorization.SelectorRequirements.Operator;
 import io.binnacle.spi.authorization.SelectorRequirements.Requirement;
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -32,7 +32,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class AccessReviewsTest {
-  private static final KubernetesVersion VERSION = KubernetesRelease.DEFAULT.version();
+  private static final KubernetesFeatures FEATURES = KubernetesRelease.DEFAULT.defaults();
   private static final UserInfo USER = UserInfo.of("u", "g");
   private final List<AccessRequest> asked = new ArrayList<>();
 
@@ -177,7 +177,7 @@ class AccessReviewsTest {
     Status none =
         failure(
             () ->
-                AccessReviewValidation.checkSelfSubjectAccessReview(VERSION, json("{'spec':{}}")));
+                AccessReviewValidation.checkSelfSubjectAccessReview(FEATURES, json("{'spec':{}}")));
     assertThat(none.code()).isEqualTo(422);
     assertThat(none.message())
         .isEqualTo(
@@ -188,7 +188,7 @@ class AccessReviewsTest {
         failure(
             () ->
                 AccessReviewValidation.checkSelfSubjectAccessReview(
-                    VERSION,
+                    FEATURES,
                     json(
                         "{'spec':{'resourceAttributes':{'verb':'get'},"
                             + "'nonResourceAttributes':{'verb':'get'}}}")));
@@ -211,7 +211,7 @@ class AccessReviewsTest {
         failure(
             () ->
                 AccessReviewValidation.checkSubjectAccessReview(
-                    VERSION, json("{'spec':{'resourceAttributes':{'verb':'get'}}}")));
+                    FEATURES, json("{'spec':{'resourceAttributes':{'verb':'get'}}}")));
     assertThat(nobody.code()).isEqualTo(422);
     assertThat(nobody.message()).contains("at least one of user or group must be specified");
   }
@@ -223,10 +223,10 @@ class AccessReviewsTest {
             "{'spec':{'user':'bob',"
                 + "'resourceAttributes':{'verb':'get','resource':'pods','namespace':'ns'}}}");
     AccessReviewValidation.checkLocalSubjectAccessReview(
-        VERSION, review.withAt(Value.of("ns"), "metadata", "namespace"));
+        FEATURES, review.withAt(Value.of("ns"), "metadata", "namespace"));
     ObjectValue elsewhere = review.withAt(Value.of("other"), "metadata", "namespace");
     Status other =
-        failure(() -> AccessReviewValidation.checkLocalSubjectAccessReview(VERSION, elsewhere));
+        failure(() -> AccessReviewValidation.checkLocalSubjectAccessReview(FEATURES, elsewhere));
     assertThat(other.code()).isEqualTo(422);
     assertThat(other.message())
         .isEqualTo(
@@ -283,10 +283,10 @@ class AccessReviewsTest {
 
   @Test
   void since137AReviewWithoutAttributesHasAnInvalidSpec() throws Exception {
-    KubernetesVersion version = KubernetesRelease.of("1.37").version();
+    KubernetesFeatures features = KubernetesRelease.of("1.37").defaults();
     ObjectValue review = json("{'spec':{}}");
     assertThat(
-            failure(() -> AccessReviewValidation.checkSelfSubjectAccessReview(version, review))
+            failure(() -> AccessReviewValidation.checkSelfSubjectAccessReview(features, review))
                 .message())
         .endsWith(
             " is invalid: spec: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified");

@@ -1,5 +1,6 @@
 package io.binnacle.customresources.conversion;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.FieldError;
@@ -16,7 +17,8 @@ import java.util.Optional;
 /// An object that a webhook has to convert, with the value that the webhook returned.
 ///
 /// @param apiVersion the requested group and version
-record ConvertedObject(ObjectValue original, Value returned, String apiVersion) {
+record ConvertedObject(
+    KubernetesVersion kubernetes, ObjectValue original, Value returned, String apiVersion) {
   private static final String METADATA = "metadata";
 
   /// The beginnings of the error messages about a returned object. Upstream has a different one for
@@ -143,8 +145,8 @@ record ConvertedObject(ObjectValue original, Value returned, String apiVersion) 
   }
 
   /// Validates labels or annotations. Applies the rules for keys and values only if they changed.
-  private static ObjectValue checkTexts(
-      String field, Value after, ObjectValue before, String prefix) throws WebhookException {
+  private ObjectValue checkTexts(String field, Value after, ObjectValue before, String prefix)
+      throws WebhookException {
     if (!(after instanceof ObjectValue texts)) {
       throw new WebhookException(
           prefix
@@ -171,8 +173,8 @@ record ConvertedObject(ObjectValue original, Value returned, String apiVersion) 
       // Upstream's errors say `annotation` here instead of `annotations`.
       List<FieldError> errors =
           field.equals("labels")
-              ? ObjectMetaRules.labelErrors(texts)
-              : ObjectMetaRules.annotationErrors("annotation", texts);
+              ? ObjectMetaRules.labelErrors(kubernetes, texts)
+              : ObjectMetaRules.annotationErrors(kubernetes, "annotation", texts);
       if (!errors.isEmpty()) {
         throw new WebhookException(prefix + FieldError.aggregate(errors));
       }

@@ -1,5 +1,6 @@
 package io.binnacle.customresources.conversion;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.clients.webhook.WebhookClient;
@@ -18,7 +19,7 @@ public final class CustomResourceConverterFactory {
   }
 
   /// Creates the converter that `spec.conversion` of a CRD specifies.
-  public CustomResourceConverter create(ObjectValue crd) {
+  public CustomResourceConverter create(KubernetesVersion kubernetes, ObjectValue crd) {
     String group = crd.text("spec", "group").orElse("");
     Set<String> versions =
         crd.objects("spec", "versions").stream()
@@ -27,6 +28,7 @@ public final class CustomResourceConverterFactory {
     CustomResourceConverter converter =
         crd.text("spec", "conversion", "strategy").orElse("None").equals("Webhook")
             ? new WebhookConverter(
+                kubernetes,
                 webhooks,
                 crd.object("spec", "conversion", "webhook", "clientConfig")
                     .orElse(ObjectValue.empty()),

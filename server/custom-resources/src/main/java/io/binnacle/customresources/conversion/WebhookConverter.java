@@ -1,5 +1,6 @@
 package io.binnacle.customresources.conversion;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.clients.webhook.WebhookException;
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
 final class WebhookConverter implements CustomResourceConverter {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookConverter.class);
 
+  private final KubernetesVersion kubernetes;
   private final WebhookClient webhooks;
   private final ObjectValue clientConfig;
   private final Optional<String> reviewVersion;
@@ -28,7 +30,12 @@ final class WebhookConverter implements CustomResourceConverter {
   /// @param clientConfig the `clientConfig` of the webhook, which has its address
   /// @param reviewVersions the versions of ConversionReview that the webhook accepts, the preferred
   ///   one first
-  WebhookConverter(WebhookClient webhooks, ObjectValue clientConfig, List<String> reviewVersions) {
+  WebhookConverter(
+      KubernetesVersion kubernetes,
+      WebhookClient webhooks,
+      ObjectValue clientConfig,
+      List<String> reviewVersions) {
+    this.kubernetes = kubernetes;
     this.webhooks = webhooks;
     this.clientConfig = clientConfig;
     this.reviewVersion =
@@ -84,7 +91,7 @@ final class WebhookConverter implements CustomResourceConverter {
         converted.add(object);
       } else {
         converted.add(
-            new ConvertedObject(object, returned.get(index), apiVersion)
+            new ConvertedObject(kubernetes, object, returned.get(index), apiVersion)
                 .validate(
                     objects.size() == 1
                         ? ErrorPrefixes.ofSingle(webhook)

@@ -1,5 +1,6 @@
 package io.binnacle.customresources.conversion;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -147,7 +148,7 @@ class ConversionTableTest {
                     (_, _, _) -> {
                       throw new WebhookException("no service is asked for");
                     }))
-            .create(definition(row, webhook.clientConfig()));
+            .create(KubernetesRelease.DEFAULT.version(), definition(row, webhook.clientConfig()));
     try {
       List<ObjectValue> converted =
           converter.convert(

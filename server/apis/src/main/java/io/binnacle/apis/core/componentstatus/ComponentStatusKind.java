@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.componentstatus;
 
+import io.binnacle.spi.model.KubernetesFeatures;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.kernel.operation.Verb.GET;
 import static io.binnacle.kernel.operation.Verb.LIST;
@@ -15,7 +16,7 @@ import java.util.List;
 public final class ComponentStatusKind {
   private ComponentStatusKind() {}
 
-  public static KindBuilder definition() {
+  public static KindBuilder definition(KubernetesFeatures features) {
     return KindDefinition.clusterScoped("v1", "ComponentStatus", "componentstatuses")
         .shortNames("cs")
         .verbs(GET, LIST)
@@ -23,12 +24,12 @@ public final class ComponentStatusKind {
             GET,
             server ->
                 new ComponentStatusOperation(
-                    server.engine().rendering(), server.storeProblem(), GET))
+                    features.version(), server.engine().rendering(), server.storeProblem(), GET))
         .operation(
             LIST,
             server ->
                 new ComponentStatusOperation(
-                    server.engine().rendering(), server.storeProblem(), LIST))
+                    features.version(), server.engine().rendering(), server.storeProblem(), LIST))
         .deprecated("v1 ComponentStatus is deprecated in v1.19+")
         .table(ComponentStatusKind.class, ComponentStatusKind::cells);
   }

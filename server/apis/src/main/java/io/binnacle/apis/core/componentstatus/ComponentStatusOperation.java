@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.componentstatus;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
 final class ComponentStatusOperation implements Operation {
   private static final String STORE = "etcd-0";
 
+  private final KubernetesVersion version;
   private final Rendering rendering;
   private final Supplier<Optional<String>> storeProblem;
   private final boolean isList;
@@ -27,7 +29,11 @@ final class ComponentStatusOperation implements Operation {
   /// @param storeProblem the current error of the store, if any
   /// @param verb GET or LIST
   ComponentStatusOperation(
-      Rendering rendering, Supplier<Optional<String>> storeProblem, Verb verb) {
+      KubernetesVersion version,
+      Rendering rendering,
+      Supplier<Optional<String>> storeProblem,
+      Verb verb) {
+    this.version = version;
     this.rendering = rendering;
     this.storeProblem = storeProblem;
     this.isList = verb == Verb.LIST;
@@ -44,7 +50,7 @@ final class ComponentStatusOperation implements Operation {
       return rendering.object(target, target.view(), format, 200, componentStatus(target));
     }
     boolean isSelected =
-        SelectionPredicate.of(target, CollectionOptions.of(target.request().query()))
+        SelectionPredicate.of(version, target, CollectionOptions.of(target.request().query()))
             .selects(componentStatus(target));
     if (format.shape().isTable()) {
       return isSelected

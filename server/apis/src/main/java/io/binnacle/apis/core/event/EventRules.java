@@ -134,7 +134,7 @@ record EventRules(boolean eventsGroup) implements KindRules {
     ValidatedField reporter =
         object.field(eventsGroup ? "reportingController" : "reportingComponent");
     reporter.requireNonEmpty();
-    reporter.checkString(NameRules::labelKey);
+    reporter.checkString(reporter::labelKeyErrors);
     for (String member : List.of("reportingInstance", "action", "reason")) {
       object.field(member).requireNonEmpty();
       checkLength(object.field(member), LONGEST_WORD);

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.namespace;
 
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -28,7 +27,7 @@ final class NamespaceRules implements KindRules {
   }
 
   private static void checkFinalizer(ValidatedField finalizer) {
-    finalizer.check(NameRules::labelKey);
+    finalizer.check(finalizer::labelKeyErrors);
     if (!finalizer.text().contains("/") && !STANDARD.contains(finalizer.text())) {
       finalizer.reportInvalid(
           "name is neither a standard finalizer name nor is it fully qualified");

@@ -2,7 +2,6 @@ package io.binnacle.apis.core.node;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.AddressRules;
@@ -136,7 +135,7 @@ final class NodeRules implements KindRules {
     for (ValidatedField taint : taints.items()) {
       SelectorRules.checkKey(taint.field("key"));
       ValidatedField value = taint.field("value");
-      List<String> errors = NameRules.labelValue(value.text());
+      List<String> errors = value.labelValueErrors(value.text());
       if (!errors.isEmpty()) {
         value.reportInvalid(String.join(";", errors));
       }

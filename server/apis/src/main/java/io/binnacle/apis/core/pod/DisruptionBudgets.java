@@ -182,7 +182,15 @@ final class DisruptionBudgets {
     return ServerUpdate.put(budgets, current.orElseThrow(), budget, managed);
   }
 
-  private static String whyNoneAllowed(ObjectValue budget, String name) {
+  private String whyNoneAllowed(ObjectValue budget, String name) {
+    String subject = "The disruption budget " + name;
+    long desired = count(budget, "desiredHealthy");
+    long healthy = count(budget, "currentHealthy");
+    String numbers =
+        subject + " needs " + desired + " healthy pods and has " + healthy + " currently";
+    if (!VersionChange.EVICTION_EXPLAINS_BUDGET.isIn(catalog.get().features())) {
+      return numbers;
+    }
     ObjectValue explanation =
         budget.objects("status", "conditions").stream()
             .filter(condition -> condition.hasTextAt("DisruptionAllowed", "type"))
@@ -191,15 +199,12 @@ final class DisruptionBudgets {
             .orElse(ObjectValue.empty());
     String reason = explanation.text("reason").orElse("");
     String message = explanation.text("message").orElse("");
-    String subject = "The disruption budget " + name;
     String refusal = subject + " does not allow evicting pods currently";
     if (reason.equals("SyncFailed") && !message.isEmpty()) {
       return refusal + " because it failed sync: " + message;
     }
-    long desired = count(budget, "desiredHealthy");
-    long healthy = count(budget, "currentHealthy");
     if (healthy <= desired) {
-      return subject + " needs " + desired + " healthy pods and has " + healthy + " currently";
+      return numbers;
     }
     return message.isEmpty() ? refusal : refusal + " (" + reason + "): " + message;
   }

@@ -178,9 +178,12 @@ final class PodResizeRules {
       return;
     }
     if (!equalExceptCpuAndMemory(now, old)) {
-      ValidatedField reported = spec.has(VersionChange.INIT_RESIZE_ERROR_PATH) ? now : spec;
-      reported.reportForbidden(
-          "only cpu and memory resources for init or sidecar containers are mutable");
+      if (spec.has(VersionChange.INIT_RESIZE_ERROR_PATH)) {
+        now.reportForbidden(
+            "only cpu and memory resources for init or sidecar containers are mutable");
+      } else {
+        spec.reportForbidden("only cpu and memory resources for sidecar containers are mutable");
+      }
     }
     if (isChanged && !now.field("restartPolicy").is("Always")) {
       for (ValidatedField policy : now.field("resizePolicy").items()) {

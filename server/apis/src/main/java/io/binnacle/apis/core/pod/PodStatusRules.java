@@ -28,7 +28,7 @@ final class PodStatusRules {
       checkGeneration(condition.field("observedGeneration"));
       if (!SYSTEM_CONDITIONS.contains(type.text())) {
         // Upstream's path has the Go name of the field.
-        type.withPath(condition.path() + ".Type").checkString(NameRules::labelKey);
+        type.withPath(condition.path() + ".Type").checkString(type::labelKeyErrors);
       }
     }
     checkNominatedNode(status, old);

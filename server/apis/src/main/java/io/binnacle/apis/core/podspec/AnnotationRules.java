@@ -29,7 +29,7 @@ public final class AnnotationRules {
   public static void checkKeysAndSize(ValidatedField annotations) {
     long size = 0;
     for (String key : annotations.keys()) {
-      for (String error : NameRules.labelKey(key.toLowerCase(Locale.ROOT))) {
+      for (String error : annotations.labelKeyErrors(key.toLowerCase(Locale.ROOT))) {
         annotations.reportInvalid(error, FieldError.quote(key));
       }
       size += NameRules.bytes(key) + NameRules.bytes(annotations.entry(key).text());

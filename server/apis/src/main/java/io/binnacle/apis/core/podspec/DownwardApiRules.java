@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.PathRules;
 import io.binnacle.apis.validation.ResourceRules;
@@ -120,7 +119,7 @@ final class DownwardApiRules {
       case "metadata.annotations", "metadata.labels" -> {
         // An annotation's key is case-insensitive.
         String name = path.endsWith("labels") ? key : key.toLowerCase(Locale.ROOT);
-        reference.checkText(name, NameRules::labelKey);
+        reference.checkText(name, reference::labelKeyErrors);
       }
       default ->
           reference

@@ -31,7 +31,11 @@ public final class RestartPolicyRules {
   }
 
   private static void checkRule(ValidatedField rule, List<String> actions) {
-    rule.field("action").requireOneOf(actions);
+    ValidatedField action = rule.field("action");
+    if (!actions.contains(action.text())) {
+      action.requireOneOf(
+          rule.has(VersionChange.RESTART_POLICY_MESSAGES) ? actions : List.of("Restart"));
+    }
     ValidatedField codes = rule.field("exitCodes");
     if (!codes.requirePresent("must be specified")) {
       return;
@@ -96,7 +100,10 @@ public final class RestartPolicyRules {
       ValidatedField restart = policy.field("restartPolicy").withPath(policies.path());
       restart.checkRequiredEnum(List.of("NotRequired", "RestartContainer"));
       if (podRestartPolicy.equals("Never") && !restart.is("NotRequired")) {
-        restart.reportInvalidString("must be 'NotRequired' when pod `restartPolicy` is 'Never'");
+        restart.reportInvalidString(
+            restart.has(VersionChange.RESTART_POLICY_MESSAGES)
+                ? "must be 'NotRequired' when pod `restartPolicy` is 'Never'"
+                : "must be 'NotRequired' when `restartPolicy` is 'Never'");
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -47,7 +46,7 @@ public final class TolerationRules {
     String shown = FieldError.quote(value.text());
     switch (operator.text()) {
       case "Equal", "" -> {
-        List<String> errors = NameRules.labelValue(value.text());
+        List<String> errors = value.labelValueErrors(value.text());
         if (!errors.isEmpty()) {
           operator.reportInvalid(String.join(";", errors), shown);
         }

@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.quota;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
@@ -30,7 +29,7 @@ final class LimitRangeRules implements KindRules {
   }
 
   private static void checkType(ValidatedField type) {
-    List<String> errors = NameRules.labelKey(type.text());
+    List<String> errors = type.labelKeyErrors(type.text());
     if (errors.isEmpty() && !type.text().contains("/") && !TYPES.contains(type.text())) {
       errors = List.of("must be a standard limit type or fully qualified");
     }

@@ -60,6 +60,6 @@ final class EndpointsRules implements KindRules {
     }
     PortRules.checkNumber(port.field("port"));
     PortRules.checkProtocol(port.field("protocol"));
-    port.field("appProtocol").checkIfPresent(NameRules::labelKey);
+    port.field("appProtocol").checkIfPresent(port::labelKeyErrors);
   }
 }

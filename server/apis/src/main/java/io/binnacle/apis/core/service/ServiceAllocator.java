@@ -1,5 +1,7 @@
 package io.binnacle.apis.core.service;
 
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
@@ -34,6 +36,7 @@ final class ServiceAllocator {
   private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
   private static final int RANDOM_TRIES = 64;
 
+  private final KubernetesFeatures features;
   private final ServiceIpRanges ranges;
   private final NodePortRange nodePorts;
   private final AllocationLookup existing;
@@ -54,7 +57,9 @@ final class ServiceAllocator {
       ObjectValue service,
       Optional<ObjectValue> old,
       WriteContext context,
-      AllocationSources sources) {
+      AllocationSources sources,
+      KubernetesFeatures features) {
+    this.features = features;
     this.ranges = sources.ranges();
     this.nodePorts = sources.nodePorts();
     this.existing = sources.existing();
@@ -161,8 +166,11 @@ final class ServiceAllocator {
         return address.get();
       }
     }
-    throw ApiErrors.internal(
-        "failed to allocate a serviceIP for Service " + FieldError.quote(name) + ": range is full");
+    String owner =
+        VersionChange.FULL_RANGE_NAMES_SERVICE.isIn(features)
+            ? " for Service " + FieldError.quote(name)
+            : "";
+    throw ApiErrors.internal("failed to allocate a serviceIP" + owner + ": range is full");
   }
 
   /// Tries random addresses of each range first, then all addresses in order: a full range then

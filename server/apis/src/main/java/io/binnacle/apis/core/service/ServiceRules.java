@@ -135,7 +135,7 @@ final class ServiceRules implements KindRules {
     PortRules.checkNumber(port.field("port"));
     PortRules.checkProtocol(port.field("protocol"));
     PortRules.checkNumberOrName(port.field("targetPort"));
-    port.field("appProtocol").checkIfPresent(NameRules::labelKey);
+    port.field("appProtocol").checkIfPresent(port::labelKeyErrors);
   }
 
   private static void checkAffinity(ValidatedField spec) {

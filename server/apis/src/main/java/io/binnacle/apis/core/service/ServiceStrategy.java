@@ -23,11 +23,13 @@ import java.util.stream.Collectors;
 /// where the type needs them.
 final class ServiceStrategy implements Strategy {
   private final KindTraits traits;
+  private final KubernetesFeatures features;
   private final AllocationSources allocations;
   private final ServiceIpFamilies ipFamilies;
 
   ServiceStrategy(KindTraits traits, ClusterLookups cluster, KubernetesFeatures features) {
     this.traits = traits;
+    this.features = features;
     this.allocations = cluster.allocations();
     this.ipFamilies = new ServiceIpFamilies(allocations.families(), features);
   }
@@ -58,7 +60,7 @@ final class ServiceStrategy implements Strategy {
 
   @Override
   public ObjectValue allocate(ObjectValue object, Optional<ObjectValue> old, WriteContext context) {
-    return new ServiceAllocator(object, old, context, allocations).allocate();
+    return new ServiceAllocator(object, old, context, allocations, features).allocate();
   }
 
   /// Makes `clusterIPs` agree with `clusterIP` for clients that set only the latter.

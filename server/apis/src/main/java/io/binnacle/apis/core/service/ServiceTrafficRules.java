@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.service;
 
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.allocation.Services;
 import io.binnacle.apis.validation.AddressRules;
@@ -79,7 +78,7 @@ final class ServiceTrafficRules {
       return;
     }
     if (isLoadBalancer(spec)) {
-      balancerClass.check(NameRules::labelKey);
+      balancerClass.check(balancerClass::labelKeyErrors);
     } else {
       balancerClass.reportForbidden(LOAD_BALANCER_ONLY);
     }

@@ -1,7 +1,6 @@
 package io.binnacle.apis.core.volume;
 
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ResourceRules;
 import java.math.RoundingMode;
@@ -45,7 +44,7 @@ final class PersistentVolumeClaimStatusRules {
   }
 
   private static boolean checkResourceName(ValidatedField map, String key) {
-    List<String> errors = NameRules.labelKey(key);
+    List<String> errors = map.labelKeyErrors(key);
     errors.forEach(error -> map.reportInvalid(error, ValidatedField.jsonText(key)));
     if (errors.isEmpty() && ResourceRules.isNative(key) && !key.equals("storage")) {
       map.report(
