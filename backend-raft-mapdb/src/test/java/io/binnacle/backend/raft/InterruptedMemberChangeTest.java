@@ -175,6 +175,30 @@ class InterruptedMemberChangeTest {
 
   @Tag(Tier.FULL)
   @Test
+  void aFormerLeaderLearnsOfAJoinThatOverwritesItsLastEntry() throws Exception {
+    begin(3);
+    ClusterTest.put(cluster.member("a"), "/before", "1");
+    String former = cluster.leader();
+    RaftBackend leader = cluster.member(former);
+    ReplicationBarrier barrier = barrierAt(1);
+    var _ =
+        threads.submit(
+            () -> {
+              ClusterTest.put(leader, "/uncommitted", "1");
+              return null;
+            });
+    barrier.awaitRejections(1);
+    cluster.stop(former);
+    barrier.lift();
+    cluster.join("x", false);
+
+    Membership view = cluster.start(former).membership().orElseThrow();
+    assertReplicatesTo(former);
+    assertThat(view.joining()).isEmpty();
+  }
+
+  @Tag(Tier.FULL)
+  @Test
   void aJoinFinishesUnderSteadyWrites() throws Exception {
     begin(1);
     RaftBackend leader = cluster.member("a");

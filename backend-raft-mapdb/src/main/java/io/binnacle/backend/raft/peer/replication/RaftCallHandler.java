@@ -11,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -32,8 +33,7 @@ public record RaftCallHandler(
 
   public void vote(byte[] body, Answer answer) throws IOException {
     RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(body);
-    RaftGroupId group = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-    RaftServer.Division division = server.getDivision(group);
+    RaftServer.Division division = division(request.getServerRequest());
     // With an empty log, Ratis compares the candidate with the newest snapshot, which may be under
     // repair.
     if (division.getRaftLog().getLastEntryTermIndex() == null
@@ -58,8 +58,9 @@ public record RaftCallHandler(
   // The result of an append, including a failure, is sent as the answer.
   @SuppressWarnings("FutureReturnValueIgnored")
   public void append(byte[] body, Answer answer) throws IOException {
-    server
-        .appendEntriesAsync(AppendEntriesRequestProto.parseFrom(body))
+    AppendEntriesRequestProto request = AppendEntriesRequestProto.parseFrom(body);
+    new FollowerLog(division(request.getServerRequest()))
+        .append(request)
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {
@@ -106,6 +107,10 @@ public record RaftCallHandler(
     afterLeaderMessage.run();
     logDirectory.forceTerm(reply.getTerm());
     send(reply, answer);
+  }
+
+  private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+    return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
   }
 
   private static void send(MessageLite reply, Answer answer) {
