@@ -75,10 +75,15 @@ public final class ObjectStatus {
       return Health.info(Symptom.TERMINATING);
     }
     Health health = verdict.at(now);
-    return crash
-        .filter(last -> health.level() == Health.Level.OK && last.isRecent(now))
-        .map(last -> last.restarted().withRestarts(health.restarts()))
-        .orElse(health);
+    if (crash.isEmpty() || !crash.get().isRecent(now)) {
+      return health;
+    }
+    Health recent =
+        health.level() == Health.Level.OK
+            ? crash.get().restarted().withRestarts(health.restarts())
+            : health;
+    // As in the overview, a crash loop is an error also between its crashes.
+    return crash.get().isLooping(now) ? recent.withLevel(Health.Level.ERROR) : recent;
   }
 
   /// Returns what is wrong with the object, or will be if its state lasts.

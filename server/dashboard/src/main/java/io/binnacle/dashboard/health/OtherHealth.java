@@ -4,16 +4,10 @@ import io.binnacle.dashboard.health.Symptom.Role;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// The health of objects other than Pods and workloads.
 final class OtherHealth {
-  private static final Set<String> GOOD_PHASES =
-      Set.of(
-          "Active", "Available", "Bound", "Completed", "Healthy", "Ready", "Running", "Succeeded");
-  private static final Set<String> BAD_PHASES = Set.of("Error", "Failed", "Lost");
-
   private OtherHealth() {}
 
   static Verdict of(String resource, ObjectValue object) {
@@ -27,9 +21,11 @@ final class OtherHealth {
       case "certificatesigningrequests.certificates.k8s.io" -> Verdict.of(ofSigningRequest(object));
       case "apiservices.apiregistration.k8s.io" ->
           StatusCondition.find(object, "Available", "False")
-              .map(condition -> Verdict.cause(unmet(condition), condition.since()))
-              .orElseGet(() -> byConventions(object));
-      default -> byConventions(object);
+              .map(
+                  condition ->
+                      Verdict.cause(ConventionalHealth.unmet(condition), condition.since()))
+              .orElseGet(() -> ConventionalHealth.of(object));
+      default -> ConventionalHealth.of(object);
     };
   }
 
@@ -49,7 +45,7 @@ final class OtherHealth {
 
   private static Verdict ofClaim(ObjectValue claim) {
     if (!claim.text("status", "phase").orElse("Pending").equals("Pending")) {
-      return byPhase(claim);
+      return ConventionalHealth.byPhase(claim);
     }
     Health health = Health.warning("Pending", "no volume is bound");
     Optional<Instant> since = Timestamps.creation(claim);
@@ -80,7 +76,7 @@ final class OtherHealth {
             condition ->
                 condition.reason().equals("ScalingDisabled")
                     ? Verdict.of(Health.info(condition.reason()))
-                    : notReady(autoscaler, condition))
+                    : ConventionalHealth.notReady(autoscaler, condition))
         .orElseGet(
             () ->
                 Verdict.of(
@@ -106,40 +102,5 @@ final class OtherHealth {
     return StatusCondition.firstTrue(request, "Failed", "Denied")
         .map(condition -> Health.warning(condition.type(), condition.message()))
         .orElse(Health.info(StatusCondition.isTrue(request, "Approved") ? "Approved" : "Pending"));
-  }
-
-  /// Follows the API conventions, which most custom resources do too.
-  private static Verdict byConventions(ObjectValue object) {
-    return Stream.of("Ready", "Available", "Established", "Programmed", "Accepted")
-        .flatMap(type -> StatusCondition.find(object, type).stream())
-        .findFirst()
-        .map(
-            condition ->
-                condition.status().equals("True")
-                    ? Verdict.of(Health.ok(condition.type()))
-                    : notReady(object, condition))
-        .orElseGet(() -> byPhase(object));
-  }
-
-  private static Health unmet(StatusCondition condition) {
-    return Health.warning(condition.reasonOr("Not" + condition.type()), condition.message());
-  }
-
-  /// Some operators renew the condition's time with every attempt, so only a new object is quiet.
-  private static Verdict notReady(ObjectValue object, StatusCondition condition) {
-    Health health = unmet(condition);
-    return Verdict.of(
-        health,
-        Symptom.of(health, condition.since(), Role.CONSEQUENCE)
-            .quietAfter(Timestamps.creation(object)));
-  }
-
-  private static Verdict byPhase(ObjectValue object) {
-    String phase = object.text("status", "phase").orElse("");
-    if (BAD_PHASES.contains(phase)) {
-      Health health = Health.error(phase, object.text("status", "message").orElse(""));
-      return Verdict.of(health, Symptom.of(health, Optional.empty(), Role.CONSEQUENCE));
-    }
-    return Verdict.of(GOOD_PHASES.contains(phase) ? Health.ok(phase) : Health.info(phase));
   }
 }

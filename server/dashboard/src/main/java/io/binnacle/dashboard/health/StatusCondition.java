@@ -3,6 +3,7 @@ package io.binnacle.dashboard.health;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// An item of `status.conditions`. Missing fields are empty.
@@ -27,6 +28,15 @@ record StatusCondition(
     return Stream.of(types).flatMap(type -> find(object, type, "True").stream()).findFirst();
   }
 
+  /// Returns the first true condition whose type matches.
+  static Optional<StatusCondition> firstTrue(ObjectValue object, Predicate<String> isType) {
+    return object.objects("status", "conditions").stream()
+        .filter(condition -> condition.hasTextAt("True", "status"))
+        .filter(condition -> condition.text("type").filter(isType).isPresent())
+        .findFirst()
+        .map(StatusCondition::of);
+  }
+
   /// As [#find], without parsing the condition's times.
   static boolean isTrue(ObjectValue object, String type) {
     return item(object, type)
@@ -41,16 +51,17 @@ record StatusCondition(
   }
 
   static Optional<StatusCondition> find(ObjectValue object, String type) {
-    return item(object, type)
-        .map(
-            condition ->
-                new StatusCondition(
-                    type,
-                    condition.text("status").orElse(""),
-                    condition.text("reason").orElse(""),
-                    condition.text("message").orElse(""),
-                    Timestamps.at(condition, "lastTransitionTime"),
-                    Timestamps.at(condition, "lastUpdateTime")));
+    return item(object, type).map(StatusCondition::of);
+  }
+
+  private static StatusCondition of(ObjectValue condition) {
+    return new StatusCondition(
+        condition.text("type").orElse(""),
+        condition.text("status").orElse(""),
+        condition.text("reason").orElse(""),
+        condition.text("message").orElse(""),
+        Timestamps.at(condition, "lastTransitionTime"),
+        Timestamps.at(condition, "lastUpdateTime"));
   }
 
   String reasonOr(String fallback) {

@@ -4,8 +4,12 @@ import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// What a summary keeps of some kinds, for the problems that take several objects to see.
@@ -21,6 +25,12 @@ public sealed interface KindFacts {
           "metadata.creationTimestamp",
           "reason",
           "series",
+          "spec.containers.ports",
+          "spec.defaultBackend.service",
+          "spec.initContainers.ports",
+          "spec.initContainers.restartPolicy",
+          "spec.ports",
+          "spec.rules.http.paths.backend.service",
           "spec.selector",
           "spec.storageClassName",
           "spec.type",
@@ -40,8 +50,36 @@ public sealed interface KindFacts {
     private static final int MAX_MESSAGE_LENGTH = 500;
   }
 
-  /// A Service that selects Pods.
-  record Service(ObjectValue selector) implements KindFacts {}
+  /// A port of a container that a Service can select by name.
+  record NamedPort(String name, String protocol) implements Comparable<NamedPort> {
+    private static final Comparator<NamedPort> ORDER =
+        Comparator.comparing(NamedPort::name).thenComparing(NamedPort::protocol);
+
+    private static Stream<NamedPort> of(ObjectValue port, String nameField) {
+      return port.text(nameField).stream()
+          .map(name -> new NamedPort(name, port.text("protocol").orElse("TCP")));
+    }
+
+    @Override
+    public int compareTo(NamedPort other) {
+      return ORDER.compare(this, other);
+    }
+  }
+
+  /// A Pod that has named ports.
+  record Pod(List<NamedPort> ports) implements KindFacts {}
+
+  /// @param selector empty if the Service selects no Pods
+  /// @param targets the `targetPort`s that are names
+  /// @param ports the names and numbers of its ports; empty if clients can use any
+  record Service(ObjectValue selector, List<NamedPort> targets, NavigableSet<String> ports)
+      implements KindFacts {}
+
+  /// An Ingress that sends traffic to Services.
+  record Ingress(List<Backend> backends) implements KindFacts {
+    /// @param port a name or a number
+    public record Backend(String service, String port) {}
+  }
 
   /// @param storageClass empty if the PVC has none
   record Claim(String storageClass) implements KindFacts {}
@@ -50,11 +88,25 @@ public sealed interface KindFacts {
 
   record CronJob(Optional<Instant> lastSuccess) implements KindFacts {}
 
+  /// Estimates the memory of the lists that a client can make long.
+  static long heapSize(KindFacts facts) {
+    long bytesPerItem = 128;
+    return bytesPerItem
+        * switch (facts) {
+          case Pod pod -> pod.ports().size();
+          case Service service -> service.targets().size() + service.ports().size();
+          case Ingress ingress -> ingress.backends().size();
+          case None _, Event _, Claim _, StorageClass _, CronJob _ -> 0;
+        };
+  }
+
   /// @param resource such as `cronjobs.batch`
   static KindFacts of(String resource, ObjectValue object) {
     return switch (resource) {
       case "events" -> event(object);
+      case "pods" -> pod(object);
       case "services" -> service(object);
+      case "ingresses.networking.k8s.io" -> ingress(object);
       case "persistentvolumeclaims" ->
           new Claim(object.text("spec", "storageClassName").orElse(""));
       case "storageclasses.storage.k8s.io" ->
@@ -64,11 +116,55 @@ public sealed interface KindFacts {
     };
   }
 
+  private static KindFacts pod(ObjectValue pod) {
+    Stream<ObjectValue> sidecars =
+        pod.objects("spec", "initContainers").stream()
+            .filter(container -> container.hasTextAt("Always", "restartPolicy"));
+    List<NamedPort> ports =
+        Stream.concat(pod.objects("spec", "containers").stream(), sidecars)
+            .flatMap(container -> container.objects("ports").stream())
+            .flatMap(port -> NamedPort.of(port, "name"))
+            .toList();
+    return ports.isEmpty() ? NONE : new Pod(ports);
+  }
+
   private static KindFacts service(ObjectValue service) {
-    ObjectValue selector = service.object("spec", "selector").orElse(ObjectValue.empty());
-    return selector.isEmpty() || service.hasTextAt("ExternalName", "spec", "type")
-        ? NONE
-        : new Service(selector);
+    ObjectValue spec =
+        service
+            .object("spec")
+            .filter(found -> !found.hasTextAt("ExternalName", "type"))
+            .orElse(ObjectValue.empty());
+    List<ObjectValue> ports = spec.objects("ports");
+    NavigableSet<String> namesAndNumbers = new TreeSet<>();
+    for (ObjectValue port : ports) {
+      port.text("name").ifPresent(namesAndNumbers::add);
+      port.integer("port").map(String::valueOf).ifPresent(namesAndNumbers::add);
+    }
+    return new Service(
+        spec.object("selector").orElse(ObjectValue.empty()),
+        ports.stream().flatMap(port -> NamedPort.of(port, "targetPort")).toList(),
+        Collections.unmodifiableNavigableSet(namesAndNumbers));
+  }
+
+  private static KindFacts ingress(ObjectValue ingress) {
+    Stream<ObjectValue> ofRules =
+        ingress.objects("spec", "rules").stream()
+            .flatMap(rule -> rule.objects("http", "paths").stream())
+            .flatMap(path -> path.object("backend", "service").stream());
+    List<Ingress.Backend> backends =
+        Stream.concat(ingress.object("spec", "defaultBackend", "service").stream(), ofRules)
+            // The AWS Load Balancer Controller's name for an action that is no Service.
+            .filter(service -> !service.hasTextAt("use-annotation", "port", "name"))
+            .map(
+                service ->
+                    new Ingress.Backend(
+                        service.text("name").orElse(""),
+                        service
+                            .text("port", "name")
+                            .or(() -> service.integer("port", "number").map(String::valueOf))
+                            .orElse("")))
+            .toList();
+    return backends.isEmpty() ? NONE : new Ingress(backends);
   }
 
   /// Leaves out the many normal Events that explain nothing.

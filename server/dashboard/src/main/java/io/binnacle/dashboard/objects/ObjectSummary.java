@@ -103,7 +103,8 @@ public record ObjectSummary(
 
   /// Estimates the memory of the parts that a client can make large.
   public long heapSize() {
-    return owners.stream().mapToLong(owner -> BYTES_PER_OWNER + 2L * owner.length()).sum();
+    return owners.stream().mapToLong(owner -> BYTES_PER_OWNER + 2L * owner.length()).sum()
+        + KindFacts.heapSize(facts);
   }
 
   /// Returns a name such as `deployments.apps`.

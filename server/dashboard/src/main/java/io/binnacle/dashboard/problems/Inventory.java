@@ -15,6 +15,7 @@ final class Inventory {
   static final String PODS = "pods";
   static final String NODES = "nodes";
   static final String NAMESPACES = "namespaces";
+  static final String SERVICES = "services";
   static final String EVENTS = "events";
   static final String STORAGE_CLASSES = "storageclasses.storage.k8s.io";
 
@@ -48,6 +49,10 @@ final class Inventory {
     switch (resource) {
       case NODES, NAMESPACES, STORAGE_CLASSES ->
           byKey.computeIfAbsent(resource, _ -> new HashMap<>()).put(object.key(), object);
+      case SERVICES -> {
+        byKey.computeIfAbsent(resource, _ -> new HashMap<>()).put(object.key(), object);
+        owners.put(object.uid(), object);
+      }
       case EVENTS -> {
         if (object.facts() instanceof KindFacts.Event event) {
           String subject = subject(object.key().namespace(), event.subject());
@@ -79,7 +84,15 @@ final class Inventory {
 
   /// Finds a Node, Namespace or StorageClass.
   Optional<ObjectSummary> find(String resource, String name) {
-    return Optional.ofNullable(byKey.getOrDefault(resource, Map.of()).get(new ObjectKey("", name)));
+    return find(resource, new ObjectKey("", name));
+  }
+
+  Optional<ObjectSummary> findService(String namespace, String name) {
+    return find(SERVICES, new ObjectKey(namespace, name));
+  }
+
+  private Optional<ObjectSummary> find(String resource, ObjectKey key) {
+    return Optional.ofNullable(byKey.getOrDefault(resource, Map.of()).get(key));
   }
 
   /// Nodes and Namespaces do not count as owners, since they are not why a dependent exists.

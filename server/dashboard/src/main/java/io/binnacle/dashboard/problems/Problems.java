@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the problems among the objects that a user may list.
 public final class Problems {
@@ -25,7 +26,7 @@ public final class Problems {
           "apiservices.apiregistration.k8s.io",
           Inventory.EVENTS,
           "persistentvolumeclaims",
-          "services");
+          Inventory.SERVICES);
 
   /// @param forbidden the resources that the user may not list, so that problems may be missed
   public record Overview(
@@ -100,33 +101,38 @@ public final class Problems {
         shown,
         all.size() - shown.size(),
         causes.startingPods(),
-        tally(Category.PODS, inventory, causes, now),
-        tally(Category.WORKLOADS, inventory, causes, now),
-        tally(Category.NODES, inventory, causes, now),
+        tally(inventory.list(Inventory.PODS).stream().map(pod -> levelInLists(pod, now))),
+        tally(topWorkloads(inventory).map(workload -> levelWithDependents(workload, causes, now))),
+        tally(inventory.list(Inventory.NODES).stream().map(node -> levelInLists(node, now))),
         forbidden);
   }
 
-  /// Counts objects by level. An object that is part of no problem is never a warning or an error.
-  private static Map<Health.Level, Integer> tally(
-      Category category, Inventory inventory, Causes causes, Instant now) {
+  private static Map<Health.Level, Integer> tally(Stream<Health.Level> levels) {
     Map<Health.Level, Integer> counts = new EnumMap<>(Health.Level.class);
-    for (Map.Entry<String, List<ObjectSummary>> resource : inventory.byResource().entrySet()) {
-      if (Category.of(resource.getKey()) != category) {
-        continue;
-      }
-      for (ObjectSummary object : resource.getValue()) {
-        if (category != Category.WORKLOADS || !isPartOfWorkload(object, inventory)) {
-          boolean isOk = object.status().at(now).level() == Health.Level.OK;
-          Health.Level level =
-              causes.levelOf(object).orElse(isOk ? Health.Level.OK : Health.Level.INFO);
-          counts.merge(level, 1, Integer::sum);
-        }
-      }
-    }
     for (Health.Level level : Health.Level.values()) {
-      counts.putIfAbsent(level, 0);
+      counts.put(level, 0);
     }
+    levels.forEach(level -> counts.merge(level, 1, Integer::sum));
     return counts;
+  }
+
+  /// The overview links each count to a list, which must show the same numbers.
+  private static Health.Level levelInLists(ObjectSummary object, Instant now) {
+    return object.status().at(now).level();
+  }
+
+  /// A workload that is part of no problem is never a warning or an error.
+  private static Health.Level levelWithDependents(
+      ObjectSummary workload, Causes causes, Instant now) {
+    boolean isOk = levelInLists(workload, now) == Health.Level.OK;
+    return causes.levelOf(workload).orElse(isOk ? Health.Level.OK : Health.Level.INFO);
+  }
+
+  private static Stream<ObjectSummary> topWorkloads(Inventory inventory) {
+    return inventory.byResource().entrySet().stream()
+        .filter(resource -> Category.of(resource.getKey()) == Category.WORKLOADS)
+        .flatMap(resource -> resource.getValue().stream())
+        .filter(workload -> !isPartOfWorkload(workload, inventory));
   }
 
   private static boolean isPartOfWorkload(ObjectSummary object, Inventory inventory) {

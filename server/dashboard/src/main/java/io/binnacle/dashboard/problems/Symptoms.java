@@ -1,6 +1,5 @@
 package io.binnacle.dashboard.problems;
 
-import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.dashboard.health.FailedCreateMessage;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.Symptom;
@@ -12,25 +11,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Completes the symptom of an object with what other objects show: its Events, its owner, or the
-/// Pods that it selects.
+/// objects that it sends traffic to.
 final class Symptoms {
   private static final Set<String> WAITS_FOR_CONSUMER =
       Set.of("WaitForFirstConsumer", "WaitForPodScheduled");
 
   private final Inventory inventory;
   private final Instant now;
-  private final Set<String> unmatchedServices;
+  private final BrokenRoutes routes;
 
   Symptoms(Inventory inventory, Instant now) {
     this.inventory = inventory;
     this.now = now;
-    this.unmatchedServices = UnmatchedServices.of(inventory);
+    this.routes = new BrokenRoutes(inventory);
   }
 
   /// Whether [#of] can return anything for this object. Needs no inventory.
   static boolean isPossible(ObjectSummary object, Instant now) {
-    return object.facts() instanceof KindFacts.Service
-        || object.status().symptomAt(now).isPresent();
+    return BrokenRoutes.isPossible(object) || object.status().symptomAt(now).isPresent();
   }
 
   Optional<Symptom> of(ObjectSummary object) {
@@ -38,9 +36,9 @@ final class Symptoms {
     if (object.status().isDeleting()) {
       return own;
     }
-    if (object.facts() instanceof KindFacts.Service service
-        && unmatchedServices.contains(object.uid())) {
-      return Optional.of(withoutPods(object, service));
+    Optional<Symptom> brokenRoute = routes.of(object);
+    if (brokenRoute.isPresent()) {
+      return brokenRoute;
     }
     if (own.isEmpty() || isSuperseded(object)) {
       return Optional.empty();
@@ -77,16 +75,6 @@ final class Symptoms {
         symptom.since(),
         Role.CAUSE,
         Instant.MIN);
-  }
-
-  private static Symptom withoutPods(ObjectSummary object, KindFacts.Service service) {
-    return new Symptom(
-        Health.Level.WARNING,
-        "NoMatchingPods",
-        "no Pod has the labels " + LabelSelector.ofLabels(service.selector()),
-        /* since= */ Optional.empty(),
-        Role.ASIDE,
-        Symptom.endOfStartup(Optional.of(object.created())));
   }
 
   /// Whether this is a failed Job whose CronJob has succeeded since.

@@ -50,6 +50,9 @@ class ObjectStatusTest {
           dbs.example.com | {'status': {'conditions': [1, null, {'type': 2}], 'phase': []}} | INFO | `` | ``
           dbs.example.com | {'metadata': {'deletionTimestamp': '+999999999-12-31T23:59:59Z'}, 'status': {'phase': 'Resizing'}} | INFO | Resizing | ``
           persistentvolumeclaims | {'status': {'phase': 'Pending'}} | WARNING | Pending | no volume is bound
+          dbs.example.com | {'status': {'state': 'error', 'message': 'no disk'}} | ERROR | error | no disk
+          dbs.example.com | {'status': {'health': {'status': 'Degraded', 'message': 'slow'}}} | WARNING | Degraded | slow
+          dbs.example.com | {'status': {'conditions': [{'type': 'Failed', 'status': 'True'}, {'type': 'Ready', 'message': 'why'}]}} | ERROR | Failed | why
           persistentvolumes | {'status': {'phase': 'Released'}} | INFO | Released | ``
           namespaces | {'status': {'phase': 'Active'}} | OK | Active | ``
           nodes | {'spec': {'unschedulable': true}, 'status': {'conditions': [{'type': 'Ready', 'status': 'True'}]}} | INFO | SchedulingDisabled | ``

@@ -2,6 +2,7 @@ package io.binnacle.dashboard.problems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.dashboard.health.Health;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -84,6 +85,123 @@ class ProblemsTest {
     assertThat(row.text("state")).contains(ready + "/2 ready");
     assertThat(row.integer("restarts")).contains(18L);
     assertThat(cluster.report().integer("workloads", "error")).contains(1L);
+    assertThat(cluster.report().integer("pods", "error")).contains(2L);
+  }
+
+  @Test
+  void podsAreCountedAsInTheirList() {
+    String running = "'state': {'running': {'startedAt': @1}}";
+    deployment(
+        "web", 1, pod("True", 1, running + ", 'lastState': " + CRASH), pod("False", 5, running));
+    cluster
+        .add("Job job", condition("Failed", "True", "BackoffLimitExceeded", "limit"))
+        .add("Pod attempt of Job job", FAILED_POD);
+    for (Health.Level level :
+        List.of(Health.Level.INFO, Health.Level.WARNING, Health.Level.ERROR)) {
+      assertThat(cluster.countInList("pods", level)).as(level.id()).isEqualTo(1);
+      assertThat(cluster.report().integer("pods", level.id())).as(level.id()).contains(1L);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          Degraded=True                | warning Why Database db: Degraded
+          Failed=True                  | error Why Database db: Failed
+          Stalled=True Ready=False     | error Why Database db: Stalled
+          ReconcileError=True          | error Why Database db: ReconcileError
+          Ready=True BackupFailed=True | warning Why Database db: BackupFailed
+          Ready=True Synced=False      | warning Why Database db: Synced
+          Succeeded=False              | warning Why Database db: Succeeded
+          Healthy=False                | warning Why Database db: Healthy
+          Succeeded=Unknown            | ``
+          Available=True Degraded=False Progressing=False | ``
+          NotDegraded=True NoError=True Reconciling=True  | ``
+          """)
+  void customResourcesReportFailuresInManyWays(String conditions, String row) {
+    cluster.add(
+        "Database db",
+        conditions
+            .replaceAll(
+                "(\\w+)=(\\w+)", "{'type': '$1', 'status': '$2', 'reason': 'Why', 'message': '$1'}")
+            .replace("} {", "}, {")
+            .transform(items -> "'status': {'conditions': [" + items + "]}"));
+    assertRow(row);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'web' | 'containers': [{}, {'ports': [{'name': 'web'}]}]                           | ``
+          'web' | 'initContainers': [{'restartPolicy': 'Always', 'ports': [{'name': 'web'}]}] | ``
+          8080  | 'containers': [{}]                                                          | ``
+          'web' | 'containers': [{'ports': [{'name': 'http'}]}]                               | MISSING
+          'web' | 'containers': [{'ports': [{'name': 'web', 'protocol': 'UDP'}]}]             | MISSING
+          'web' | 'initContainers': [{'ports': [{'name': 'web'}]}]                            | MISSING
+          """)
+  void aNamedTargetPortMustBeInOneSelectedPod(String target, String podSpec, String row) {
+    String service = "'spec': {'selector': {'a': 'b'}, 'ports': [{'port': 80, 'targetPort': %s}]}";
+    String pod = "'metadata': {'creationTimestamp': @1, 'labels': {'a': '%s'}}, 'spec': {%s}";
+    cluster
+        .add("Service s", service.formatted(target))
+        .add("Service same-selector", service.formatted("'old'"))
+        .add("Pod old", pod.formatted("b", "'containers': [{'ports': [{'name': 'old'}]}]"))
+        .add("Pod other", pod.formatted("c", "'containers': [{'ports': [{'name': 'web'}]}]"))
+        .add("Pod new", pod.formatted("b", podSpec));
+    assertRow(
+        row.replace(
+            "MISSING",
+            "warning TargetPortNotFound Service s: no selected Pod has a TCP port named \"web\""));
+  }
+
+  /// Takes minutes if each Service is compared with each Pod.
+  @Test
+  @Timeout(60)
+  void manyServicesMayLackAPortInTheSamePods() {
+    for (int i = 0; i < 20_000; i++) {
+      cluster
+          .add("Service s" + i, "'spec': {'selector': {'a': 'b'}, 'ports': [{'targetPort': 'p'}]}")
+          .add("Pod p" + i, "'metadata': {'creationTimestamp': @1, 'labels': {'a': 'b'}}");
+    }
+    assertThat(cluster.rows()).singleElement().asString().contains("Service x20000");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          web       | 'number': 80             | secrets  | ``
+          web       | 'name': 'http'           | secrets  | ``
+          external  | 'number': 443            | secrets  | ``
+          redirect  | 'name': 'use-annotation' | secrets  | ``
+          typo      | 'number': 80             | services | ``
+          elsewhere | 'number': 80             | secrets  | warning ServiceNotFound Ingress i: the backend Service "elsewhere" does not exist
+          web       | 'number': 81             | secrets  | warning ServicePortNotFound Ingress i: the backend Service "web" has no port 81
+          """)
+  void anIngressNeedsItsServicesAndTheirPorts(
+      String service, String port, String forbidden, String row) {
+    String backend = "{'service': {'name': '%s', 'port': {%s}}}".formatted(service, port);
+    for (String spec :
+        List.of(
+            "'defaultBackend': " + backend,
+            "'rules': [{}, {'http': {'paths': [{'backend': " + backend + "}]}}]")) {
+      TestCluster one =
+          new TestCluster()
+              .add("Service web", "'spec': {'ports': [{'name': 'http', 'port': 80}]}")
+              .add("Service other/elsewhere", "")
+              .add("Service external", "'spec': {'type': 'ExternalName', 'ports': [{'port': 80}]}")
+              .add("Ingress i", "'spec': {" + spec + "}")
+              .forbid(forbidden);
+      assertThat(String.join("", one.rows())).isEqualTo(row);
+    }
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.binnacle.dashboard.problems;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.json.Json;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -40,6 +41,7 @@ final class TestCluster {
           "Job", "batch",
           "CronJob", "batch",
           "StorageClass", "storage.k8s.io",
+          "Ingress", "networking.k8s.io",
           "Database", "example.com");
 
   private final Map<String, ResourceDefinition> resources = new HashMap<>();
@@ -76,6 +78,13 @@ final class TestCluster {
         .computeIfAbsent(resource.address().qualifiedResource(), _ -> new ArrayList<>())
         .add(ObjectSummary.of(resource, key, Bytes.wrap(JsonWriter.write(whole))));
     return this;
+  }
+
+  /// Counts the objects whose row in a list has this level.
+  long countInList(String resource, Health.Level level) {
+    return objects.getOrDefault(resource, List.of()).stream()
+        .filter(object -> object.status().at(NOW).level() == level)
+        .count();
   }
 
   TestCluster forbid(String resource) {

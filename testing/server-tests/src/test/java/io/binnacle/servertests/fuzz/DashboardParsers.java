@@ -21,6 +21,7 @@ final class DashboardParsers {
           "nodes",
           "events",
           "services",
+          "ingresses.networking.k8s.io",
           "namespaces",
           "persistentvolumeclaims",
           "deployments.apps",
