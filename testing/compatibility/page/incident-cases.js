@@ -73,7 +73,7 @@ export const incidentCases = {
   async 'doctor prints the same causes'({kubeconfig, binnacle: [program, ...words]}) {
     const doctor = run(program, [...words, 'doctor', '--workloads', '--kubeconfig', kubeconfig]);
     await assert.rejects(doctor, ({stdout}) => {
-      for (const [name] of CAUSES.filter(([name]) => name !== 'policy')) assert.match(stdout, new RegExp(`\\b${name}\\b`));
+      for (const [name] of CAUSES) assert.match(stdout, new RegExp(`\\b${name}\\b`));
       assert.match(stdout, /secret "stripe-key" not found/);
       return true;
     });

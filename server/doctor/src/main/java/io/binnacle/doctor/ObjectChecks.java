@@ -4,7 +4,7 @@ import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.kernel.metrics.FailingWebhooks;
-import io.binnacle.spi.ObjectReader;
+import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -12,75 +12,122 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds failing webhooks and APIServices. Reads the watch cache, so it needs no quorum.
 /// Thread-safe.
-record ObjectChecks(ObjectReader objects, FailingWebhooks failingWebhooks) {
+record ObjectChecks(CachedObjectReader objects, FailingWebhooks failingWebhooks) {
   private static final String ADMISSION = "admissionregistration.k8s.io";
   private static final String REGISTRATION = "apiregistration.k8s.io";
+  private static final String MUTATING = "MutatingWebhookConfiguration";
+  private static final String VALIDATING = "ValidatingWebhookConfiguration";
+  private static final String FIX_BACKEND =
+      "fix the webhook's backend, or delete its configuration; the server's log has the cause";
+  private static final String REPLACE_HOLLOW_BACKEND =
+      "run the webhook's program on your machine and register it by url, or delete its"
+          + " configuration";
   private static final int MAX_REASON_LENGTH = 300;
 
-  /// Returns the webhooks whose calls by this server fail.
-  List<Finding> webhooks() {
+  private record Webhook(Finding.ObjectReference configuration, ObjectValue content) {
+    String name() {
+      return content.text("name").orElse("");
+    }
+
+    /// Describes the hollow Pod that would get its calls.
+    Optional<String> hollowBackend(HollowBackends backends) {
+      return content.items("rules").isEmpty()
+          ? Optional.empty()
+          : content.object("clientConfig", "service").flatMap(backends::describe);
+    }
+
+    /// @param because follows the statement that calls fail
+    Finding failure(String because, String remedy) {
+      boolean failsOpen = content.hasTextAt("Ignore", "failurePolicy");
+      return Check.WEBHOOK
+          .finding(
+              failsOpen ? Severity.WARNING : Severity.CRITICAL,
+              "calls to the webhook %s of the %s %s fail, so the requests that it matches %s%s"
+                  .formatted(
+                      name(),
+                      configuration.kind(),
+                      configuration.name(),
+                      failsOpen ? "are admitted without it" : "are rejected",
+                      because),
+              remedy)
+          .about(name())
+          .onObject(configuration);
+    }
+  }
+
+  /// Returns the webhooks whose calls by this server fail, unless [#sharedFindings] has the cause.
+  List<Finding> failedCalls() {
     Map<FailingWebhooks.Webhook, String> failing = failingWebhooks.current();
+    HollowBackends backends = new HollowBackends(objects);
     List<Finding> findings = new ArrayList<>();
-    for (Map.Entry<FailingWebhooks.Webhook, String> failure : failing.entrySet()) {
-      FailingWebhooks.Webhook failed = failure.getKey();
-      String kind = (failed.isValidating() ? "Validating" : "Mutating") + "WebhookConfiguration";
-      for (ObjectValue configuration : list(ADMISSION, kind)) {
-        boolean isMeant =
-            failed.configuration().isEmpty()
-                || configuration.hasTextAt(failed.configuration(), "metadata", "name");
-        for (ObjectValue webhook : configuration.objects("webhooks")) {
-          if (isMeant && webhook.hasTextAt(failed.name(), "name")) {
-            findings.add(
-                webhook(webhook, reference(ADMISSION, kind, configuration))
-                    .causedBy(failure.getValue()));
-          }
-        }
-      }
+    for (Webhook webhook : failing.isEmpty() ? List.<Webhook>of() : webhooks()) {
+      boolean isValidating = webhook.configuration().kind().equals(VALIDATING);
+      // An admission plugin may not name the configuration.
+      Stream.of(webhook.configuration().name(), "")
+          .map(name -> new FailingWebhooks.Webhook(name, webhook.name(), isValidating))
+          .flatMap(called -> Stream.ofNullable(failing.get(called)))
+          .findFirst()
+          .filter(_ -> webhook.hollowBackend(backends).isEmpty())
+          .map(cause -> webhook.failure("", FIX_BACKEND).causedBy(cause))
+          .ifPresent(findings::add);
     }
     return findings;
   }
 
-  private static Finding webhook(ObjectValue webhook, Finding.ObjectReference configuration) {
-    String name = webhook.text("name").orElse("");
-    boolean failsOpen = webhook.hasTextAt("Ignore", "failurePolicy");
-    return Check.WEBHOOK
-        .finding(
-            failsOpen ? Severity.WARNING : Severity.CRITICAL,
-            "calls to the webhook %s of the %s %s fail, so the requests that it matches %s"
-                .formatted(
-                    name,
-                    configuration.kind(),
-                    configuration.name(),
-                    failsOpen ? "are admitted without it" : "are rejected"),
-            "fix the webhook's backend, or delete its configuration; the server's log has the cause")
-        .about(name)
-        .onObject(configuration);
-  }
-
-  List<Finding> apiServices() {
+  /// Returns what all servers see alike: webhooks that cannot respond, even before their first
+  /// call, and unavailable APIServices.
+  List<Finding> sharedFindings() {
+    HollowBackends backends = new HollowBackends(objects);
     List<Finding> findings = new ArrayList<>();
+    for (Webhook webhook : webhooks()) {
+      webhook
+          .hollowBackend(backends)
+          .ifPresent(cause -> findings.add(webhook.failure(": " + cause, REPLACE_HOLLOW_BACKEND)));
+    }
     for (ObjectValue service : list(REGISTRATION, "APIService")) {
-      for (ObjectValue condition : service.objects("status", "conditions")) {
-        if (condition.hasTextAt("Available", "type") && !condition.hasTextAt("True", "status")) {
-          Finding.ObjectReference reference = reference(REGISTRATION, "APIService", service);
-          String reason = condition.text("message").orElse("");
-          findings.add(
-              Check.API_SERVICE
-                  .warning(
-                      "the APIService %s is unavailable: %s"
-                          .formatted(
-                              reference.name(),
-                              reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))),
-                      "fix its backend, or delete the APIService; until then, discovery is"
-                          + " incomplete and namespace deletion can hang")
-                  .onObject(reference));
-        }
-      }
+      service.objects("status", "conditions").stream()
+          .filter(each -> each.hasTextAt("Available", "type") && !each.hasTextAt("True", "status"))
+          .forEach(condition -> findings.add(unavailable(service, condition, backends)));
     }
     return findings;
+  }
+
+  private List<Webhook> webhooks() {
+    List<Webhook> webhooks = new ArrayList<>();
+    for (String kind : List.of(MUTATING, VALIDATING)) {
+      for (ObjectValue configuration : list(ADMISSION, kind)) {
+        Finding.ObjectReference reference = reference(ADMISSION, kind, configuration);
+        configuration
+            .objects("webhooks")
+            .forEach(each -> webhooks.add(new Webhook(reference, each)));
+      }
+    }
+    return webhooks;
+  }
+
+  private static Finding unavailable(
+      ObjectValue service, ObjectValue condition, HollowBackends backends) {
+    Finding.ObjectReference reference = reference(REGISTRATION, "APIService", service);
+    String reason =
+        service
+            .object("spec", "service")
+            .flatMap(backends::describe)
+            .or(() -> condition.text("message"))
+            .orElse("");
+    return Check.API_SERVICE
+        .warning(
+            "the APIService %s is unavailable: %s"
+                .formatted(
+                    reference.name(),
+                    reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))),
+            "fix its backend, or delete the APIService; until then, discovery is incomplete and"
+                + " namespace deletion can hang")
+        .onObject(reference);
   }
 
   private static Finding.ObjectReference reference(String group, String kind, ObjectValue object) {

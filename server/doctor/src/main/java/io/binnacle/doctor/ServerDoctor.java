@@ -17,7 +17,7 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.spi.ObjectReader;
+import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.spi.storage.StorageBackend;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class ServerDoctor implements LocalServer {
   public ServerDoctor(
       String name,
       ResourceChecks resources,
-      ObjectReader objects,
+      CachedObjectReader objects,
       PluginRegistry plugins,
       Supplier<Encryption> encryption,
       Metrics metrics) {
@@ -103,7 +103,7 @@ public final class ServerDoctor implements LocalServer {
   public List<Finding> findings() {
     List<Finding> findings = new ArrayList<>(resources.findings(clock.instant()));
     JavaCheck.finding(Runtime.version()).ifPresent(findings::add);
-    findings.addAll(objects.webhooks());
+    findings.addAll(objects.failedCalls());
     extensions.ifPresent(known -> findings.addAll(SecurityChecks.of(known, encryption.get())));
     for (PluginProblem problem : plugins.problems()) {
       findings.add(
@@ -125,6 +125,6 @@ public final class ServerDoctor implements LocalServer {
 
   @Override
   public List<Finding> objectFindings() {
-    return objects.apiServices();
+    return objects.sharedFindings();
   }
 }

@@ -230,9 +230,9 @@ class DashboardPodsTest {
     eventually(
         () -> {
           write("POST", TEAM + "secrets?dryRun=All", "{'metadata': {'name': 's'}}");
-          return webhookFindings().size() >= 2;
+          return webhookFindings("policy.example.com").size() >= 2;
         });
-    assertThat(webhookFindings())
+    assertThat(webhookFindings("policy.example.com"))
         .hasSize(2)
         .allSatisfy(
             finding ->
@@ -242,9 +242,51 @@ class DashboardPodsTest {
                             .formatted(finding.text("object", "name").orElseThrow())));
   }
 
-  private static List<ObjectValue> webhookFindings() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "hollow, true, 10.128.0.5, true, 1",
+    "real, false, 10.128.0.6, true, 0",
+    "unready, true, 10.128.0.7, false, 0"
+  })
+  void doctorReportsAWebhookOnAHollowNodeBeforeAnyCall(
+      String name, boolean isHollow, String address, boolean isReady, int findings)
+      throws Exception {
+    create(
+        "/api/v1/nodes",
+        "{'metadata': {'name': '%s', 'annotations': {'binnacle.io/hollow': '%s'}}}"
+            .formatted(name, isHollow));
+    create(
+        "/apis/discovery.k8s.io/v1/namespaces/team/endpointslices",
+        """
+        {'metadata': {'name': '%s', 'labels': {'kubernetes.io/service-name': '%<s'}},
+         'addressType': 'IPv4', 'endpoints': [{'nodeName': '%<s', 'addresses': ['%s'],
+           'conditions': {'ready': %s}, 'targetRef': {'kind': 'Pod', 'name': 'hook-0'}}]}
+        """
+            .formatted(name, address, isReady));
+    create(
+        "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
+        """
+        {'metadata': {'name': '%s'}, 'webhooks': [{'name': '%<s.example.com',
+          'admissionReviewVersions': ['v1'], 'sideEffects': 'None',
+          'clientConfig': {'service': {'namespace': 'team', 'name': '%<s'}},
+          'rules': [{'apiGroups': ['example.com'], 'apiVersions': ['v1'], 'operations': ['CREATE'],
+                     'resources': ['sites']}]}]}
+        """
+            .formatted(name));
+    eventually(() -> webhookFindings(name + ".example.com").size() == findings);
+    for (ObjectValue finding : webhookFindings(name + ".example.com")) {
+      assertThat(finding.text("severity")).contains("critical");
+      assertThat(finding.text("message").orElseThrow())
+          .endsWith(
+              "are rejected: its Pod team/hook-0 is simulated by the hollow node hollow, and runs"
+                  + " no program");
+    }
+  }
+
+  private static List<ObjectValue> webhookFindings(String name) throws Exception {
     return write("GET", "/binnacle/doctor", "").objects("findings").stream()
-        .filter(finding -> finding.hasTextAt("webhook", "check"))
+        .filter(
+            finding -> finding.hasTextAt("webhook", "check") && finding.hasTextAt(name, "subject"))
         .toList();
   }
 }

@@ -8,13 +8,21 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.TerminalText;
+import io.binnacle.cluster.doctor.Check;
+import io.binnacle.cluster.doctor.Diagnosis;
+import io.binnacle.cluster.doctor.Doctor;
+import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,7 +30,9 @@ import java.util.stream.Stream;
 ///
 /// @param overview the server's response, which is not a stable API, unlike [#toJson]
 /// @param namespace empty for all namespaces
-record WorkloadReport(Overview overview, String namespace) {
+/// @param webhooks the failing ones, which the overview adds from the server's diagnosis; empty if
+///   the user may not read that
+record WorkloadReport(Overview overview, String namespace, Optional<List<Problem>> webhooks) {
   private static final String PATH = "/binnacle/ui/api/problems";
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
@@ -75,7 +85,44 @@ record WorkloadReport(Overview overview, String namespace) {
 
   /// @param namespace a valid name, or empty
   static WorkloadReport request(ApiClient client, String namespace) throws ClientException {
-    return of(client.get(PATH + "?namespace=" + namespace), namespace);
+    return of(client.get(PATH + "?namespace=" + namespace), namespace)
+        .withWebhooks(client.get(Doctor.PATH));
+  }
+
+  WorkloadReport withWebhooks(ApiResponse diagnosis) throws ClientException {
+    if (!diagnosis.succeeded()) {
+      return this;
+    }
+    // Each server reports its own calls, and only the responding one has their error.
+    Map<String, Problem> byMessage = new LinkedHashMap<>();
+    for (Finding finding : diagnosis.as(Diagnosis.class).problems()) {
+      if (finding.check().equals(Check.WEBHOOK.id())
+          && finding.object().isPresent()
+          && (finding.cause().isPresent() || !byMessage.containsKey(finding.message()))) {
+        byMessage.put(finding.message(), failingWebhook(finding, finding.object().get()));
+      }
+    }
+    return new WorkloadReport(overview, namespace, Optional.of(List.copyOf(byMessage.values())));
+  }
+
+  private static Problem failingWebhook(Finding finding, Finding.ObjectReference configuration) {
+    String kind = configuration.kind();
+    return new Problem(
+        finding.severity() == Severity.CRITICAL ? "error" : "warning",
+        /* state= */ "",
+        "FailingWebhook",
+        finding.message() + finding.cause().map(cause -> ": " + cause).orElse(""),
+        /* since= */ Optional.empty(),
+        ObjectValue.builder()
+            .put("resource", kind.toLowerCase(Locale.ROOT) + "s.admissionregistration.k8s.io")
+            .put("kind", kind)
+            .put("namespace", "")
+            .put("name", configuration.name())
+            .build(),
+        /* objects= */ 1,
+        /* affected= */ Optional.empty(),
+        /* restarts= */ 0,
+        /* examples= */ List.of());
   }
 
   /// @throws ClientException if the response does not show whether the Pods have problems
@@ -88,7 +135,8 @@ record WorkloadReport(Overview overview, String namespace) {
               + " Binnacle 0.4.0 or later"
               + (isUnknown ? " (" + TerminalText.plain(response.message()) + ")" : ""));
     }
-    WorkloadReport report = new WorkloadReport(response.as(Overview.class), namespace);
+    WorkloadReport report =
+        new WorkloadReport(response.as(Overview.class), namespace, Optional.empty());
     if (report.notChecked().contains("pods")) {
       throw new ClientException(
           "cannot check workloads: you may not list Pods in "
@@ -98,8 +146,11 @@ record WorkloadReport(Overview overview, String namespace) {
     return report;
   }
 
+  /// A webhook comes before other problems of its severity, because it can cause them.
   private List<Problem> problems() {
-    return overview.problems();
+    return Stream.concat(webhooks.orElse(List.of()).stream(), overview.problems().stream())
+        .sorted(Comparator.comparing(Problem::severity).reversed())
+        .toList();
   }
 
   private List<String> notChecked() {
@@ -138,6 +189,9 @@ record WorkloadReport(Overview overview, String namespace) {
     }
     if (!notChecked().isEmpty()) {
       lines.add("not checked, because you may not list them: " + String.join(", ", notChecked()));
+    }
+    if (webhooks.isEmpty()) {
+      lines.add("webhooks are not checked, because you cannot get " + Doctor.PATH);
     }
     lines.add(summary());
     return lines.stream().map(TerminalText::plain).toList();

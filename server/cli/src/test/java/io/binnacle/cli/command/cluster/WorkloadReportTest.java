@@ -46,8 +46,30 @@ class WorkloadReportTest {
             "WARNING   Down: 6 Policies",
             "          - Policy p: why",
             "not checked, because you may not list them: nodes",
+            "webhooks are not checked, because you cannot get /binnacle/doctor",
             "checked 1 workload and 4 Pods in namespace shop: 1 critical, 1 warning, 2 more not"
                 + " listed; 1 Pod still starting");
+  }
+
+  @Test
+  void aWebhookThatFailsOnSeveralServersIsOneProblemWithItsError() throws Exception {
+    String finding =
+        "{'check': 'webhook', 'severity': 'critical', 'message': 'calls fail', 'remedy': '',"
+            + " 'object': {'apiVersion': 'v1', 'kind': 'MutatingWebhookConfiguration', 'name': 'p'}, %s}";
+    String diagnosis =
+        "{'servers': [], 'findings': [%s, %s, {'check': 'disk', 'severity': 'critical'}]}"
+            .formatted(
+                finding.formatted("'server': 'a'"),
+                finding.formatted("'server': 'b', 'cause': 'timeout'"));
+    WorkloadReport report =
+        report(200, "{'problems': []}")
+            .withWebhooks(new ApiResponse(200, diagnosis.replace('\'', '"')));
+    assertThat(report.lines(NOW))
+        .containsExactly(
+            "CRITICAL  FailingWebhook: MutatingWebhookConfiguration p",
+            "          calls fail: timeout",
+            "checked 0 workloads and 0 Pods in namespace shop: 1 critical, 0 warnings");
+    assertThat(report.worst()).contains(Severity.CRITICAL);
   }
 
   @Test

@@ -31,10 +31,12 @@ const ruleLine = ({operations, resources, apiGroups, apiVersions}) => html`
 /** An empty selector selects everything. @param {object} [selector] */
 const restriction = (selector = {}) => (Object.keys(selector).length ? html`<${FieldTree} value=${selector} />` : '');
 
-/** @param {Finding[]} failures one for each server whose calls fail @param {Loaded<Diagnosis>} diagnosis */
+/** @param {Finding[]} failures one for each server whose calls fail, or one for all if no call can succeed @param {Loaded<Diagnosis>} diagnosis */
 function lastError(failures, {data, error}) {
   if (failures.length) {
-    return failures.map(({cause = "the server's log has the cause", server}) => html`<div>${cause} <small>${server && `on server ${server}`}</small></div>`);
+    return failures.map(({cause = "the server's log has the cause", server, message, remedy}) => (server
+      ? html`<div>${cause} <small>on server ${server}</small></div>`
+      : html`<div>${message}. <small>Remedy: ${remedy}</small></div>`));
   }
   if (error) return html`<span class="quiet">unknown: ${error.status === FORBIDDEN ? 'you may not get /binnacle/doctor' : error.message}</span>`;
   return data && html`<span class="quiet">none: the last call succeeded, or there was none in the past 5 minutes</span>`;
