@@ -17,11 +17,7 @@ final class Shell {
   /// The time of `sleep infinity`.
   static final Duration FOREVER = Duration.ofSeconds(999_999_999);
 
-  private static final List<String> PROGRAMS =
-      List.of(
-          ("ash bash cat command date echo env exec exit false hostname ls printenv pwd sh sleep"
-                  + " true whoami :")
-              .split(" ", -1));
+  private static final List<String> BUILTINS = List.of("command", "exec", "exit", ":");
   private static final String GREETING =
       "This container is simulated by a hollow node. Try env, ls and cat.\n";
   private static final int UNSUPPORTED = 2;
@@ -46,7 +42,7 @@ final class Shell {
   }
 
   static boolean knows(String path) {
-    return PROGRAMS.contains(program(path));
+    return ContainerFiles.PROGRAMS.contains(program(path)) || BUILTINS.contains(program(path));
   }
 
   private static String program(String path) {
@@ -73,20 +69,18 @@ final class Shell {
     String first = arguments.isEmpty() ? "" : arguments.getFirst();
     return switch (program(words.getFirst())) {
       case "sh", "bash", "ash" -> interpret(arguments, console);
-      case "echo" -> {
-        boolean hasEnd = !first.equals("-n");
-        console.out(
-            String.join(" ", hasEnd ? arguments : arguments.subList(1, arguments.size()))
-                + (hasEnd ? "\n" : ""));
-        yield 0;
-      }
+      case "echo" -> echo(arguments, console);
+      case "printf" -> printf(arguments, console);
       case "cat" -> cat(arguments, console);
       case "ls" -> list(arguments, console);
       case "env", "printenv" -> printVariables(arguments, console);
-      case "hostname" -> print(variables.getOrDefault("HOSTNAME", ""), console);
+      case "hostname" ->
+          first.matches("|-[fs]")
+              ? print(variables.getOrDefault("HOSTNAME", ""), console)
+              : unsupported("hostname " + first, console);
       case "whoami" -> print("root", console);
       case "pwd" -> print("/", console);
-      case "date" -> print(Timestamps.seconds(clock.instant()), console);
+      case "date" -> date(arguments, console);
       case "true", ":" -> 0;
       case "false" -> 1;
       case "sleep" -> sleep(first, console);
@@ -182,6 +176,50 @@ final class Shell {
 
   private String value(String variable) {
     return variable.equals("?") ? Integer.toString(lastCode) : variables.getOrDefault(variable, "");
+  }
+
+  private int echo(List<String> arguments, Console console) throws IOException {
+    List<String> options = arguments.stream().takeWhile(each -> each.matches("-[ne]+")).toList();
+    String flags = String.join("", options);
+    String words = String.join(" ", arguments.subList(options.size(), arguments.size()));
+    Optional<String> text = flags.contains("e") ? ShellFormats.unescape(words) : Optional.of(words);
+    if (text.isEmpty()) {
+      return unsupported("this escape", console);
+    }
+    console.out(text.get() + (flags.contains("n") ? "" : "\n"));
+    return 0;
+  }
+
+  private int printf(List<String> arguments, Console console) throws IOException {
+    List<String> operands =
+        arguments.indexOf("--") == 0 ? arguments.subList(1, arguments.size()) : arguments;
+    if (operands.isEmpty()) {
+      return fail("usage: printf FORMAT [ARGUMENT...]\n", UNSUPPORTED, console);
+    }
+    Optional<String> text =
+        ShellFormats.printf(operands.getFirst(), operands.subList(1, operands.size()));
+    if (text.isEmpty()) {
+      return unsupported("this use of printf", console);
+    }
+    console.out(text.get());
+    return 0;
+  }
+
+  /// The time zone is always UTC.
+  private int date(List<String> arguments, Console console) throws IOException {
+    List<String> operands = arguments.stream().filter(each -> !each.matches("-u|--utc")).toList();
+    if (operands.isEmpty()) {
+      return print(Timestamps.seconds(clock.instant()), console);
+    }
+    String first = operands.getFirst();
+    if (!first.matches("(?s)[-+@\\d].*")) {
+      // Every image's date fails like this.
+      console.err("date: invalid date '" + first + "'\n");
+      return 1;
+    }
+    Optional<String> text =
+        operands.size() == 1 ? ShellFormats.date(first, clock.instant()) : Optional.empty();
+    return text.isPresent() ? print(text.get(), console) : unsupported("date " + first, console);
   }
 
   private int printVariables(List<String> names, Console console) throws IOException {

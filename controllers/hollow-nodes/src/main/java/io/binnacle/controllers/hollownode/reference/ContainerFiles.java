@@ -19,10 +19,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The files of a container: `/etc/hostname` and those of the volumes that it mounts. Relative
-/// paths start at `/`. Immutable.
+/// The files of a container: `/etc/hostname`, the simulated programs, and those of the volumes that
+/// it mounts. Relative paths start at `/`. Immutable.
 public final class ContainerFiles {
+  /// The files in `/bin`.
+  public static final List<String> PROGRAMS =
+      List.of(
+          "ash bash cat date echo env false hostname ls printenv printf pwd sh sleep true whoami"
+              .split(" ", -1));
+
   private static final long READABLE_BY_ALL = 0004;
+  private static final File PROGRAM =
+      new File(
+          "This program is simulated by a hollow node.\n".getBytes(StandardCharsets.UTF_8),
+          READABLE_BY_ALL);
 
   private final NavigableMap<String, File> files = new TreeMap<>();
   private final Set<String> mountPoints = new HashSet<>();
@@ -39,6 +49,7 @@ public final class ContainerFiles {
         isRoot(pod, container) || pod.spec().securityContext().fsGroup().isPresent();
     byte[] hostname = (Environment.hostname(pod) + "\n").getBytes(StandardCharsets.UTF_8);
     files.put("/etc/hostname", new File(hostname, READABLE_BY_ALL));
+    PROGRAMS.forEach(name -> files.put("/bin/" + name, PROGRAM));
     Environment environment = new Environment(pod, container, atStart);
     Map<String, Volume> volumes = new HashMap<>();
     pod.spec().volumes().forEach(each -> volumes.put(each.name(), each));

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,8 +83,8 @@ class ProcessesTest {
 
   private String exec(String script) throws IOException {
     RecordingConsole console = new RecordingConsole();
-    var _ =
-        processes.shell(POD, MAIN, Clock.systemUTC()).start(List.of("sh", "-c", script), console);
+    Clock clock = Clock.fixed(Instant.parse("2026-03-04T05:06:07Z"), ZoneOffset.UTC);
+    var _ = processes.shell(POD, MAIN, clock).start(List.of("sh", "-c", script), console);
     return console.output().strip().replace('\n', '|');
   }
 
@@ -95,7 +96,18 @@ class ProcessesTest {
           """
           echo $X_sky $X_bin $WORD $APP $MI # blue pw shop 1024
           printenv URL # blue:pw$(WORD)$(NONE)
-          ls / # all|etc
+          ls / # all|bin|etc
+          ls /bin/printf; /bin/printf 'a\\tb%%\\n' >/dev/null; echo $? # /bin/printf|0
+          printf '%s=%d\\n' a 1 b # a=1|b=0
+          printf '[%-3s][%3s][%04d]%b%%' a b -7 'c\\nd' # [a  ][  b][-007]c|d%
+          printf -- '-$X_sky' ignored # -$X_sky
+          printf '%.2f' 1 # sh: the simulated shell does not support this use of printf
+          echo -ne 'a\\nb'; echo 'c\\nd' # a|bc\\nd
+          date -u # 2026-03-04T05:06:07Z
+          date '+%F %T %Z %s %%'; date -R # 2026-03-04 05:06:07 UTC 1772600767 %|Wed, 04 Mar 2026 05:06:07 +0000
+          date foo; echo $? # date: invalid date 'foo'|1
+          date -d tomorrow # sh: the simulated shell does not support date -d
+          hostname -i # sh: the simulated shell does not support hostname -i
           ls -l all # bin|d|hidden|labels|sky
           cat /all/bin /etc/sky /all/./d/../d/word /all/labels # xbluepwapp="shop"
           cat /all/d/root-only # cat: can't open '/all/d/root-only': Permission denied
@@ -110,6 +122,12 @@ class ProcessesTest {
           """)
   void execShowsOnlyWhatTheContainerHas(String script, String output) throws Exception {
     assertThat(exec(script)).isEqualTo(output);
+  }
+
+  @Test
+  void printfCannotMultiplyItsFormatWithoutLimit() throws Exception {
+    assertThat(exec("printf '%s" + "x".repeat(100_000) + "'" + " a".repeat(100_000)))
+        .endsWith("does not support this use of printf");
   }
 
   @Test
