@@ -1,6 +1,7 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.cache.ObservedFields;
+import io.binnacle.apimachinery.cache.LogRateLimiter;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -45,6 +46,10 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
 
   private final Supplier<ResourceCatalog> catalog;
   private final ServerTime time;
+
+  /// On an overloaded machine, all writes that are under way give up at the same time.
+  private final LogRateLimiter<String> warnings = new LogRateLimiter<>(System::nanoTime);
+
   private final ReentrantLock lock = new ReentrantLock();
 
   /// Signalled when a watch is closed, to end its pause after a failure.
@@ -442,13 +447,14 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      if (deliveredRevision < revision && !isEnded()) {
+      if (deliveredRevision < revision && !isEnded() && warnings.tryAcquire("slow observer")) {
         LOG.atWarn()
             .addKeyValue("resource", resource.qualifiedResource())
             .addKeyValue("revision", revision)
             .log(
-                "an object observer is slow; acknowledging a write before the observer has"
-                    + " received it");
+                "a write takes effect late, probably because the machine is overloaded;"
+                    + " acknowledging it before its observers have received it; this is logged at"
+                    + " most once a minute");
       }
     }
 
