@@ -195,6 +195,12 @@ public final class ManifestReader {
   }
 
   private void add(Value value, SourceLocation location) throws ManifestException {
+    if (value instanceof ListValue) {
+      throw new ManifestException(
+          location.of(""),
+          "a document is an array, not a Kubernetes object; write its objects one after another,"
+              + " or as the items of a List");
+    }
     if (!(value instanceof ObjectValue object)
         || object.text("apiVersion").orElse("").isEmpty()
         || object.text("kind").orElse("").isEmpty()) {

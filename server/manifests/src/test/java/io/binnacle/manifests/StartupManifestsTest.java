@@ -46,6 +46,7 @@ class StartupManifestsTest {
         new Mistake("a: b\nc: d: e\n", 6, "yaml: line 6: mapping values are not allowed"),
         new Mistake("# comment\nname: b\n", 6, "it has no apiVersion or no kind"),
         new Mistake(FIRST.replace("ConfigMap", "''"), 5, "it has no apiVersion or no kind"),
+        new Mistake("[" + json("b") + "]", 5, "is an array"),
         new Mistake(FIRST + FIRST, 8, "is a \"---\" missing"),
         new Mistake(FIRST + "data: {k: v, k: v}\n" + FIRST, 9, "is a \"---\" missing"),
         new Mistake(FIRST + "data:\n\tk: v\n", 9, "line 9 is indented with a tab"),

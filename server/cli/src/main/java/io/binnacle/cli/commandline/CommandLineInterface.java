@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Parses the command line and runs the command. Errors are reported as one line on standard error.
 public final class CommandLineInterface {
@@ -45,7 +46,9 @@ public final class CommandLineInterface {
     try {
       Optional<Invocation> invocation =
           new CommandParser(environment, starter).parse(withDefaultCommand(arguments));
-      return invocation.isPresent() ? execute(invocation.get()) : ExitStatus.CLEAN;
+      return invocation.isPresent()
+          ? execute(invocation.get(), arguments.length == 0)
+          : ExitStatus.CLEAN;
     } catch (SpiException e) {
       beforeFailure.run();
       String message = String.valueOf(e.getMessage());
@@ -57,7 +60,8 @@ public final class CommandLineInterface {
     }
   }
 
-  private int execute(Invocation invocation) throws SpiException, InterruptedException {
+  private int execute(Invocation invocation, boolean hasNoArguments)
+      throws SpiException, InterruptedException {
     UnknownVariables.of(environment.variables()).forEach(environment::warn);
     Configuration configuration = invocation.settings().configuration(environment.variables());
     ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
@@ -65,6 +69,9 @@ public final class CommandLineInterface {
       ErrorStreamLogging.useJson();
     }
     ClusterFlagCheck.check(invocation, configuration, environment);
+    if (hasNoArguments) {
+      explainDefaultCommand(configuration);
+    }
     CommandCall call =
         new CommandCall(
             configuration,
@@ -73,6 +80,20 @@ public final class CommandLineInterface {
             Clock.systemUTC(),
             new SecureRandom());
     return invocation.command().run(call);
+  }
+
+  /// Users of kubectl and Helm expect help here. Those who configure a server through variables
+  /// know what they start.
+  private void explainDefaultCommand(Configuration configuration) {
+    if (Stream.of(Setting.DATA_DIR, Setting.LOG_LEVEL, Setting.LOGGING_FORMAT)
+        .noneMatch(configuration::isSet)) {
+      environment
+          .err()
+          .printf(
+              "no command given: running \"binnacle %s\", which keeps its data and keys in %s;"
+                  + " for the other commands, see \"binnacle --help\"%n",
+              DEFAULT_COMMAND, configuration.dataDirectory());
+    }
   }
 
   /// Adds the default command if the arguments name none, and turns `help COMMAND` into `COMMAND

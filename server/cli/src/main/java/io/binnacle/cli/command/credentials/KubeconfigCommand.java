@@ -28,10 +28,17 @@ public final class KubeconfigCommand {
           call.configuration().sourceOf(Setting.DATA_DIR)
               + ": there is no "
               + file
-              + "; a server creates it at first startup",
+              + "; a server creates it at first startup"
+              + hintAtNamedClusters(call),
           e);
     } catch (IOException e) {
       throw CommandErrors.fileFailure(file + ": cannot be read", e);
     }
+  }
+
+  private static String hintAtNamedClusters(CommandCall call) {
+    return call.configuration().isSet(Setting.DATA_DIR)
+        ? ""
+        : "; for a cluster of \"binnacle cluster create\", run \"binnacle cluster kubeconfig\"";
   }
 }

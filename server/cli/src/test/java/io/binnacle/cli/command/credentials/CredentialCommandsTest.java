@@ -57,6 +57,12 @@ class CredentialCommandsTest {
   }
 
   @Test
+  void aMissingKubeconfigSuggestsNamedClustersUnlessADirectoryIsSet() {
+    assertThat(run("kubeconfig").err()).endsWith("run \"binnacle cluster kubeconfig\"\n");
+    assertThat(run("kubeconfig --data-dir DATA/other").err()).endsWith("at first startup\n");
+  }
+
+  @Test
   void aStaticTokenIsAddedToTheFile() throws Exception {
     Path file = Files.writeString(data.resolve("tokens.csv"), "t1,old,1");
     CommandRun run =
