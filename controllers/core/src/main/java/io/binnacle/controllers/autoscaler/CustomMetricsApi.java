@@ -16,26 +16,41 @@ record CustomMetricsApi(ControllerClient client, String namespace) {
   private static final String GROUP = "custom.metrics.k8s.io";
   private static final String VERSION = "v1beta2";
   private static final String OLD_VERSION = "v1beta1";
+  private static final String FETCH_FAILED = "unable to fetch metrics from custom metrics API";
 
-  /// Returns the values of a metric; at least one.
+  /// Returns the values of a metric for several objects; at least one.
   ///
   /// @param path the segments after the namespace, e.g. `pods`, `*` and the metric's name
   /// @param selector selects the objects; may be empty
   /// @param metricSelector selects among the series of the metric; may be empty
   List<ObjectValue> values(List<String> path, String selector, String metricSelector)
       throws SpiException {
-    List<ObjectValue> values;
-    try {
-      values =
-          fetch(path, Map.of("labelSelector", selector, "metricLabelSelector", metricSelector))
-              .objects("items");
-    } catch (SpiException e) {
-      throw MetricFailure.of("unable to fetch metrics from custom metrics API", e);
-    }
+    List<ObjectValue> values = items(path, selector, metricSelector);
     if (values.isEmpty()) {
       throw MetricFailure.of("no metrics returned from custom metrics API");
     }
     return values;
+  }
+
+  /// Returns the value of a metric for one object.
+  ObjectValue value(List<String> path, String metricSelector) throws SpiException {
+    List<ObjectValue> values = items(path, /* selector= */ "", metricSelector);
+    if (values.size() != 1) {
+      throw MetricFailure.of(
+          "%s: the custom metrics API server returned %d results when we asked for exactly one"
+              .formatted(FETCH_FAILED, values.size()));
+    }
+    return values.getFirst();
+  }
+
+  private List<ObjectValue> items(List<String> path, String selector, String metricSelector)
+      throws SpiException {
+    try {
+      return fetch(path, Map.of("labelSelector", selector, "metricLabelSelector", metricSelector))
+          .objects("items");
+    } catch (SpiException e) {
+      throw MetricFailure.of(FETCH_FAILED, e);
+    }
   }
 
   /// Reads discovery only after status 404, so that the usual case takes one request.

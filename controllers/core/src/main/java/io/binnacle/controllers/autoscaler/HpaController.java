@@ -3,6 +3,8 @@ package io.binnacle.controllers.autoscaler;
 import static io.binnacle.kinds.meta.Conditions.FALSE;
 import static io.binnacle.kinds.meta.Conditions.TRUE;
 
+import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Scales workloads by their metrics. Reads the metrics of each autoscaler at fixed intervals,
@@ -33,6 +36,7 @@ public final class HpaController implements TypedController {
   private final TypedInformer<HorizontalPodAutoscaler> autoscalers;
   private final AutoscaledPods pods;
   private final Map<ObjectKey, ScalingHistory> histories = new ConcurrentHashMap<>();
+  private final Set<ObjectKey> known = ConcurrentHashMap.newKeySet();
 
   public HpaController(HpaSettings settings, PluginContext context) throws SpiException {
     settings.check();
@@ -44,14 +48,18 @@ public final class HpaController implements TypedController {
             TypedInformer.of(context, Pod.TYPE), context.kubernetesFeatures().version());
   }
 
-  /// The controller's own changes of the status must not start the next round immediately.
+  /// The controller's own changes of the status must not start the next round immediately. Without
+  /// the gate, a new spec does not either.
   @Override
   public List<ChangeTrigger> changeTriggers() {
+    boolean followsSpec = FeatureGate.HPA_GENERATION.isEnabledIn(context.kubernetesFeatures());
     return List.of(
         Triggers.onChange(
             HorizontalPodAutoscaler.TYPE,
             (before, after) ->
-                before.map(hpa -> hpa.spec()).equals(after.map(hpa -> hpa.spec()))
+                before.isPresent()
+                        && after.isPresent()
+                        && (!followsSpec || before.get().spec().equals(after.get().spec()))
                     ? List.of()
                     : List.of(after.or(() -> before).orElseThrow().key())));
   }
@@ -60,9 +68,14 @@ public final class HpaController implements TypedController {
   public Result reconcile(ObjectKey key, TypedClient client) {
     Optional<HorizontalPodAutoscaler> found = autoscalers.get(key);
     if (found.isEmpty()) {
+      known.remove(key);
       histories.remove(key);
       pods.forget(key);
       return new Result.Done();
+    }
+    if (known.add(key)
+        && !VersionChange.NEW_HPA_EVALUATED_AT_ONCE.isIn(context.kubernetesFeatures())) {
+      return new Result.Again(settings.horizontalPodAutoscalerSyncPeriod());
     }
     HorizontalPodAutoscaler autoscaler = found.get().withTypeMeta();
     Instant now = context.clock().instant();
@@ -114,7 +127,7 @@ public final class HpaController implements TypedController {
     int minimum = autoscaler.spec().minReplicas().orElse(1);
     int maximum = autoscaler.spec().maxReplicas();
     Rescaling rescaling = new Rescaling(autoscaler, target, history, status, now);
-    if (current == 0 && !status.hasScaledToZero()) {
+    if (current == 0 && !status.mayScaleFromZero()) {
       status.finishPaused();
     } else if (current > maximum) {
       rescaling.resize(
@@ -166,7 +179,7 @@ public final class HpaController implements TypedController {
                 settings.horizontalPodAutoscalerDownscaleStabilization(),
                 rescaling.history(),
                 rescaling.now())
-            .decide(current, best.replicas(), rescaling.status());
+            .decide(current, Math.max(0, best.replicas()), rescaling.status());
     String reason =
         best.replicas() > current
             ? best.description() + " above target"

@@ -120,7 +120,7 @@ record MetricEvaluation(
             ? new UsageTarget.Average(average.get())
             : new UsageTarget.Utilization(
                 source.target().averageUtilization().orElse(0),
-                PodRequests.of(pods, resource, source.container()));
+                PodRequests.of(pods, resource, source.container(), version));
     return calculation.byPods(target, samples);
   }
 
@@ -222,16 +222,30 @@ record MetricEvaluation(
     Optional<Long> share = source.target().averageValue().map(PodMetric::milli);
     Optional<Long> total = source.target().value().map(PodMetric::milli);
     if (share.isPresent()) {
-      return proposeByShare("External", source, externalMetric(source), share.get());
+      // Kubernetes takes a negative subtotal for an overflow here, and scales to the maximum.
+      long sum = sum(externalMetric(source), /* lowest= */ 0);
+      return proposeByShare("External", source, sum, share.get());
     }
     if (total.isPresent()) {
-      return proposeByTotal(
-          "External", source, externalMetric(source), total.get(), describeExternal(source));
+      long sum = sum(externalMetric(source), Long.MIN_VALUE);
+      return proposeByTotal("External", source, sum, total.get(), describeExternal(source));
     }
     throw MetricFailure.noTarget("external");
   }
 
-  private long externalMetric(ObjectMetricSource source) throws SpiException {
+  /// Returns the highest number instead of the sum if a subtotal overflows or is below `lowest`.
+  private static long sum(List<Long> values, long lowest) {
+    long sum = 0;
+    for (long value : values) {
+      if (value > Long.MAX_VALUE - Math.max(sum, 0) || sum + value < lowest) {
+        return Long.MAX_VALUE;
+      }
+      sum += value;
+    }
+    return sum;
+  }
+
+  private List<Long> externalMetric(ObjectMetricSource source) throws SpiException {
     String query = metricSelector(source);
     try {
       return apis.externalMetric(source.metric().name(), query);
@@ -254,13 +268,13 @@ record MetricEvaluation(
   /// Returns the proposal for a target per replica. Kubernetes calls every such metric external.
   private MetricProposal proposeByShare(
       String type, ObjectMetricSource source, long value, long share) {
+    long average = value == Long.MAX_VALUE ? value : Math.ceilDiv(value, Math.max(1, existing));
     return proposal(
         calculation.byShare(value, share, existing),
         describeExternal(source),
         type,
         source,
-        new MetricValueStatus()
-            .withAverageValue(decimal(Math.ceilDiv(value, Math.max(1, existing)))));
+        new MetricValueStatus().withAverageValue(decimal(average)));
   }
 
   /// Returns the proposal for a target of the whole workload.

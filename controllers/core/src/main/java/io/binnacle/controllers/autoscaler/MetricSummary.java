@@ -81,7 +81,10 @@ record MetricSummary(Optional<MetricProposal> best, List<MetricStatus> statuses,
       try {
         MetricProposal proposal = evaluation.evaluate(metric);
         statuses.add(proposal.status());
-        if (best.filter(highest -> highest.replicas() >= proposal.replicas()).isEmpty()) {
+        // In Kubernetes, any later proposal replaces one of 0.
+        if (best.map(MetricProposal::replicas)
+            .filter(most -> most != 0 && most >= proposal.replicas())
+            .isEmpty()) {
           best = Optional.of(proposal);
         }
       } catch (SpiException e) {

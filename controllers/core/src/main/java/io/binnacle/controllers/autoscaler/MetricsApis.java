@@ -98,28 +98,22 @@ record MetricsApis(ControllerClient client, String namespace) {
         resource.equals(GroupVersionResource.core("namespaces"))
             ? List.of("metrics", metric)
             : List.of(resource.qualifiedResource(), name, metric);
-    return custom().values(path, /* selector= */ "", metricSelector).stream()
-        .flatMap(value -> milli(value.at("value")).stream())
-        .findFirst()
-        .orElseThrow(() -> MetricFailure.of("no metrics returned from custom metrics API"));
+    return milli(custom().value(path, metricSelector).at("value")).orElse(0L);
   }
 
   private CustomMetricsApi custom() {
     return new CustomMetricsApi(client, namespace);
   }
 
-  /// Returns the sum of all values of an external metric, in thousandths.
+  /// Returns the values of an external metric, in thousandths.
   ///
   /// @param selector selects among the values; may be empty
-  long externalMetric(String metric, String selector) throws SpiException {
+  List<Long> externalMetric(String metric, String selector) throws SpiException {
     GroupVersionResource resource =
         new GroupVersionResource("external.metrics.k8s.io", "v1beta1", metric);
-    long sum = 0;
-    for (ObjectValue value : list("external", resource, selector)) {
-      long milli = milli(value.at("value")).orElse(0L);
-      sum = milli > Long.MAX_VALUE - Math.max(sum, 0) ? Long.MAX_VALUE : sum + milli;
-    }
-    return sum;
+    return list("external", resource, selector).stream()
+        .map(value -> milli(value.at("value")).orElse(0L))
+        .toList();
   }
 
   private List<ObjectValue> list(String api, GroupVersionResource resource, String selector)

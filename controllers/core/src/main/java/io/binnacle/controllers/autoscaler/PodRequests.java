@@ -1,9 +1,11 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.Pod;
@@ -19,13 +21,15 @@ final class PodRequests {
   ///
   /// @param container restricts the requests to this container; empty for all containers
   /// @throws SpiException when a container has no request
-  static Map<String, Long> of(List<Pod> pods, String resource, String container)
+  static Map<String, Long> of(
+      List<Pod> pods, String resource, String container, KubernetesVersion version)
       throws SpiException {
     Map<String, Long> requests = new HashMap<>();
     for (Pod pod : pods) {
       boolean isPodLevel = container.isEmpty() && !pod.spec().resources().requests().isEmpty();
       requests.put(
-          pod.name(), isPodLevel ? ofPod(pod, resource) : ofContainers(pod, resource, container));
+          pod.name(),
+          isPodLevel ? ofPod(pod, resource) : ofContainers(pod, resource, container, version));
     }
     return requests;
   }
@@ -41,7 +45,8 @@ final class PodRequests {
     return PodMetric.milli(requests.quantity(resource));
   }
 
-  private static long ofContainers(Pod pod, String resource, String container) throws SpiException {
+  private static long ofContainers(
+      Pod pod, String resource, String container, KubernetesVersion version) throws SpiException {
     long sum = 0;
     boolean isFound = false;
     for (Container candidate : Pods.containersAndSidecars(pod)) {
@@ -57,7 +62,7 @@ final class PodRequests {
         sum += PodMetric.milli(request);
       }
     }
-    if (!isFound) {
+    if (!isFound && VersionChange.HPA_CONTAINER_REQUIRED.isIn(version)) {
       throw MetricFailure.of("container %s not found in Pod %s".formatted(container, pod.name()));
     }
     return sum;

@@ -51,7 +51,10 @@ record Rescaling(
         "SucceededRescale",
         "the HPA controller was able to update the target scale to " + desired);
     status.recordRescale(desired);
-    history.change(current, desired, now);
+    // Policies that are added later do not count earlier changes.
+    if (autoscaler.spec().behavior().isPresent()) {
+      history.change(current, desired, now);
+    }
     status.finish(current, Optional.of(desired), metrics);
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.NullValue;
@@ -29,15 +30,22 @@ final class StatusDraft {
     autoscaler = Conditions.with(autoscaler, Conditions.of(type, status, reason, message), now);
   }
 
-  /// Whether the autoscaler has scaled its workload to zero. A user who does so pauses it instead.
-  boolean hasScaledToZero() {
-    return FeatureGate.HPA_SCALE_TO_ZERO.isEnabledIn(features)
-        && Conditions.isTrue(autoscaler, SCALED_TO_ZERO);
+  /// Whether the autoscaler may wake a workload without replicas. Since 1.36, it must have scaled
+  /// the workload to zero itself; a user who does so pauses it instead.
+  boolean mayScaleFromZero() {
+    return VersionChange.HPA_SCALED_TO_ZERO_CONDITION.isIn(features)
+        ? recordsScalingToZero() && Conditions.isTrue(autoscaler, SCALED_TO_ZERO)
+        : autoscaler.spec().minReplicas().orElse(1) == 0;
+  }
+
+  private boolean recordsScalingToZero() {
+    return VersionChange.HPA_SCALED_TO_ZERO_CONDITION.isIn(features)
+        && FeatureGate.HPA_SCALE_TO_ZERO.isEnabledIn(features);
   }
 
   /// Records the number of replicas that the autoscaler has set.
   void recordRescale(int replicas) {
-    if (!FeatureGate.HPA_SCALE_TO_ZERO.isEnabledIn(features)) {
+    if (!recordsScalingToZero()) {
       autoscaler = Conditions.without(autoscaler, SCALED_TO_ZERO);
     } else if (replicas == 0) {
       setCondition(
@@ -61,7 +69,7 @@ final class StatusDraft {
         Conditions.FALSE,
         "ScalingDisabled",
         "scaling is disabled since the replica count of the target is zero");
-    if (!FeatureGate.HPA_SCALE_TO_ZERO.isEnabledIn(features)) {
+    if (!recordsScalingToZero()) {
       autoscaler = Conditions.without(autoscaler, SCALED_TO_ZERO);
     }
     finish(0, Optional.of(0), List.of());

@@ -162,7 +162,7 @@ class HpaControllerTest {
         "web",
         "{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization:"
             + " 50}}}");
-    eventually(
+    afterRounds(
         "there are no metrics", () -> hasReason("web", "ScalingActive", "FailedGetResourceMetric"));
     var _ =
         cluster.create(
@@ -215,15 +215,29 @@ class HpaControllerTest {
   }
 
   @Test
+  void evaluatesANewOrChangedAutoscalerOnlyInTheNextRound() {
+    createDeployment(cluster, "slow", 20);
+    createAutoscaler("slow", "");
+    assertThat(replicas("slow")).contains(20L);
+    cluster.advance(SYNC_PERIOD);
+    assertThat(replicas("slow")).contains(10L);
+
+    var _ = cluster.patch(AUTOSCALERS, "slow", "", "spec: {maxReplicas: 5}");
+    assertThat(replicas("slow")).contains(10L);
+    cluster.advance(SYNC_PERIOD);
+    assertThat(replicas("slow")).contains(5L);
+  }
+
+  @Test
   void keepsWithinItsBounds() {
     createDeployment(cluster, "big", 20);
     createAutoscaler("big", "");
-    eventually("there are ten replicas", () -> replicas("big").equals(Optional.of(10L)));
+    afterRounds("there are ten replicas", () -> replicas("big").equals(Optional.of(10L)));
     createAutoscaler("gone", "");
-    eventually("there is no workload", () -> hasReason("gone", "AbleToScale", "FailedGetScale"));
+    afterRounds("there is no workload", () -> hasReason("gone", "AbleToScale", "FailedGetScale"));
     createDeployment(cluster, "idle", 0);
     createAutoscaler("idle", "");
-    eventually(
+    afterRounds(
         "a workload that is switched off stays so",
         () -> hasReason("idle", "ScalingActive", "ScalingDisabled"));
     assertThat(replicas("idle")).contains(0L);

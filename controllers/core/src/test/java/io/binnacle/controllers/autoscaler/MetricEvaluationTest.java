@@ -14,6 +14,7 @@ import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +87,52 @@ class MetricEvaluationTest {
     assertThat(replicas(type, "", target, List.of(READY_POD, READY_POD))).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          averageValue | value: '-5'              | 2147483647
+          averageValue | value: '-5', value: '30' | 2147483647
+          averageValue | value: '35', value: '-5' | 3
+          value        | value: '-5', value: '35' | 6
+          value        | value: '-5'              | -1
+          """)
+  void takesANegativeSubtotalPerReplicaForAnOverflow(String target, String items, int expected)
+      throws SpiException {
+    api.respond(
+        "GET /apis/external.metrics.k8s.io/v1beta1/namespaces/ns/length", "items: [" + items + "]");
+
+    assertThat(replicas("External", "", target + ": '10'", List.of(READY_POD, READY_POD)))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void needsExactlyOneValueOfAnObject(int count) {
+    api.respond(
+        "GET /apis/custom.metrics.k8s.io/v1beta2/namespaces/ns/queues.example.com/a/length",
+        "items: " + Collections.nCopies(count, "value: '1'"));
+
+    assertThatThrownBy(() -> replicas("Object", "", "type: Value, value: '1'", List.of(READY_POD)))
+        .hasMessageEndingWith(
+            "unable to fetch metrics from custom metrics API: the custom metrics API server"
+                + " returned %d results when we asked for exactly one",
+            count);
+  }
+
+  @Test
+  void aPodWithoutTheContainerRequestsNothingOn134() throws SpiException {
+    List<Pod> pods =
+        List.of(Pod.of(TestCluster.parse("{metadata: {name: a}, spec: {containers: [name: b]}}")));
+
+    assertThat(PodRequests.of(pods, "cpu", "proxy", KubernetesRelease.of("1.34").version()))
+        .containsEntry("a", 0L);
+    assertThatThrownBy(
+            () -> PodRequests.of(pods, "cpu", "proxy", KubernetesRelease.of("1.35").version()))
+        .hasMessage("container proxy not found in Pod a");
+  }
+
   @Test
   void needsPodsOnlyOutsideTheTolerance() throws SpiException {
     assertThat(replicas("External", "", "type: Value, value: '95'", List.of())).isEqualTo(2);
@@ -129,7 +176,12 @@ class MetricEvaluationTest {
         """
             .formatted(requests);
 
-    assertThat(PodRequests.of(List.of(Pod.of(TestCluster.parse(pod))), "cpu", ""))
+    assertThat(
+            PodRequests.of(
+                List.of(Pod.of(TestCluster.parse(pod))),
+                "cpu",
+                "",
+                KubernetesRelease.DEFAULT.version()))
         .containsEntry("a", milliCpu);
   }
 

@@ -37,7 +37,7 @@ class MetricsApisTest {
         .isEqualTo(2000);
     assertThat(apis.objectMetric("rps", GroupVersionResource.core("namespaces"), "other", ""))
         .isEqualTo(2000);
-    assertThat(apis.externalMetric("queue|length", "")).isEqualTo(2000);
+    assertThat(apis.externalMetric("queue|length", "")).containsExactly(2000L);
 
     assertThat(paths)
         .containsExactly(

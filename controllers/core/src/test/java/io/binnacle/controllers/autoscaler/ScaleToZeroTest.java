@@ -122,10 +122,40 @@ class ScaleToZeroTest {
         RELEASE.features(Map.of("HPAScaleToZero", false, "HPAGeneration", false));
     StatusDraft status = new StatusDraft(autoscaler, features, Instant.EPOCH);
 
-    assertThat(status.hasScaledToZero()).isFalse();
+    assertThat(status.mayScaleFromZero()).isFalse();
     status.finishPaused();
 
     assertThat(Conditions.find(status.result(), "ScaledToZero")).isEmpty();
     assertThat(status.result().status().observedGeneration()).isEmpty();
+  }
+
+  @Test
+  void wakesAnyWorkloadAndRecordsNoConditionUntil135() {
+    HorizontalPodAutoscaler autoscaler =
+        HorizontalPodAutoscaler.of(TestCluster.parse("spec: {minReplicas: 0}"));
+    KubernetesFeatures features =
+        KubernetesRelease.of("1.35").features(Map.of("HPAScaleToZero", true));
+    StatusDraft status = new StatusDraft(autoscaler, features, Instant.EPOCH);
+
+    assertThat(status.mayScaleFromZero()).isTrue();
+    status.recordRescale(0);
+
+    assertThat(Conditions.find(status.result(), "ScaledToZero")).isEmpty();
+  }
+
+  @Test
+  void evaluatesANewOrChangedAutoscalerAtOnce() {
+    HpaControllerTest.createDeployment(cluster, "prompt", 20);
+    var _ =
+        cluster.create(
+            AUTOSCALERS,
+            """
+            metadata: {name: prompt}
+            spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: prompt}, maxReplicas: 10}
+            """);
+    assertThat(cluster.get(DEPLOYMENTS, "prompt").integer("spec", "replicas")).contains(10L);
+
+    var _ = cluster.patch(AUTOSCALERS, "prompt", "", "spec: {maxReplicas: 5}");
+    assertThat(cluster.get(DEPLOYMENTS, "prompt").integer("spec", "replicas")).contains(5L);
   }
 }

@@ -248,6 +248,15 @@ public enum VersionChange {
   /// The message about a missing object metric has its parts in the right order.
   HPA_OBJECT_METRIC_MESSAGE(1, 37),
 
+  /// A pod without the container of an HPA's metric is an error. Before, it requests nothing.
+  HPA_CONTAINER_REQUIRED(1, 35),
+
+  /// An HPA records that it has scaled to zero. Before, `minReplicas: 0` wakes any workload.
+  HPA_SCALED_TO_ZERO_CONDITION(1, 36),
+
+  /// A new HPA is evaluated immediately instead of after one sync period.
+  NEW_HPA_EVALUATED_AT_ONCE(1, 37),
+
   /// Each immutable field of a StatefulSet has its own error.
   STATEFUL_SET_ERRORS_BY_FIELD(1, 37),
 
@@ -368,6 +377,15 @@ public enum VersionChange {
 
   /// The scheduler prefers nodes that satisfy an earlier alternative of `firstAvailable`.
   DRA_ALTERNATIVES_SCORED(1, 35),
+
+  /// The scheduler skips an invalid pool instead of failing when its search gets there.
+  DRA_INVALID_POOLS_SKIPPED(1, 35),
+
+  /// A timeout of the search for devices is an error. Before, it only excludes the node.
+  DRA_TIMEOUT_IS_ERROR(1, 36),
+
+  /// A request that would consume a negative capacity is an error.
+  DRA_NEGATIVE_CAPACITY_FAILS(1, 37),
 
   /// An invalid key is reported on the map instead of its entry.
   DRA_KEY_ERRORS_ON_MAPS(1, 36),
