@@ -4,7 +4,6 @@ import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATI
 
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.kinds.meta.Selectors;
@@ -56,10 +55,11 @@ public final class DeploymentController extends WorkloadController {
     return Selectors.of(deployment.spec().selector());
   }
 
-  /// Returns the Deployment of an ended pod if its strategy is `Recreate`: it waits for the end of
-  /// all old pods before it creates new ones.
+  /// Returns a Deployment with the strategy `Recreate` whose last pod is gone. As in Kubernetes, it
+  /// learns of other ended pods only from `terminatingReplicas`, and waits longer without that
+  /// field.
   private List<ObjectKey> affectedByPod(Optional<Pod> before, Optional<Pod> after) {
-    if (before.isEmpty() || after.filter(pod -> !Pods.hasEnded(pod)).isPresent()) {
+    if (before.isEmpty() || after.isPresent()) {
       return List.of();
     }
     String namespace = before.get().namespace();
@@ -71,8 +71,14 @@ public final class DeploymentController extends WorkloadController {
         .flatMap(ReplicaSet::controllerRef)
         .flatMap(owner -> deployments.get(namespace, owner.name()))
         .filter(deployment -> !RolloutLimits.of(deployment).isRollingUpdate())
+        .filter(this::hasNoPods)
         .map(deployment -> List.of(deployment.key()))
         .orElse(List.of());
+  }
+
+  private boolean hasNoPods(Deployment deployment) {
+    return refManager.controlledBy(deployment).stream()
+        .allMatch(replicaSet -> podRefManager.controlledBy(replicaSet).isEmpty());
   }
 
   @Override

@@ -80,7 +80,11 @@ record ScalePlan(RolloutLimits limits, ReplicaSets replicaSets, int podsBefore) 
           .orElse(List.of());
     }
     if (active.size() == 1) {
-      return List.of(new Resize(active.getFirst(), limits.replicas()));
+      // As in Kubernetes, one that has this size keeps its outdated annotations, so the Deployment
+      // still counts as scaled and its rollout stalls.
+      return size(active.getFirst()) == limits.replicas()
+          ? List.of()
+          : List.of(new Resize(active.getFirst(), limits.replicas()));
     }
     if (replicaSets.current().filter(this::isComplete).isPresent()) {
       return replicaSets.old().stream()
@@ -88,9 +92,7 @@ record ScalePlan(RolloutLimits limits, ReplicaSets replicaSets, int podsBefore) 
           .map(replicaSet -> new Resize(replicaSet, 0))
           .toList();
     }
-    return limits.isRollingUpdate()
-        ? proportional(active)
-        : active.stream().map(replicaSet -> new Resize(replicaSet, size(replicaSet))).toList();
+    return limits.isRollingUpdate() ? proportional(active) : List.of();
   }
 
   private boolean isComplete(ReplicaSet current) {

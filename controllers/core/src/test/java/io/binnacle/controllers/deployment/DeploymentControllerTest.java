@@ -66,9 +66,11 @@ class DeploymentControllerTest {
   }
 
   private static ObjectValue create(String image, int replicas, String moreSpec) {
-    return cluster.create(
-        DEPLOYMENTS,
-        """
+    return cluster.create(DEPLOYMENTS, manifest(image, replicas, moreSpec));
+  }
+
+  private static String manifest(String image, int replicas, String moreSpec) {
+    return """
         metadata: {name: web}
         spec:
           replicas: %d
@@ -78,7 +80,7 @@ class DeploymentControllerTest {
             spec: {containers: [{name: main, image: %s}]}
         %s
         """
-            .formatted(replicas, image, moreSpec.indent(2)));
+        .formatted(replicas, image, moreSpec.indent(2));
   }
 
   private static void setImage(String image) {
@@ -214,6 +216,45 @@ class DeploymentControllerTest {
         "both grow",
         () -> size("v1").equals(Optional.of(12L)) && size("v2").equals(Optional.of(8L)));
     awaitRollout("v2", 20);
+  }
+
+  @Test
+  void stallsIfScaledToTheSizeOfItsOnlyActiveReplicaSet() {
+    var _ = create("v1", 2, "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}");
+    awaitRollout("v1", 2);
+    change("spec: {paused: true}");
+    change("spec: {replicas: 1}");
+    String name = AnyObject.of(replicaSet("v1").orElseThrow()).name();
+    String outdated = "metadata: {annotations: {%s: '2'}}".formatted(Revisions.DESIRED_REPLICAS);
+    var _ = cluster.patch(REPLICA_SETS, name, "", outdated);
+    setImage("v2");
+    change("spec: {paused: false}");
+    remains("no new ReplicaSet exists", () -> replicaSet("v2").isEmpty());
+
+    change("spec: {replicas: 3}");
+    awaitRollout("v2", 3);
+  }
+
+  @Test
+  void recreateWaitsOn134WhileAnEndedPodRemains(@TempDir Path otherDirectory) throws Exception {
+    try (TestCluster old =
+        TestCluster.start(
+            otherDirectory,
+            KubernetesRelease.of("1.34").defaults(),
+            "deployment-controller",
+            "replicaset-controller")) {
+      var _ = old.create(DEPLOYMENTS, manifest("v1", 1, "strategy: {type: Recreate}"));
+      eventually("the pod exists", () -> old.list(PODS).size() == 1);
+      String pod = Pod.of(old.list(PODS).getFirst()).name();
+      var _ = old.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
+      var _ = old.patch(DEPLOYMENTS, "web", "", "spec: {template: {spec: {hostname: next}}}");
+      eventually("it terminates", () -> Pod.of(old.get(PODS, pod)).isBeingDeleted());
+      var _ = old.patch(PODS, pod, "status", "status: {phase: Failed}");
+      remains("there is one ReplicaSet", () -> old.list(REPLICA_SETS).size() == 1);
+
+      var _ = old.patch(PODS, pod, "", "metadata: {finalizers: null}");
+      eventually("the rollout continues", () -> old.list(REPLICA_SETS).size() == 2);
+    }
   }
 
   @Test
