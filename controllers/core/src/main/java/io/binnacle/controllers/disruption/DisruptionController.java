@@ -64,13 +64,13 @@ public final class DisruptionController implements TypedController {
   private Collection<ObjectKey> affectedByPod(Optional<Pod> before, Optional<Pod> after) {
     List<ObjectKey> affected = new ArrayList<>();
     after.ifPresent(pod -> affected.addAll(StaleDisruption.keysOf(pod)));
+    List<ObjectKey> selecting = after.map(this::budgetsOf).orElse(List.of());
+    if (selecting.size() > 1) {
+      after.map(StaleDisruption::keyOf).ifPresent(affected::add);
+    }
     if (!before.map(PodState::of).equals(after.map(PodState::of))) {
       before.ifPresent(pod -> affected.addAll(budgetsOf(pod)));
-      List<ObjectKey> selecting = after.map(this::budgetsOf).orElse(List.of());
       affected.addAll(selecting);
-      if (selecting.size() > 1) {
-        after.map(StaleDisruption::keyOf).ifPresent(affected::add);
-      }
     }
     return affected;
   }

@@ -207,12 +207,26 @@ class DisruptionControllerTest {
     ObjectValue owner = TestCluster.parse("metadata: {name: gone, uid: gone}");
     createPod("shared", "shared", "apiVersion: batch/v1, kind: Job", owner);
 
-    eventually(
-        "the pod has the Event",
-        () ->
-            cluster.list(GroupVersionResource.core("events")).stream()
-                .filter(event -> event.hasTextAt("shared", "involvedObject", "name"))
-                .anyMatch(event -> event.hasTextAt("MultiplePodDisruptionBudgets", "reason")));
+    eventually("the pod has the Event", () -> hasOverlapEvent("shared"));
+  }
+
+  @Test
+  void warnsOfSeveralBudgetsAfterAnyChangeOfThePod() {
+    ObjectValue owner = TestCluster.parse("metadata: {name: gone, uid: gone}");
+    createPod("older", "older", "apiVersion: batch/v1, kind: Job", owner);
+    createBudget("older", "minAvailable: 1");
+    var _ =
+        cluster.create(
+            BUDGETS, "{metadata: {name: later}, spec: {selector: {matchLabels: {app: older}}}}");
+    var _ = cluster.patch(PODS, "older", "", "metadata: {annotations: {note: any}}");
+
+    eventually("the pod has the Event", () -> hasOverlapEvent("older"));
+  }
+
+  private static boolean hasOverlapEvent(String pod) {
+    return cluster.list(GroupVersionResource.core("events")).stream()
+        .filter(event -> event.hasTextAt(pod, "involvedObject", "name"))
+        .anyMatch(event -> event.hasTextAt("MultiplePodDisruptionBudgets", "reason"));
   }
 
   @Test
