@@ -15,6 +15,7 @@ import io.binnacle.views.scheduling.v1.PriorityClass;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -287,6 +288,33 @@ class DevicesTest {
       createClaim(cluster, "late", "device.attributes['gpu.example.com'].memory == 80");
 
       scheduling.awaitNode("early", "b");
+    }
+  }
+
+  @Test
+  void aPodThatListsAClaimTwiceIsNeverScheduled() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, "scheduler")) {
+      SchedulingCluster scheduling = withDevices(cluster);
+      createClaim(cluster, "one", "true");
+      scheduling.createPod(
+          "twice",
+          "1",
+          "resourceClaims: [{name: a, resourceClaimName: one}, {name: b, resourceClaimName: one}]");
+      String prefix = "running PreBind plugin \"DynamicResources\": ";
+
+      scheduling.awaitEvent(
+          "twice",
+          "FailedScheduling",
+          prefix + "claim default/one got allocated elsewhere in the meantime");
+      cluster.advance(Duration.ofSeconds(15));
+
+      assertThat(scheduling.pod("twice").objects("status", "conditions").getFirst().text("message"))
+          .get(InstanceOfAssertFactories.STRING)
+          .startsWith(prefix + "add reservation to claim default/one: ")
+          .contains("status.reservedFor[1]: Duplicate value");
+      assertThat(scheduling.nodeOf("twice")).isEmpty();
+      assertThat(cluster.get(CLAIMS, "one").items("status", "reservedFor")).isEmpty();
+      cluster.delete(Pod.TYPE.resource(), "twice", "");
     }
   }
 

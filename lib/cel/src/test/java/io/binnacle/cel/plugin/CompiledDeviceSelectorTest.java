@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,5 +51,15 @@ class CompiledDeviceSelectorTest {
       result = e.getMessage();
     }
     assertThat(result).isEqualTo(outcome);
+  }
+
+  @Test
+  void aStoredSelectorCanUseTheNewFunctionsOf137() throws SpiException {
+    CompiledDeviceSelector selector =
+        new CompiledDeviceSelector(
+            KubernetesRelease.of("1.37").version(),
+            "device.attributes['gpu.io'].model.includes('A100')");
+
+    assertThat(selector.selects("gpu.io", GPU)).isTrue();
   }
 }

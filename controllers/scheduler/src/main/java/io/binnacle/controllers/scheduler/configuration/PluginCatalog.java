@@ -142,7 +142,8 @@ final class PluginCatalog {
                   arguments.integer("hardPodAffinityWeight").orElse(1L).intValue(),
                   arguments.flag("ignorePreferredTermsOfExistingPods"));
           case "NodeResourcesBalancedAllocation" ->
-              NodeResourcesBalancedAllocation.of(arguments, features.version());
+              NodeResourcesBalancedAllocation.of(
+                  arguments, devices::deviceCounter, features.version());
           case "ImageLocality" -> new ImageLocality(features.version());
           case "DynamicResources" -> devices.withArguments(arguments);
           default ->

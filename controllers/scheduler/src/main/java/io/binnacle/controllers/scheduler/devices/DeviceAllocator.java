@@ -13,12 +13,15 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Searches the devices of one node for the claims of one pod, by backtracking. It returns the
 /// first solution in the order of requests, alternatives and devices, as kube-scheduler does.
 /// Single-use.
 final class DeviceAllocator {
   private static final int MAX_DEVICES_PER_CLAIM = 32;
+
+  static final String TIMED_OUT = "timed out trying to allocate devices";
 
   private final ParsedNode node;
   private final List<ResourcePool> pools;
@@ -37,6 +40,11 @@ final class DeviceAllocator {
   ///
   /// @param all the devices of a request that wants all of them
   private record Demand(DeviceRequest request, long count, List<Device> all) {}
+
+  /// Ends a search whose timeout only excludes the node.
+  static final class TimeoutException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
 
   /// @param deadline when the search fails, since its time can grow exponentially
   DeviceAllocator(
@@ -73,21 +81,25 @@ final class DeviceAllocator {
   ///
   /// @throws SchedulingException if a claim is faulty, or the time is over
   Optional<List<ClaimAllocation>> allocate(List<ResourceClaim> claims) {
-    claims.forEach(this::addDemands);
+    for (int i = 0; i < claims.size(); i++) {
+      addDemands(claims.get(i), i);
+    }
     if (!satisfy(0)) {
       return Optional.empty();
     }
     return Optional.of(
-        claims.stream().map(claim -> new ClaimAllocation(claim, chosen.of(claim.key()))).toList());
+        IntStream.range(0, claims.size())
+            .mapToObj(i -> new ClaimAllocation(claims.get(i), chosen.of(i)))
+            .toList());
   }
 
   boolean hasInvalidPools() {
     return pools.stream().anyMatch(pool -> pool.state() == ResourcePool.State.INVALID);
   }
 
-  private void addDemands(ResourceClaim claim) {
+  private void addDemands(ResourceClaim claim, int claimIndex) {
     long least = 0;
-    for (List<DeviceRequest> requests : DeviceRequest.allOf(claim)) {
+    for (List<DeviceRequest> requests : DeviceRequest.allOf(claim, claimIndex)) {
       List<Demand> alternatives = requests.stream().map(this::demandOf).toList();
       demands.add(alternatives);
       long more = alternatives.stream().mapToLong(Demand::count).min().orElse(0);
@@ -135,8 +147,7 @@ final class DeviceAllocator {
   /// Whether a request for all devices must get a device that it selects.
   private boolean isAmongAll(DeviceRequest request, Device device) {
     return VersionChange.DRA_ALL_INCLUDES_EXHAUSTED.isIn(version)
-        ? DeviceCapacity.consume(device, request.capacity(), ResourceList.none(), version)
-            .isPresent()
+        ? DeviceCapacity.consume(device, request, ResourceList.none(), version).isPresent()
         : chosen.withCapacity(request, device).isPresent();
   }
 
@@ -147,7 +158,7 @@ final class DeviceAllocator {
       return true;
     }
     for (Demand demand : demands.get(index)) {
-      long room = (long) MAX_DEVICES_PER_CLAIM - chosen.of(demand.request().claim()).size();
+      long room = (long) MAX_DEVICES_PER_CLAIM - chosen.of(demand.request().claimIndex()).size();
       if (demand.count() > 0
           && demand.count() <= room
           && (demand.request().wantsAll()
@@ -201,11 +212,29 @@ final class DeviceAllocator {
         chosen.truncate(before);
         // Otherwise a request for one device too many would try every subset of the devices.
         if (!hasCandidates(request, missing, i + 1)) {
-          return false;
+          break;
         }
       }
     }
+    failIfAPoolIsInvalid();
     return false;
+  }
+
+  /// kube-scheduler 1.34 fails when it gets to an invalid pool, in a random order. Here, that is
+  /// when the valid ones have nothing more to offer.
+  private void failIfAPoolIsInvalid() {
+    if (VersionChange.DRA_INVALID_POOLS_SKIPPED.isIn(version)) {
+      return;
+    }
+    for (ResourcePool pool : pools) {
+      Optional<String> duplicate =
+          pool.state() == ResourcePool.State.INVALID ? pool.duplicateDevice() : Optional.empty();
+      if (duplicate.isPresent()) {
+        throw new SchedulingException(
+            "pool %s is invalid: duplicate device name %s"
+                .formatted(pool.id().name(), duplicate.get()));
+      }
+    }
   }
 
   private boolean hasCandidates(DeviceRequest request, long count, int from) {
@@ -222,8 +251,10 @@ final class DeviceAllocator {
 
   private Optional<ChosenDevice> available(DeviceRequest request, Device device) {
     if (clock.instant().isAfter(deadline)) {
-      throw new SchedulingException(
-          "node %s: timed out trying to allocate devices".formatted(node.name()));
+      if (VersionChange.DRA_TIMEOUT_IS_ERROR.isIn(version)) {
+        throw new SchedulingException("node %s: %s".formatted(node.name(), TIMED_OUT));
+      }
+      throw new TimeoutException();
     }
     // Selectors can fail, so devices that are in use are not shown to them.
     boolean isSuitable =

@@ -23,7 +23,8 @@ final class DeviceCapacity {
   ///
   /// @param used what other requests consume
   static Optional<ResourceList> consume(
-      Device device, ResourceList requested, ResourceList used, KubernetesVersion version) {
+      Device device, DeviceRequest request, ResourceList used, KubernetesVersion version) {
+    ResourceList requested = request.capacity();
     var capacities = device.spec().capacity();
     if (!requested.names().stream().allMatch(capacities::containsKey)) {
       return Optional.empty();
@@ -37,6 +38,12 @@ final class DeviceCapacity {
           requested.has(name)
               ? roundUp(requested.quantity(name), policy, version)
               : Optional.of(policy.defaultValue().orElse(total));
+      if (amount.filter(found -> found.amount().signum() < 0).isPresent()
+          && VersionChange.DRA_NEGATIVE_CAPACITY_FAILS.isIn(version)) {
+        throw request.failure(
+            "checking capacity for device %s: capacity \"%s\": capacity value is negative"
+                .formatted(device.id(), name));
+      }
       if (amount.isEmpty() || amount.get().plus(used.quantity(name)).compareTo(total) > 0) {
         return Optional.empty();
       }
@@ -55,6 +62,10 @@ final class DeviceCapacity {
           .min(Comparator.naturalOrder());
     }
     CapacityRequestPolicyRange range = policy.validRange();
+    if (range.min().isEmpty() && VersionChange.DRA_NEGATIVE_CAPACITY_FAILS.isIn(version)) {
+      return Optional.of(requested);
+    }
+    // Earlier versions of kube-scheduler let a negative request add to the capacity.
     Quantity min = range.min().orElse(Quantity.ZERO);
     Quantity amount =
         requested.compareTo(min) < 0

@@ -32,6 +32,7 @@ record DeviceFilter(
   private static final Rejection NO_DEVICES = Rejection.unresolvable("cannot allocate all claims");
   private static final Rejection INVALID_POOLS =
       Rejection.unresolvable("invalid resource pools were encountered");
+  private static final Rejection TIMED_OUT = Rejection.unresolvable(DeviceAllocator.TIMED_OUT);
   private static final Rejection LEFTOVER =
       Rejection.unresolvable("cannot schedule extended resource claim");
   private static final Rejection NOT_AVAILABLE =
@@ -46,8 +47,12 @@ record DeviceFilter(
     List<ResourceClaim> claims = claimsToAllocate(node);
     if (!claims.isEmpty()) {
       DeviceAllocator allocator = allocator(node);
-      if (run(allocator, claims).isEmpty()) {
-        return Optional.of(allocator.hasInvalidPools() ? INVALID_POOLS : NO_DEVICES);
+      try {
+        if (run(allocator, claims).isEmpty()) {
+          return Optional.of(allocator.hasInvalidPools() ? INVALID_POOLS : NO_DEVICES);
+        }
+      } catch (DeviceAllocator.TimeoutException _) {
+        return Optional.of(TIMED_OUT);
       }
     }
     return needs.allocated().stream().allMatch(claim -> isAvailable(claim, node))
@@ -63,7 +68,11 @@ record DeviceFilter(
 
   /// Returns the new allocations on a node; empty if the node lacks devices.
   Optional<List<ClaimAllocation>> allocate(ParsedNode node) {
-    return run(allocator(node), claimsToAllocate(node));
+    try {
+      return run(allocator(node), claimsToAllocate(node));
+    } catch (DeviceAllocator.TimeoutException _) {
+      return Optional.empty();
+    }
   }
 
   private List<ResourceClaim> claimsToAllocate(ParsedNode node) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 /// One way to satisfy a request of a ResourceClaim: its `exactly`, or an entry of its
 /// `firstAvailable`.
 ///
+/// @param claimIndex the position of the claim among those that are allocated together
 /// @param parent the name of the request
 /// @param name the name in the allocation: `parent`, or `parent/subrequest`
 /// @param preference the score of the entry: higher for earlier entries, and 0 for `exactly`
@@ -22,6 +23,7 @@ import java.util.Optional;
 /// @param constraints those of the claim's constraints that apply
 record DeviceRequest(
     ObjectKey claim,
+    int claimIndex,
     String parent,
     String name,
     int preference,
@@ -30,18 +32,19 @@ record DeviceRequest(
   private static final int MAX_SUBREQUESTS = 8;
 
   /// Returns the alternatives for each request of a claim, the preferred one first.
-  static List<List<DeviceRequest>> allOf(ResourceClaim claim) {
+  static List<List<DeviceRequest>> allOf(ResourceClaim claim, int claimIndex) {
     List<List<DeviceRequest>> all = new ArrayList<>();
     for (var request : claim.spec().devices().requests()) {
       String parent = request.name();
       List<DeviceRequest> alternatives = new ArrayList<>();
       if (request.exactly().isPresent()) {
-        alternatives.add(of(claim, parent, parent, 0, request.exactly()));
+        alternatives.add(of(claim, claimIndex, parent, parent, 0, request.exactly()));
       }
       for (DeviceSubRequest entry : request.firstAvailable()) {
         int preference = MAX_SUBREQUESTS - alternatives.size();
         ExactDeviceRequest spec = ExactDeviceRequest.of(entry.json());
-        alternatives.add(of(claim, parent, parent + "/" + entry.name(), preference, spec));
+        alternatives.add(
+            of(claim, claimIndex, parent, parent + "/" + entry.name(), preference, spec));
       }
       all.add(List.copyOf(alternatives));
     }
@@ -49,7 +52,12 @@ record DeviceRequest(
   }
 
   private static DeviceRequest of(
-      ResourceClaim claim, String parent, String name, int preference, ExactDeviceRequest spec) {
+      ResourceClaim claim,
+      int claimIndex,
+      String parent,
+      String name,
+      int preference,
+      ExactDeviceRequest spec) {
     List<DeviceConstraint> constraints = new ArrayList<>();
     var all = claim.spec().devices().constraints();
     for (int i = 0; i < all.size(); i++) {
@@ -60,7 +68,8 @@ record DeviceRequest(
         constraints.add(new DeviceConstraint(i, attribute, distinct.isPresent()));
       }
     }
-    return new DeviceRequest(claim.key(), parent, name, preference, spec, List.copyOf(constraints));
+    return new DeviceRequest(
+        claim.key(), claimIndex, parent, name, preference, spec, List.copyOf(constraints));
   }
 
   private static boolean appliesTo(List<String> requests, String parent, String name) {

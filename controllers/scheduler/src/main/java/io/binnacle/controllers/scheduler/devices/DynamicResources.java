@@ -182,7 +182,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     if (shared.pending().contains(claim.uid())) {
       return Optional.of("resource claim " + claim.key() + " is in the process of being allocated");
     }
-    return DeviceRequest.allOf(claim).stream()
+    return DeviceRequest.allOf(claim, 0).stream()
         .flatMap(List::stream)
         .filter(request -> shared.objects().deviceClass(request.className()).isEmpty())
         .findFirst()
@@ -242,7 +242,7 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
       boolean exists = needs.claims().contains(found.claim());
       List<ContainerExtendedResourceRequest> mappings =
           exists ? List.of() : needs.extendedClaimOn(node.node()).orElseThrow().mappings();
-      pending.put(exists ? found.claim().uid() : pod.uid(), allocation);
+      pending.putIfAbsent(exists ? found.claim().uid() : pod.uid(), allocation);
       claims.add(new ResourceClaimPreBind.Claim(found.claim(), Optional.of(allocation), mappings));
     }
     if (claims.isEmpty()) {

@@ -2,7 +2,6 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.KubernetesVersion;
-import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,15 +33,16 @@ final class PartialAllocation {
     choices.subList(size, choices.size()).clear();
   }
 
-  List<ChosenDevice> of(ObjectKey claim) {
-    return choices.stream().filter(choice -> choice.request().claim().equals(claim)).toList();
+  List<ChosenDevice> of(int claimIndex) {
+    return choices.stream().filter(choice -> choice.request().claimIndex() == claimIndex).toList();
   }
 
   /// Whether a device is not in use. Admin access ignores the use by other claims.
   boolean isFree(DeviceRequest request, Device device) {
     if (request.hasAdminAccess()) {
       return device.isShareable()
-          || choicesOf(device).noneMatch(other -> other.request().claim().equals(request.claim()));
+          || choicesOf(device)
+              .noneMatch(other -> other.request().claimIndex() == request.claimIndex());
     }
     return !inventory.usage(device.pool()).isTaken(device)
         && (device.isShareable() || choicesOf(device).findAny().isEmpty());
@@ -60,7 +60,7 @@ final class PartialAllocation {
                 .map(ChosenDevice::consumed)
                 .reduce(inventory.usage(device.pool()).consumedCapacity(device), ResourceList::plus)
             : ResourceList.none();
-    return DeviceCapacity.consume(device, request.capacity(), used, version)
+    return DeviceCapacity.consume(device, request, used, version)
         .map(consumed -> new ChosenDevice(request, device, consumed));
   }
 
@@ -95,6 +95,6 @@ final class PartialAllocation {
 
   boolean satisfiesConstraints(DeviceRequest request, Device device) {
     return request.constraints().stream()
-        .allMatch(constraint -> constraint.allows(device, of(request.claim())));
+        .allMatch(constraint -> constraint.allows(device, of(request.claimIndex())));
   }
 }

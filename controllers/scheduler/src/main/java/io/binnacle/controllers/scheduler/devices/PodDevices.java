@@ -7,15 +7,16 @@ import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.resource.v1.ResourceClaim;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// What a pod needs of devices.
 ///
-/// @param claims the ResourceClaims in the pod's `spec.resourceClaims`
+/// @param claims the ResourceClaims in the pod's `spec.resourceClaims`. As in kube-scheduler, one
+///   that is listed twice needs its devices twice, and its second reservation fails
 /// @param extendedResources the names of DeviceClasses, by the requested resources they provide
 /// @param leftover the claim for these resources from an attempt that did not bind the pod
 record PodDevices(
@@ -26,7 +27,7 @@ record PodDevices(
 
   /// @return empty until all claims exist, and while one is being deleted or is another pod's
   static Optional<PodDevices> of(PodInfo pod, DeviceInformers objects) {
-    Map<String, ResourceClaim> claims = new LinkedHashMap<>();
+    List<ResourceClaim> claims = new ArrayList<>();
     for (PodDeviceClaim entry : PodDeviceClaim.of(pod.object())) {
       if (entry.isUnneeded()) {
         continue;
@@ -40,7 +41,7 @@ record PodDevices(
       if (claim.isEmpty()) {
         return Optional.empty();
       }
-      claims.put(claim.get().name(), claim.get());
+      claims.add(claim.get());
     }
     Map<String, String> extended = new HashMap<>();
     for (Map.Entry<String, Long> request : pod.requests().others().entrySet()) {
@@ -51,7 +52,7 @@ record PodDevices(
     return Optional.of(
         new PodDevices(
             pod,
-            List.copyOf(claims.values()),
+            List.copyOf(claims),
             HashTables.copyOf(extended),
             extended.isEmpty() ? Optional.empty() : objects.extendedClaimOf(pod)));
   }

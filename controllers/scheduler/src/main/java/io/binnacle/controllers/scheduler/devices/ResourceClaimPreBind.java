@@ -78,7 +78,10 @@ final class ResourceClaimPreBind implements PreBind {
   public Progress run(TypedClient client) throws SpiException {
     if (reserved.isEmpty()) {
       for (Claim claim : claims) {
-        write(claim, client);
+        Optional<String> failure = write(claim, client);
+        if (failure.isPresent()) {
+          return new Progress.Failed(failure.get());
+        }
       }
       if (reserved.stream().anyMatch(BindingConditions::areRequiredBy)) {
         client.recordEvent(
@@ -102,14 +105,25 @@ final class ResourceClaimPreBind implements PreBind {
     return progress;
   }
 
-  private void write(Claim claim, TypedClient client) throws SpiException {
+  /// Returns why the claim cannot be reserved; empty if it is reserved now.
+  private Optional<String> write(Claim claim, TypedClient client) throws SpiException {
     ResourceClaimWriter writer = new ResourceClaimWriter(client);
     boolean isNew = !claim.mappings().isEmpty();
     ResourceClaim object = isNew ? writer.create(claim.object()) : claim.object();
     if (isNew) {
       created = Optional.of(object);
     }
-    ResourceClaim saved = writer.reserve(object, claim.allocation(), pod);
+    if (claim.allocation().isPresent()
+        && reserved.stream().anyMatch(other -> other.uid().equals(object.uid()))) {
+      return Optional.of("claim " + object.key() + " got allocated elsewhere in the meantime");
+    }
+    ResourceClaim saved;
+    try {
+      saved = writer.reserve(object, claim.allocation(), pod);
+    } catch (ApiFailure e) {
+      String change = claim.allocation().isPresent() ? "allocation and reservation" : "reservation";
+      return Optional.of("add %s to claim %s: %s".formatted(change, object.key(), e.getMessage()));
+    }
     reserved.add(saved);
     written.add(saved);
     if (isNew) {
@@ -121,6 +135,7 @@ final class ResourceClaimPreBind implements PreBind {
       Pods.patchStatus(
           pod.object(), new PodStatus().withExtendedResourceClaimStatus(status), client);
     }
+    return Optional.empty();
   }
 
   private Progress progressOf(ObjectKey key, Optional<ResourceClaim> claim, TypedClient client)

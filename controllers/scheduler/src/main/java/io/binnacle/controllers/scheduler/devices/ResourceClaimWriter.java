@@ -48,7 +48,7 @@ record ResourceClaimWriter(TypedClient client) {
             }
             current = current.withStatus(status -> status.withAllocation(allocation.get()));
           }
-          if (ResourceClaims.isReservedFor(current, pod.object())) {
+          if (ResourceClaims.isReservedFor(claim, pod.object())) {
             return current;
           }
           return client.updateStatus(ResourceClaims.withReservation(current, pod.object()));

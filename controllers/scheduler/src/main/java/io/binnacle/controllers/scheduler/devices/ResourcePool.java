@@ -14,9 +14,11 @@ import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceSlice;
 import io.binnacle.views.resource.v1.ResourceSliceSpec;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The newest generation of the ResourceSlices of a pool.
 ///
@@ -126,6 +128,12 @@ record ResourcePool(
     return reachable.isEmpty() && reaches.stream().noneMatch(reach -> reach.includes(node))
         ? Optional.empty()
         : Optional.of(new ResourcePool(id, state, reachable, counterSets, reaches));
+  }
+
+  /// Returns the first name that two devices have.
+  Optional<String> duplicateDevice() {
+    Set<String> names = new HashSet<>();
+    return devices.stream().map(Device::name).filter(name -> !names.add(name)).findFirst();
   }
 
   boolean hasBindingConditions() {

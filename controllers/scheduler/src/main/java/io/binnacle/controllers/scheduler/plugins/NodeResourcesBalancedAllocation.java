@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.plugins;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -14,22 +15,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Prefers nodes of which the pods would then request equal shares of several resources.
 ///
 /// @param resources the names of these resources
-public record NodeResourcesBalancedAllocation(List<String> resources, KubernetesVersion version)
+/// @param devices counts the devices of extended resources that a DeviceClass provides
+public record NodeResourcesBalancedAllocation(
+    List<String> resources, Supplier<DeviceCounter> devices, KubernetesVersion version)
     implements SchedulingPlugin {
   /// The resources that count even for a pod that does not request them.
   private static final Set<String> BASIC =
       Set.of(Resources.CPU, Resources.MEMORY, Resources.EPHEMERAL_STORAGE);
 
   /// @param args the plugin's `args`; without `resources`, it balances CPU and memory
-  public static NodeResourcesBalancedAllocation of(ObjectValue args, KubernetesVersion version) {
+  public static NodeResourcesBalancedAllocation of(
+      ObjectValue args, Supplier<DeviceCounter> devices, KubernetesVersion version) {
     List<String> names =
         args.objects("resources").stream().map(item -> item.text("name").orElse("")).toList();
     return new NodeResourcesBalancedAllocation(
-        names.isEmpty() ? List.of(Resources.CPU, Resources.MEMORY) : names, version);
+        names.isEmpty() ? List.of(Resources.CPU, Resources.MEMORY) : names, devices, version);
   }
 
   @Override
@@ -48,10 +53,16 @@ public record NodeResourcesBalancedAllocation(List<String> resources, Kubernetes
         counted.add(name);
       }
     }
-    return requestsAny
-        ? Optional.of(
-            new Balance(counted, requests, VersionChange.BALANCE_CHANGE_SCORED.isIn(version)))
-        : Optional.empty();
+    if (!requestsAny) {
+      return Optional.empty();
+    }
+    Balance balance =
+        new Balance(counted, requests, VersionChange.BALANCE_CHANGE_SCORED.isIn(version));
+    if (BASIC.containsAll(counted)) {
+      return Optional.of(balance);
+    }
+    DeviceCounter counter = devices.get();
+    return Optional.of(node -> balance.score(node, counter));
   }
 
   /// @param scoresChange whether the score is 75 if the pod does not change the balance, and more
@@ -60,23 +71,33 @@ public record NodeResourcesBalancedAllocation(List<String> resources, Kubernetes
       implements NodeScorer.Local {
     @Override
     public long score(NodeInfo node) {
-      long withPod = balance(resources, requests, node);
+      return score(node, DeviceCounter.NONE);
+    }
+
+    long score(NodeInfo node, DeviceCounter devices) {
+      long withPod = balance(resources, requests, node, devices);
       if (!scoresChange) {
         return withPod;
       }
       long half = MAX_SCORE / 2;
-      return half + (half + withPod - balance(resources, Resources.NONE, node)) / 2;
+      return half + (half + withPod - balance(resources, Resources.NONE, node, devices)) / 2;
     }
   }
 
-  private static long balance(List<String> resources, Resources added, NodeInfo node) {
+  private static long balance(
+      List<String> resources, Resources added, NodeInfo node, DeviceCounter devices) {
     double[] shares = new double[resources.size()];
     int count = 0;
     for (String name : resources) {
       long allocatable = node.node().allocatable().get(name);
+      long used = node.requested().get(name);
+      if (allocatable == 0 && !BASIC.contains(name)) {
+        DeviceCounter.Count ofClass = devices.count(name, node.node());
+        allocatable = ofClass.total();
+        used = ofClass.allocated();
+      }
       if (allocatable > 0) {
-        long requested = node.requested().get(name) + added.get(name);
-        shares[count++] = Math.min(1, (double) requested / allocatable);
+        shares[count++] = Math.min(1, (double) (used + added.get(name)) / allocatable);
       }
     }
     return (long) ((1 - standardDeviation(shares, count)) * NodeScorer.MAX_SCORE);

@@ -227,6 +227,8 @@ class DeviceAllocatorTest {
             "requests: [{name: r, exactly: {GPU, count: 15}}, {name: s, exactly: {GPU, count: 16}}]");
     assertThatThrownBy(() -> outcome(hard))
         .hasMessageEndingWith("node node: timed out trying to allocate devices");
+    useVersion("1.35");
+    assertThat(outcome(hard)).isEqualTo("timed out trying to allocate devices");
   }
 
   @Test
@@ -510,10 +512,29 @@ class DeviceAllocatorTest {
   }
 
   @Test
-  void skipsAnIncompletePoolWithDuplicateDevicesOn134() {
+  void failsAtAPoolWithDuplicateDevicesOn134() {
     useVersion("1.34");
     addSlice("p", 1, 3, "nodeName: node, devices: [{name: a0}]");
     addSlice("p", 1, 3, "nodeName: node, devices: [{name: a0}]");
-    assertThat(outcome("")).doesNotContain("r=a0");
+    assertThatThrownBy(() -> outcome(""))
+        .hasMessageEndingWith("pool p is invalid: duplicate device name a0");
+  }
+
+  @Test
+  void aClaimThatIsListedTwiceNeedsItsDevicesTwice() {
+    addDevices(NUMA);
+    assertThat(outcome(exactly(""), exactly(""))).isEqualTo("r=a0 r=a1");
+    assertThat(outcome(exactly("only:a0"), exactly("only:a0")))
+        .isEqualTo("cannot allocate all claims");
+  }
+
+  @Test
+  void aNegativeCapacityFailsSince137() {
+    useVersion("1.37");
+    addDevices(LINK.formatted(""));
+    assertThatThrownBy(() -> outcome("capacity: {requests: {speed: '-1'}}"))
+        .hasMessageEndingWith(
+            "claim ns/c, request r: checking capacity for device d/p/link: capacity \"speed\":"
+                + " capacity value is negative");
   }
 }

@@ -125,7 +125,7 @@ class NodeSearchTest {
             /* isSystemDefault= */ true),
         new InterPodAffinity(
             FakeInformer.of(Namespace.TYPE, List.of()), 1, /* ignoresExistingPods= */ false),
-        NodeResourcesBalancedAllocation.of(args, version),
+        NodeResourcesBalancedAllocation.of(args, () -> DeviceCounter.NONE, version),
         new ImageLocality(version));
   }
 

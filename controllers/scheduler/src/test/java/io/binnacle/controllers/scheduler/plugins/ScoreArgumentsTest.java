@@ -7,6 +7,7 @@ import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.scheduler.FakeInformer;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
+import io.binnacle.controllers.scheduler.cluster.DeviceCounter;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -48,11 +49,13 @@ class ScoreArgumentsTest {
           cpu: "2"                             |                                           | 62
           cpu: "2", memory: "2", a.io/gpu: "4" | {name: cpu}, {name: memory}, {name: a.io/gpu} | 63
           cpu: "2", memory: "2"                | {name: cpu}, {name: memory}, {name: a.io/gpu} | 75
+          cpu: "2", dra.io/gpu: "2"            | {name: cpu}, {name: dra.io/gpu}           | 81
           """)
   void balancesTheConfiguredResources(String requests, String resources, long score) {
     SchedulingPlugin plugin =
         NodeResourcesBalancedAllocation.of(
             TestCluster.parse("resources: [" + Objects.toString(resources, "") + "]"),
+            () -> (_, _) -> new DeviceCounter.Count(8, 2),
             KubernetesRelease.DEFAULT.version());
     PodInfo pod = pod("containers: [{resources: {requests: {" + requests + "}}}]");
     assertThat(
@@ -67,7 +70,7 @@ class ScoreArgumentsTest {
   void scoresTheBalanceInsteadOfItsChangeUntil135() {
     SchedulingPlugin plugin =
         NodeResourcesBalancedAllocation.of(
-            ObjectValue.empty(), KubernetesRelease.of("1.35").version());
+            ObjectValue.empty(), () -> DeviceCounter.NONE, KubernetesRelease.of("1.35").version());
     PodInfo pod = pod("containers: [{resources: {requests: {cpu: '2'}}}]");
     assertThat(
             plugin
