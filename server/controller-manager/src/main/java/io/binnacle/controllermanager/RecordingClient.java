@@ -122,6 +122,16 @@ final class RecordingClient implements ControllerClient {
   }
 
   @Override
+  public ObjectValue apply(
+      GroupVersionResource resource, String subresource, ObjectValue object, String fieldManager)
+      throws ApiFailure {
+    checkWritesAllowed();
+    ObjectValue applied = requests.apply(resource, subresource, object, fieldManager);
+    expectations.addCreation(resource, applied);
+    return applied;
+  }
+
+  @Override
   public void delete(GroupVersionResource resource, ObjectKey key, ObjectValue options)
       throws ApiFailure {
     checkWritesAllowed();

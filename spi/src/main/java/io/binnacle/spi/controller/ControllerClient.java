@@ -47,6 +47,16 @@ public interface ControllerClient extends ObjectReader {
   ObjectValue apply(GroupVersionResource resource, String subresource, ObjectValue object)
       throws ApiFailure;
 
+  /// Server-side apply, forced, as another field manager than that of the controller's other
+  /// writes.
+  ///
+  /// @since 1.5
+  default ObjectValue apply(
+      GroupVersionResource resource, String subresource, ObjectValue object, String fieldManager)
+      throws ApiFailure {
+    throw new UnsupportedOperationException("this client has only one field manager");
+  }
+
   /// Deletes an object.
   ///
   /// @param options a `meta/v1 DeleteOptions` object; may be empty

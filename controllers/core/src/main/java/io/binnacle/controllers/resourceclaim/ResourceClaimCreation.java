@@ -95,7 +95,7 @@ final class ResourceClaimCreation {
                     .withNamespace(pod.namespace())
                     .withUid(pod.uid()))
             .withStatus(new PodStatus().withResourceClaimStatuses(List.copyOf(byName.values())));
-    client.apply(change, "status");
+    client.apply(change, "status", "ResourceClaimController");
   }
 
   /// Whether the claim that the pod's status names exists and is the pod's own.

@@ -132,9 +132,12 @@ public final class DeviceTaintEvictionController extends QueueingController {
     Optional<DeviceTaints.Eviction> eviction =
         pod.map(claims::devicesOf).flatMap(taints::evictionOf);
     if (eviction.isEmpty()) {
-      endPlan(key)
-          .filter(_ -> pod.isPresent())
-          .ifPresent(plan -> EVICTION.record(key, plan.uid(), "Cancelling deletion", client));
+      Plan ended = planned.remove(key);
+      // As in Kubernetes, a rule's status keeps counting a pod that someone else has deleted.
+      if (ended != null && pod.isPresent()) {
+        updateRules(ended);
+        EVICTION.record(key, ended.uid(), "Cancelling deletion", client);
+      }
       return new Result.Done();
     }
     List<DeviceTaintRule> causes = eviction.get().rules();
@@ -152,12 +155,6 @@ public final class DeviceTaintEvictionController extends QueueingController {
     planned.remove(key);
     updateRules(plan);
     return new Result.Done();
-  }
-
-  private Optional<Plan> endPlan(ObjectKey pod) {
-    Optional<Plan> plan = Optional.ofNullable(planned.remove(pod));
-    plan.ifPresent(this::updateRules);
-    return plan;
   }
 
   private void updateRules(Plan plan) {

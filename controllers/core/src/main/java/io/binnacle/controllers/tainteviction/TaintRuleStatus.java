@@ -74,7 +74,8 @@ final class TaintRuleStatus {
           new DeviceTaintRule()
               .withMetadata(new ObjectMeta().withName(rule.name()).withUid(rule.uid()))
               .withStatus(status -> status.withConditions(List.of(dated))),
-          "status");
+          "status",
+          "device-taint-eviction-controller");
     }
     return new Result.Done();
   }

@@ -98,7 +98,8 @@ class ResourceClaimControllerTest {
         .filteredOn(
             entry -> entry.at("fieldsV1", "f:status", "f:resourceClaimStatuses").isPresent())
         .singleElement()
-        .satisfies(entry -> assertThat(entry.text("operation")).contains("Apply"));
+        .satisfies(entry -> assertThat(entry.text("operation")).contains("Apply"))
+        .satisfies(entry -> assertThat(entry.text("manager")).contains("ResourceClaimController"));
 
     allocate(name, pod);
     remains("the claim is kept", () -> cluster.find(CLAIMS, name).isPresent());

@@ -153,6 +153,20 @@ class DeviceTaintRulesTest {
   }
 
   @Test
+  void aRuleKeepsCountingAPodThatAUserDeletes() {
+    createUser("early", "left", "{operator: Exists, effect: NoExecute, tolerationSeconds: 3600}");
+    createRule("left", "NoExecute");
+    cluster.advance(STATUS_PERIOD);
+    cluster.delete(PODS, "early", "gracePeriodSeconds: 0");
+    cluster.advance(STATUS_PERIOD);
+
+    assertThat(progress("left")).startsWith("True PodsPendingEviction: 1 pod needs");
+    assertThat(cluster.get(RULES, "left").objects("metadata", "managedFields"))
+        .anyMatch(entry -> entry.hasTextAt("device-taint-eviction-controller", "manager"));
+    cluster.delete(RULES, "left", "");
+  }
+
+  @Test
   void deletingARuleCancelsItsEvictions() {
     createUser("spared", "brief", "{operator: Exists, effect: NoExecute, tolerationSeconds: 3600}");
     createRule("brief", "NoExecute");

@@ -94,6 +94,13 @@ public final class TypedClient extends TypedReader {
     return type.view(client.apply(type.resource(), subresource, object.json()));
   }
 
+  /// Like [#apply(ResourceObject, String)], as another field manager.
+  public <T extends ResourceObject<T>> T apply(T object, String subresource, String fieldManager)
+      throws ApiFailure {
+    ResourceType<T> type = object.resourceType();
+    return type.view(client.apply(type.resource(), subresource, object.json(), fieldManager));
+  }
+
   /// Patches the object that has the key of `object`.
   ///
   /// @param subresource such as `status`; empty for the object itself

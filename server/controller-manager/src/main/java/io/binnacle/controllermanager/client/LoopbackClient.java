@@ -106,7 +106,7 @@ public final class LoopbackClient implements ControllerClient {
     return apply(resource, subresource, object, userAgent);
   }
 
-  /// Applies an object under another field manager than the client's own.
+  @Override
   public ObjectValue apply(
       GroupVersionResource resource, String subresource, ObjectValue object, String fieldManager)
       throws ApiFailure {
