@@ -35,6 +35,7 @@ func connect(kubeconfig string) *cluster {
 			}
 		}()
 	}
+	serveMetrics(c)
 	return c
 }
 
@@ -64,7 +65,7 @@ func (c *cluster) watch(kindName, version string) string {
 	}
 }
 
-// request returns the status code and the body. A patch is a strategic merge patch.
+// request returns the status code and the body. A patch of a built-in kind is a strategic merge patch.
 func (c *cluster) request(method, path string, body object) (int, []byte) {
 	var content io.Reader
 	if body != nil {
@@ -72,12 +73,22 @@ func (c *cluster) request(method, path string, body object) (int, []byte) {
 	}
 	request := must(http.NewRequest(method, c.host+path, content))
 	request.Header.Set("Content-Type", "application/json")
-	if method == http.MethodPatch {
+	if method == http.MethodPatch && strings.HasPrefix(path, "/apis/"+customAPI) {
+		request.Header.Set("Content-Type", "application/merge-patch+json")
+	} else if method == http.MethodPatch {
 		request.Header.Set("Content-Type", "application/strategic-merge-patch+json")
 	}
 	response := must(c.client.Do(request))
 	defer response.Body.Close()
 	return response.StatusCode, must(io.ReadAll(response.Body))
+}
+
+// replace creates an object, after deleting the one that an earlier run of the program has left.
+func (c *cluster) replace(collection, name string, spec object) {
+	c.request(http.MethodDelete, collection+"/"+name, nil)
+	if status, body := c.request(http.MethodPost, collection, object{"metadata": object{"name": name}, "spec": spec}); status != http.StatusCreated {
+		check(fmt.Errorf("cannot create %s/%s on %s: %s", collection, name, c.host, body))
+	}
 }
 
 // isValid reports whether a generated object passes validation.

@@ -5,15 +5,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
 // exemptions explain differences that do not change what the controllers do next, so the scenario goes on. Each is
 // either decided by timing in Kubernetes itself, or listed in docs/reference/differences.md.
 var exemptions = []explanation{
 	isConflictEvent,
-	isRefreshedReplicasAnnotation,
 	isNoPodsEventAfterPodLeft,
 	isNoPodsEventBeforeReplacement,
 	isMultipleBudgetsEvent,
@@ -28,7 +25,10 @@ var exemptions = []explanation{
 // because an Event or an outdated value outlasts its cause.
 func (o outcome) compared(subject, reference snapshot) outcome {
 	o.subject, o.reference, o.differences = subject, reference, compare(subject, reference)
-	o.differences = o.without(isEventOfTimer, wasExempted)
+	onTime := o.without(isEventOfTimer)
+	late, _ := subtract(o.differences, onTime, difference.String)
+	o.differences, o.late = onTime, slices.Concat(o.late, late)
+	o.differences = o.without(wasExempted)
 	remaining := o.without(exemptions...)
 	explained, _ := subtract(o.differences, remaining, difference.String)
 	o.differences, o.exempted = remaining, slices.Concat(o.exempted, explained)
@@ -36,43 +36,55 @@ func (o outcome) compared(subject, reference snapshot) outcome {
 }
 
 func wasExempted(o outcome, d difference) bool {
-	return slices.Contains(o.exempted, d)
+	return slices.Contains(o.exempted, d) || slices.Contains(o.late, d)
 }
 
-// isEventOfTimer: Kubernetes records these Events in periodic passes, which come later or miss a state. Nearly every
-// scenario has one, so they do not affect the verdict.
-func isEventOfTimer(_ outcome, d difference) bool {
-	return d.reference == absent && (d.isEvent("Node", "RegisteredNode") || d.isEvent("Node", "RemovingNode") ||
-		d.isEvent("PersistentVolumeClaim", "WaitForPodScheduled") || d.isEvent("PersistentVolumeClaim", "VolumeMismatch"))
+// isEventOfTimer: Kubernetes records these Events in periodic passes. Nearly every scenario has one, so they do not
+// affect the verdict. The pass over nodes is too seldom to wait for. The pass over PVCs is awaited, unless the state that
+// the Event reports has ended.
+func isEventOfTimer(o outcome, d difference) bool {
+	if d.reference != absent {
+		return false
+	}
+	says := func(format string) bool {
+		return d.subject == event{Type: "Normal", Message: fmt.Sprintf(format, d.name), Component: "node-controller"}.describe()
+	}
+	hasNode := func(s snapshot) bool { return slices.ContainsFunc(s.objects, d.isAbout) }
+	switch {
+	case d.isEvent("Node", "RegisteredNode"):
+		return says("Registered Node %s in Controller")
+	case d.isEvent("Node", "RemovingNode"):
+		// The Events of a deleted node are compared again when another node gets its name.
+		existed := slices.ContainsFunc(o.history, func(earlier result) bool { return hasNode(earlier.state) })
+		return says("Removing Node %s from Controller") && existed && !hasNode(o.previous)
+	case d.isEvent("PersistentVolumeClaim", "WaitForPodScheduled"):
+		return hasStoppedWaiting(o, d.name)
+	}
+	return false
+}
+
+// hasStoppedWaiting reports whether a pod uses a PVC, and the scheduler has chosen a node or a volume for the PVC.
+func hasStoppedWaiting(o outcome, claimName string) bool {
+	isUsed := slices.ContainsFunc(o.subject.ofKind("Pod"), func(pod canonicalObject) bool {
+		return slices.ContainsFunc(get[[]any](pod.actual, "spec", "volumes"), func(item any) bool {
+			volume := item.(object)
+			return get[string](volume, "persistentVolumeClaim", "claimName") == claimName ||
+				volume["ephemeral"] != nil && pod.name+"-"+get[string](volume, "name") == claimName
+		})
+	})
+	return isUsed && o.reference.has("PersistentVolumeClaim", claimName, func(claim canonicalObject) bool {
+		return hasSelectedNode(claim) || get[string](claim.actual, "spec", "volumeName") != ""
+	})
+}
+
+func hasSelectedNode(claim canonicalObject) bool {
+	return get[string](claim.actual, "metadata", "annotations", "volume.kubernetes.io/selected-node") != ""
 }
 
 // isConflictEvent: Kubernetes reports a write that lost a race, and then retries it.
 func isConflictEvent(_ outcome, d difference) bool {
 	return strings.HasPrefix(d.path, "Event ") && d.subject == absent &&
 		strings.HasPrefix(d.reference, "Warning ") && strings.Contains(d.reference, "the object has been modified")
-}
-
-// isRefreshedReplicasAnnotation: Binnacle also gives the current values to an active ReplicaSet that keeps its size.
-func isRefreshedReplicasAnnotation(o outcome, d difference) bool {
-	const prefix = ".metadata.annotations.deployment.kubernetes.io/"
-	isActive := o.subject.has("ReplicaSet", d.name, func(set canonicalObject) bool {
-		return get[float64](set.actual, "spec", "replicas") > 0
-	})
-	return d.kind == "ReplicaSet" && d.reference != absent && isActive &&
-		slices.ContainsFunc(o.subject.ofKind("Deployment"), func(deployment canonicalObject) bool {
-			replicas, surge := replicasAndSurge(deployment.actual)
-			return d.path == prefix+"desired-replicas" && d.subject == toJSON(fmt.Sprint(replicas)) ||
-				d.path == prefix+"max-replicas" && d.subject == toJSON(fmt.Sprint(replicas+surge))
-		})
-}
-
-func replicasAndSurge(deployment object) (replicas, surge int) {
-	replicas = int(get[float64](deployment, "spec", "replicas"))
-	if value := get[any](deployment, "spec", "strategy", "rollingUpdate", "maxSurge"); value != nil {
-		amount := intstr.Parse(fmt.Sprint(value))
-		surge = must(intstr.GetScaledValueFromIntOrPercent(&amount, replicas, true))
-	}
-	return replicas, surge
 }
 
 // isNoPodsEventAfterPodLeft: Binnacle also updates the budget that a pod leaves, and can do so before the pod's
@@ -113,9 +125,21 @@ func hasPodLeft(o outcome) bool {
 	return len(left) > 0
 }
 
-// isMultipleBudgetsEvent: Kubernetes records this Event after any change of a pod, and names a random budget.
+// isMultipleBudgetsEvent: both clusters have recorded this Event, but Kubernetes names a random budget each time.
 func isMultipleBudgetsEvent(o outcome, d difference) bool {
-	return d.isEvent("Pod", "MultiplePodDisruptionBudgets") && len(o.reference.ofKind("PodDisruptionBudget")) > 1
+	withAnyBudget := func(text string) string {
+		for _, budget := range o.reference.ofKind("PodDisruptionBudget") {
+			text = strings.Replace(text, `Chose \"`+budget.alias+`\"`, "Chose one", 1)
+		}
+		return text
+	}
+	text, other := d.subject, o.reference
+	if text == absent {
+		text, other = d.reference, o.subject
+	}
+	return d.isEvent("Pod", "MultiplePodDisruptionBudgets") && slices.ContainsFunc(other.events, func(e event) bool {
+		return e.Name == d.name && d.isEvent(e.Kind, e.Reason) && withAnyBudget(e.describe()) == withAnyBudget(text)
+	})
 }
 
 // isUnmanagedEventOfOtherBudget: a new pod is unmanaged until a controller adopts it. In that moment Kubernetes updates
@@ -163,9 +187,6 @@ func isGenerationOfEvictedDaemonPod(o outcome, d difference) bool {
 // isWaitEventOfNewClaim: if a pod already waits for a new PVC, the binder races with the scheduler. Neither binder reports
 // the wait if the scheduler has selected a node before its first pass.
 func isWaitEventOfNewClaim(o outcome, d difference) bool {
-	hasSelectedNode := func(claim canonicalObject) bool {
-		return get[string](claim.actual, "metadata", "annotations", "volume.kubernetes.io/selected-node") != ""
-	}
 	return d.isEvent("PersistentVolumeClaim", "WaitForPodScheduled") && d.subject == absent &&
 		!slices.ContainsFunc(o.previous.objects, d.isAbout) && o.subject.has(d.kind, d.name, hasSelectedNode)
 }

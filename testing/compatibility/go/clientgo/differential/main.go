@@ -41,9 +41,14 @@ func main() {
 	results := &report{deadline: time.Now().Add(*duration), verdicts: map[verdict]int{}, shown: map[string]bool{}}
 	grammars := loadGrammars(regexp.MustCompile("^(" + *only + ")$"))
 	if *replay != "" {
-		results.add(clusters, *replay, readScenario(*replay))
+		results.add(clusters, *replay, parseScenario(must(os.ReadFile(*replay))))
 	} else {
+		var cases sync.WaitGroup
+		for name, s := range loadCases(grammars) {
+			cases.Go(func() { results.add(clusters, name, s) })
+		}
 		runRandom(clusters, grammars, results)
+		cases.Wait()
 	}
 	clusters.close()
 	for _, v := range slices.Sorted(maps.Keys(results.verdicts)) {

@@ -21,6 +21,8 @@ type outcome struct {
 	history []result
 	// exempted has the differences that an exemption has explained after any action.
 	exempted []difference
+	// late has those that isEventOfTimer has explained.
+	late []difference
 }
 
 // result is the response to an action, and the state in which the cluster settled after it.

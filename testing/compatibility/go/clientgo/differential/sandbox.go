@@ -51,6 +51,9 @@ func (b *sandbox) observe(kindName string, o object, deleted bool) {
 	case kindName == "Event" && o["reason"] == "FailedScheduling":
 		b.unschedulable[eventOf(o).Name] = true
 		return
+	case kindName == "Event" && eventOf(o).Kind == "HorizontalPodAutoscaler" && o["type"] == "Warning":
+		// An HPA repeats its warnings in every round, so the spam filter soon drops some. Its conditions have the same texts.
+		return
 	case kindName == "Event":
 		e := eventOf(o)
 		if b.events[e] {

@@ -1,9 +1,10 @@
 package main
 
 import (
+	"embed"
 	"encoding/json"
 	"fmt"
-	"os"
+	"io/fs"
 	"strings"
 	"time"
 
@@ -43,17 +44,31 @@ func parseStep(raw object, namespace string) step {
 	return s
 }
 
-func readScenario(file string) scenario {
+func parseScenario(text []byte) scenario {
 	var s scenario
-	check(yaml.Unmarshal(must(os.ReadFile(file)), &s))
+	check(yaml.Unmarshal(text, &s))
 	return s
+}
+
+//go:embed cases
+var caseFiles embed.FS
+
+// loadCases returns the scenarios that once differed, by their files. A file's name starts with that of its grammar.
+func loadCases(grammars []grammar) map[string]scenario {
+	cases := map[string]scenario{}
+	for _, g := range grammars {
+		for _, file := range must(fs.Glob(caseFiles, "cases/"+g.name+"-*.yaml")) {
+			cases[file] = parseScenario(must(caseFiles.ReadFile(file)))
+		}
+	}
+	return cases
 }
 
 func (s scenario) upTo(lastStep int) scenario {
 	return scenario{s.Quiet, s.Steps[:lastStep+1]}
 }
 
-// format returns what readScenario reads.
+// format returns what parseScenario reads.
 func (s scenario) format() string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "    quiet: %s\n    steps:\n", s.Quiet)

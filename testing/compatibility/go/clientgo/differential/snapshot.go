@@ -167,7 +167,7 @@ var (
 	word     = regexp.MustCompile(`[a-z0-9]{5,}`)
 	volatile = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+Z|[0-9a-f]{8}-[0-9a-f-]{27}|\b10\.\d+\.\d+\.\d+`)
 	// unordered are the lists whose order depends on the order of events, or of a Go map.
-	unordered = []string{"addresses", "conditions", "endpoints", "notReadyAddresses", "ports", "subsets", "taints"}
+	unordered = []string{"addresses", "conditions", "endpoints", "notReadyAddresses", "ports", "reservedFor", "subsets", "taints"}
 )
 
 func (a aliases) rewrite(text string) string {

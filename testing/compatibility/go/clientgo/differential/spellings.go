@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
 )
@@ -19,6 +20,9 @@ const oneAbsentFieldIn = 30
 // respell writes an object as Terraform, Helm or a typed client might. It follows the schema of the kind, adds absent
 // fields with null or their zero value, and changes the notation of quantities.
 func respell(random *rand.Rand, kindName string, o object) {
+	if kinds[kindName].apiVersion == customAPI {
+		return
+	}
 	typed := must(scheme.Scheme.New(schema.FromAPIVersionAndKind(kinds[kindName].apiVersion, kindName)))
 	respellValue(random, reflect.TypeOf(typed), o)
 }
@@ -30,6 +34,9 @@ func respellValue(random *rand.Rand, t reflect.Type, value any) any {
 	if t == reflect.TypeFor[resource.Quantity]() && value != nil && random.IntN(3) == 0 {
 		quantity := resource.MustParse(fmt.Sprint(value))
 		return quantity.AsDec().String()
+	}
+	if t == reflect.TypeFor[runtime.RawExtension]() {
+		return value
 	}
 	switch value := value.(type) {
 	case []any:

@@ -71,7 +71,7 @@ func patch(b *sandbox, s step, target canonicalObject) int {
 		return http.StatusOK
 	}
 	path := b.path(target.reference)
-	if s.With["status"] != nil {
+	if s.With["status"] != nil && kinds[target.kind].apiVersion != customAPI {
 		path += "/status"
 	}
 	return b.send(http.MethodPatch, path, s.With)

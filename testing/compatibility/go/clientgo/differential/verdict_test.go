@@ -18,8 +18,8 @@ import (
 
 // scene is an outcome in YAML. Its differences come from comparing the states. An Event is `KIND NAME REASON MESSAGE`.
 type scene struct {
-	cause                        string
-	previous, subject, reference []string
+	cause                                 string
+	earlier, previous, subject, reference []string
 }
 
 // nearMisses are changes to a scene, by what they mean.
@@ -42,7 +42,11 @@ func state(texts ...string) snapshot {
 	for _, text := range texts {
 		if !strings.HasPrefix(text, "{") {
 			words := strings.SplitN(text, " ", 4)
-			s.events = append(s.events, event{words[0], words[1], "Warning", words[2], words[3], "controller"})
+			e := event{words[0], words[1], "Warning", words[2], words[3], "controller"}
+			if e.Kind == "Node" {
+				e.Type, e.Component = "Normal", "node-controller"
+			}
+			s.events = append(s.events, e)
 			continue
 		}
 		o := parse(text)
@@ -56,6 +60,7 @@ func state(texts ...string) snapshot {
 
 func (s scene) outcome() outcome {
 	o := outcome{cause: parse(s.cause), previous: state(s.previous...), subject: state(s.subject...), reference: state(s.reference...)}
+	o.history = []result{{state: state(s.earlier...)}, {state: o.previous}}
 	o.differences = compare(o.subject, o.reference)
 	return o
 }
@@ -139,6 +144,8 @@ func TestExplanations(t *testing.T) {
 }
 
 const (
+	node        = `{kind: Node, metadata: {name: a}}`
+	claimUser   = `{kind: Pod, metadata: {name: one}, spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}}`
 	otherBudget = `{kind: PodDisruptionBudget, metadata: {name: all}}`
 	usedBudget  = `{kind: PodDisruptionBudget, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}}}}`
 	oldWebPod   = `{kind: Pod, metadata: {name: old, uid: old, labels: {app: web}}}`
@@ -151,9 +158,8 @@ const (
 	deployment  = `{kind: Deployment, metadata: {name: web}, spec: {replicas: 4, strategy: {rollingUpdate: {maxSurge: 50%}}}}`
 )
 
-func annotatedSet(desired, most int) string {
-	return fmt.Sprintf(`{kind: ReplicaSet, spec: {replicas: 1}, metadata: {name: web-1, annotations:
-		{deployment.kubernetes.io/desired-replicas: "%d", deployment.kubernetes.io/max-replicas: "%d"}}}`, desired, most)
+func choice(budget string) string {
+	return fmt.Sprintf("Pod a MultiplePodDisruptionBudgets Chose %q arbitrarily.", budget)
 }
 
 func failedBudget(healthy int) string {
@@ -194,24 +200,38 @@ var (
 )
 
 var examples = []example{
-	{isEventOfTimer, scene{subject: list("Node a RegisteredNode new")}, nearMisses{
+	{isEventOfTimer, scene{subject: list("Node a RegisteredNode Registered Node a in Controller")}, nearMisses{
 		"only Kubernetes has the Event": swap,
-		"it is about a pod":             replace("Node a", "Pod a"),
+		"it is about a pod":             replace("Node a Registered", "Pod a Registered"),
+		"it names another node":         replace("a in Controller", "b in Controller"),
 	}},
+	{
+		isEventOfTimer,
+		scene{earlier: list(node), subject: list(node, "Node a RemovingNode Removing Node a from Controller"), reference: list(node)},
+		nearMisses{
+			"only Kubernetes has the Event": swap,
+			"the node is new":               func(s *scene) { s.earlier = nil },
+			"the node was not deleted":      func(s *scene) { s.previous = list(node) },
+			"the message is another one":    replace("from Controller", "for good"),
+		},
+	},
+	{
+		isEventOfTimer,
+		scene{
+			subject:   list(placedClaim, claimUser, "PersistentVolumeClaim data WaitForPodScheduled waiting"),
+			reference: list(placedClaim, claimUser),
+		},
+		nearMisses{
+			"only Kubernetes has the Event": swap,
+			"the PVC still waits":           replace("selected-node", "storage-provisioner"),
+			"no pod uses the PVC":           replace("claimName: data", "claimName: logs"),
+			"the Event reports a mismatch":  replace("WaitForPodScheduled", "VolumeMismatch"),
+		},
+	},
 	{isConflictEvent, scene{reference: list("Job a FailedUpdate the object has been modified")}, nearMisses{
 		"only Binnacle has the Event": swap,
 		"the error is another one":    replace("modified", "rejected"),
 	}},
-	{
-		isRefreshedReplicasAnnotation,
-		scene{subject: list(deployment, annotatedSet(4, 6)), reference: list(deployment, annotatedSet(2, 3))},
-		nearMisses{
-			"Binnacle has the outdated values": swap,
-			"Binnacle ignores the surge":       replaceOurs(`"6"`, `"4"`),
-			"the ReplicaSet has no pods":       replace("replicas: 1}", "replicas: 0}"),
-			"the sizes differ":                 replaceOurs("replicas: 1}", "replicas: 2}"),
-		},
-	},
 	{
 		isNoPodsEventAfterPodLeft,
 		scene{previous: list(waitingA), subject: list("PodDisruptionBudget web NoPods none")},
@@ -235,8 +255,14 @@ var examples = []example{
 	},
 	{
 		isMultipleBudgetsEvent,
-		scene{subject: list(webBudget, otherBudget, "Pod a MultiplePodDisruptionBudgets chose"), reference: list(webBudget, otherBudget)},
-		nearMisses{"there is one budget": replace(otherBudget, waitingA)},
+		scene{subject: list(webBudget, otherBudget, choice("web")), reference: list(webBudget, otherBudget, choice("all"))},
+		nearMisses{
+			"Binnacle records no Event":     func(s *scene) { s.subject = list(webBudget, otherBudget) },
+			"Kubernetes records no Event":   func(s *scene) { s.reference = list(webBudget, otherBudget) },
+			"Binnacle warns of another pod": replaceOurs("Pod a", "Pod b"),
+			"Binnacle names no budget":      replaceOurs(`"web"`, `"gone"`),
+			"the messages differ otherwise": replaceOurs("arbitrarily", "first"),
+		},
 	},
 	{
 		isUnmanagedEventOfOtherBudget,

@@ -32,18 +32,21 @@ class DifferentialIT {
       List.of(
           "daemonset-controller",
           "deployment-controller",
+          "device-taint-eviction-controller",
           "disruption-controller",
           "endpoints-controller",
           "endpointslice-controller",
           "endpointslice-mirroring-controller",
           "ephemeral-volume-controller",
           "garbage-collector-controller",
+          "horizontal-pod-autoscaler-controller",
           "job-controller",
           "persistentvolume-binder-controller",
           "persistentvolume-protection-controller",
           "persistentvolumeclaim-protection-controller",
           "replicaset-controller",
           "replicationcontroller-controller",
+          "resourceclaim-controller",
           "statefulset-controller",
           // The first uses an index that only the second creates.
           "taint-eviction-controller,node-lifecycle-controller");
@@ -53,8 +56,11 @@ class DifferentialIT {
   /// The nodes of the scenarios send no heartbeats.
   private static final String GRACE_PERIOD = "24h";
 
-  private static final Path SCHEDULER_CONFIGURATION =
-      ModulePaths.GO_SOURCES.resolve("clientgo/differential/scheduler.yaml").toAbsolutePath();
+  private static final String HPA_PERIOD = "500ms";
+
+  private static final Path SOURCES =
+      ModulePaths.GO_SOURCES.resolve("clientgo/differential").toAbsolutePath();
+  private static final Path SCHEDULER_CONFIGURATION = SOURCES.resolve("scheduler.yaml");
 
   @TempDir Path folder;
   private final List<UpstreamComponent> components = new ArrayList<>();
@@ -117,14 +123,20 @@ class DifferentialIT {
               node-lifecycle-controller:
                 node-monitor-grace-period: %s
                 node-startup-grace-period: %s
+              horizontal-pod-autoscaler-controller:
+                horizontal-pod-autoscaler-sync-period: %s
+                horizontal-pod-autoscaler-downscale-stabilization: 0s
             """
-                .formatted(SCHEDULER_CONFIGURATION, GRACE_PERIOD, GRACE_PERIOD));
+                .formatted(SCHEDULER_CONFIGURATION, GRACE_PERIOD, GRACE_PERIOD, HPA_PERIOD));
     return server(
         "subject", "--config=" + configuration, "--controllers=" + ALL_CONTROLLERS, "--scheduler");
   }
 
   private Served server(String name, String... flags) throws Exception {
-    return Arrangement.alone("memory").start(Files.createDirectory(folder.resolve(name)), flags);
+    List<String> all = new ArrayList<>(List.of(flags));
+    all.add("--manifests=" + SOURCES.resolve("fleets.yaml"));
+    return Arrangement.alone("memory")
+        .start(Files.createDirectory(folder.resolve(name)), all.toArray(String[]::new));
   }
 
   private String startManager(Served server, String controllers) throws Exception {
@@ -137,6 +149,8 @@ class DifferentialIT {
         "--kube-api-burst=5000",
         "--node-monitor-grace-period=" + GRACE_PERIOD,
         "--node-startup-grace-period=" + GRACE_PERIOD,
+        "--horizontal-pod-autoscaler-sync-period=" + HPA_PERIOD,
+        "--horizontal-pod-autoscaler-downscale-stabilization=0s",
         "--pvclaimbinder-sync-period=3s");
   }
 
