@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.hash.Sha256;
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.audit.AuditOptions;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.EncryptionOptions;
-import io.binnacle.options.ServerOptions;
 import io.binnacle.server.MemberServer.Answer;
 import io.binnacle.server.encryption.ConfiguredEncryption;
 import io.binnacle.spi.storage.KeyRange;
@@ -233,16 +230,7 @@ class EncryptionOnServerTest {
   @Test
   void anEmptyPatchEncryptsWithTheNewKeyOnce() throws Exception {
     var _ = configure(OLD);
-    StoreMember member = store.member("a");
-    ServerOptions options =
-        SharedStorePlugin.options(
-                directory,
-                member,
-                ControllerOptions.none(),
-                withFile(Optional.empty()),
-                AuditOptions.NONE)
-            .withKubernetes(BuiltInApis.of(KubernetesRelease.of("1.37").defaults()));
-    try (MemberServer server = new MemberServer(member, options).ready()) {
+    try (MemberServer server = start(withFile(Optional.empty()))) {
       assertThat(create(server, "a", "b").code()).isEqualTo(201);
       String hash = configure(NEW, OLD);
       eventually("the file is loaded", () -> server.get("/metrics").text().contains(hash));

@@ -73,7 +73,7 @@ public record StoreLoader(
             forObjects,
             options.kubernetes().storedResources(options.resources().eventTtl()),
             new RecentChanges(),
-            services.maintenance().outdatedValues(options.features().version()),
+            services.maintenance().outdatedValues(),
             runtime.metrics().storage(),
             runtime.time());
     // If an ephemeral store has objects at startup, it is a copy of another one.

@@ -1,7 +1,6 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.apimachinery.storage.WrappedBackend;
-import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
@@ -29,7 +28,6 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.runtime.ServerRuntime;
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
@@ -97,12 +95,9 @@ public final class StoreMaintenance {
   }
 
   /// Returns the objects that a write without changes encrypts again, as storage version migrations
-  /// need after a key rotation. The versions before 1.37 were released without this, and their
-  /// clients may rely on an unchanged `resourceVersion`.
-  StaleStoredValues outdatedValues(KubernetesVersion version) {
-    return VersionChange.UNCHANGED_UPDATE_REENCRYPTS.isIn(version)
-        ? new Reencryption(storage.store(), encryption)::isOutdated
-        : StaleStoredValues.NONE;
+  /// and `kubectl replace` need after a key rotation.
+  StaleStoredValues outdatedValues() {
+    return new Reencryption(storage.store(), encryption)::isOutdated;
   }
 
   /// Returns the handler of the paths for operators, such as backups.
