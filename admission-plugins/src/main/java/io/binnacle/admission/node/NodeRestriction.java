@@ -63,10 +63,12 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
   }
 
   /// Checks TokenRequests, and changes nothing. In the validating phase, a request without an
-  /// audience already has the server's audiences, which no pod names.
+  /// audience already has the server's audiences, which no pod names. A pod's status is checked in
+  /// both phases, since the later one does not see the fields that the server drops or restores.
   @Override
   public Mutation mutate(AdmissionRequest request) throws SpiException {
-    return isForToken(request) && verdict(request) instanceof Verdict.Denied denied
+    return (isForToken(request) || isForPodStatus(request))
+            && verdict(request) instanceof Verdict.Denied denied
         ? new Mutation.Denied(denied.status())
         : new Mutation.Unchanged();
   }
@@ -79,6 +81,11 @@ public final class NodeRestriction implements MutatingAdmission, ValidatingAdmis
   private static boolean isForToken(AdmissionRequest request) {
     return request.resource().qualifiedResource().equals("serviceaccounts")
         && request.subresource().equals("token");
+  }
+
+  private static boolean isForPodStatus(AdmissionRequest request) {
+    return request.resource().qualifiedResource().equals("pods")
+        && request.subresource().equals("status");
   }
 
   private Verdict verdict(AdmissionRequest request) throws SpiException {

@@ -1,5 +1,6 @@
 package io.binnacle.admission.node;
 
+import io.binnacle.spi.admission.Mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.FakeObjects;
@@ -28,21 +29,23 @@ class NodeRestrictionTest {
     NodeRestriction plugin =
         new NodeRestriction(
             new TypedReader(new FakeObjects()), _ -> Decision.noOpinion(), features);
-    AdmissionRequest ofNode =
-        new AdmissionRequest(
-            request.operation(),
-            request.kind(),
-            request.resource(),
-            request.subresource(),
-            request.key(),
-            UserInfo.of("system:node:n1", "system:nodes"),
-            request.object(),
-            request.oldObject(),
-            request.options(),
-            request.dryRun());
-    return plugin.validate(ofNode) instanceof Verdict.Denied denied
+    return plugin.validate(ofNode(request)) instanceof Verdict.Denied denied
         ? denied.status().message()
         : "";
+  }
+
+  private static AdmissionRequest ofNode(AdmissionRequest request) {
+    return new AdmissionRequest(
+        request.operation(),
+        request.kind(),
+        request.resource(),
+        request.subresource(),
+        request.key(),
+        UserInfo.of("system:node:n1", "system:nodes"),
+        request.object(),
+        request.oldObject(),
+        request.options(),
+        request.dryRun());
   }
 
   @Test
@@ -71,6 +74,28 @@ class NodeRestrictionTest {
     assertThat(refusal(LATER.defaults(), request))
         .endsWith("cannot update node allocatable resource claim statuses");
     assertThat(refusal(KubernetesRelease.of("1.36").defaults(), request)).isEmpty();
+  }
+
+  /// The server drops the field between the two phases, since its gate is disabled.
+  @Test
+  void aNodeThatAddsAllocatableClaimsIsDeniedInTheMutatingPhase() throws SpiException {
+    NodeRestriction plugin =
+        new NodeRestriction(
+            new TypedReader(new FakeObjects()), _ -> Decision.noOpinion(), LATER.defaults());
+    String pod = "{metadata: {name: x}, spec: {nodeName: n1}, status: {%s}}";
+    AdmissionRequest update =
+        Requests.update(
+            GroupVersionResource.core("pods"),
+            Notation.object(
+                pod.formatted("nodeAllocatableResourceClaimStatuses: [{resourceClaimName: a}]")),
+            Notation.object(pod.formatted("")));
+
+    assertThat(plugin.mutate(ofNode(Requests.at("status", update))))
+        .isInstanceOfSatisfying(
+            Mutation.Denied.class,
+            denied ->
+                assertThat(denied.status().message())
+                    .endsWith("cannot update node allocatable resource claim statuses"));
   }
 
   @Test
