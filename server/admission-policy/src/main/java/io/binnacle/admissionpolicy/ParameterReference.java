@@ -16,6 +16,8 @@ import java.util.List;
 /// @param mustExist whether requests are denied if there is no such object
 record ParameterReference(
     String name, String namespace, LabelSelector selector, boolean mustExist) {
+  /// kube-apiserver reads parameters of these types from informers that drop `managedFields`.
+  private static final String CLIENT_GO_TYPES = "io.k8s.api.";
 
   static ParameterReference of(ObjectValue reference) {
     return new ParameterReference(
@@ -61,6 +63,8 @@ record ParameterReference(
       throw new PolicyFailure(
           "no params found for policy binding with `Deny` parameterNotFoundAction");
     }
-    return found;
+    return resource.schema().name().startsWith(CLIENT_GO_TYPES)
+        ? found.stream().map(object -> object.withoutAt("metadata", "managedFields")).toList()
+        : found;
   }
 }
