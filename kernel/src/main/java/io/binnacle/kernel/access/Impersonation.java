@@ -1,9 +1,7 @@
 package io.binnacle.kernel.access;
 
 import io.binnacle.apimachinery.cache.BoundedCache;
-import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -19,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// Impersonates the user in the `Impersonate-*` headers, if the requester has the permission.
 /// Thread-safe.
@@ -35,17 +32,15 @@ public final class Impersonation {
 
   private final AuthorizationChain authorization;
   private final AccessMetrics metrics;
-  private final List<ImpersonationMode> modes;
+  private final ImpersonationFilter filter;
 
   /// The mode that last allowed each requester to impersonate, by the requester's name.
   private final BoundedCache<String, ImpersonationMode> lastModes =
       new BoundedCache<>(MAX_REMEMBERED_REQUESTERS);
 
-  /// @param allowsConstrained if false, only the verb `impersonate` permits an impersonation
   public Impersonation(
-      AuthorizationChain authorization, AccessMetrics metrics, boolean allowsConstrained) {
-    this.modes =
-        allowsConstrained ? List.of(ImpersonationMode.values()) : List.of(ImpersonationMode.LEGACY);
+      AuthorizationChain authorization, AccessMetrics metrics, ImpersonationFilter filter) {
+    this.filter = filter;
     this.authorization = authorization;
     this.metrics = metrics;
   }
@@ -59,8 +54,7 @@ public final class Impersonation {
     UserInfo target = target(headers);
     if (target.name().isEmpty()) {
       if (!target.groups().isEmpty() || !target.uid().isEmpty() || !target.extra().isEmpty()) {
-        throw ApiErrors.badRequest(
-            "requested " + goSyntax(target) + " without impersonating a user name");
+        throw filter.missingUser(target);
       }
       return request.user();
     }
@@ -69,11 +63,7 @@ public final class Impersonation {
     for (ImpersonationMode mode : modesFor(request.user())) {
       if (mode.applies(request.user(), target)) {
         try {
-          UserInfo user =
-              mode.impersonate(
-                  new ImpersonationPermissions(authorization, metrics, mode.label()),
-                  request,
-                  target);
+          UserInfo user = mode.impersonate(permissions(mode), request, target);
           metrics.recordImpersonation(mode.label(), /* isAllowed= */ true, since(started));
           RequestTrace.spent(Latency.IMPERSONATION, started);
           lastModes.put(request.user().name(), mode);
@@ -96,8 +86,11 @@ public final class Impersonation {
     ImpersonationMode mode = ImpersonationMode.LEGACY;
     return target.name().isEmpty()
         ? request.user()
-        : mode.impersonate(
-            new ImpersonationPermissions(authorization, metrics, mode.label()), request, target);
+        : mode.impersonate(permissions(mode), request, target);
+  }
+
+  private ImpersonationPermissions permissions(ImpersonationMode mode) {
+    return new ImpersonationPermissions(authorization, metrics, mode.label(), filter.coreVersion());
   }
 
   private static UserInfo target(Headers headers) {
@@ -111,7 +104,7 @@ public final class Impersonation {
   /// Returns all modes, first the one that last allowed the requester to impersonate: as upstream,
   /// users of the original mode do not pay for the others each time.
   private List<ImpersonationMode> modesFor(UserInfo requester) {
-    List<ImpersonationMode> ordered = new ArrayList<>(modes);
+    List<ImpersonationMode> ordered = new ArrayList<>(filter.modes());
     ImpersonationMode last = lastModes.find(requester.name()).orElse(null);
     if (last != null) {
       ordered.remove(last);
@@ -142,29 +135,5 @@ public final class Impersonation {
   /// Keys are percent-encoded; a key that cannot be decoded is taken literally.
   private static String key(String escaped) {
     return RawRequest.decodePath(escaped.toLowerCase(Locale.ROOT));
-  }
-
-  private static String goSyntax(UserInfo user) {
-    String extra =
-        user.extra().isEmpty()
-            ? "(nil)"
-            : new TreeMap<>(user.extra())
-                .entrySet().stream()
-                    .map(entry -> FieldError.quote(entry.getKey()) + ":" + texts(entry.getValue()))
-                    .collect(Collectors.joining(", ", "{", "}"));
-    return "&user.DefaultInfo{Name:\"\", UID:"
-        + FieldError.quote(user.uid())
-        + ", Groups:"
-        + texts(user.groups())
-        + ", Extra:map[string][]string"
-        + extra
-        + "}";
-  }
-
-  private static String texts(List<String> texts) {
-    return "[]string"
-        + (texts.isEmpty()
-            ? "(nil)"
-            : texts.stream().map(FieldError::quote).collect(Collectors.joining(", ", "{", "}")));
   }
 }

@@ -172,7 +172,7 @@ enum ImpersonationMode {
           requester,
           constrained ? "impersonate:" + modeName : "impersonate",
           group,
-          "v1",
+          group.isEmpty() ? permissions.coreVersion() : "v1",
           resource,
           subresource,
           namespace,

@@ -8,8 +8,9 @@ import java.time.Duration;
 /// Checks the permissions that one mode of impersonation needs, and counts the checks.
 ///
 /// @param mode the mode's name in the metrics
+/// @param coreVersion the API version with which the resources of the core group are checked
 record ImpersonationPermissions(
-    AuthorizationChain authorization, AccessMetrics metrics, String mode) {
+    AuthorizationChain authorization, AccessMetrics metrics, String mode, String coreVersion) {
 
   /// @throws io.binnacle.apimachinery.error.ApiException 403 unless the request is allowed
   void require(AccessRequest request) {

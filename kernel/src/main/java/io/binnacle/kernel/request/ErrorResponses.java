@@ -1,5 +1,6 @@
 package io.binnacle.kernel.request;
 
+import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -57,7 +58,9 @@ final class ErrorResponses {
   /// The response to a request that is not authorized, with upstream's header against content
   /// sniffing.
   Response ofRefusal(ApiException refusal, RawRequest request) {
-    return of(refusal, request).withHeaders(NO_SNIFFING);
+    return refusal.source() == FailureSource.FILTER
+        ? notEvaluated(refusal.status().message(), request)
+        : of(refusal, request).withHeaders(NO_SNIFFING);
   }
 
   private Response of(ApiException failure, RawRequest request) {

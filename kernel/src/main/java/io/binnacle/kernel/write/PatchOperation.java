@@ -80,8 +80,7 @@ public final class PatchOperation implements Operation {
       return apply.execute(target, format, body);
     }
     WriteOptions options = WriteOptions.of(WriteOptions.Kind.PATCH, target.request().query());
-    Optional<ParsedDocument> checked =
-        checksSyntaxFirst ? Optional.of(checkSyntax(body)) : Optional.empty();
+    Optional<ParsedDocument> checked = checksSyntaxFirst ? checkSyntax(body) : Optional.empty();
     target.request().audit().patched(body);
     // Built on first use: a missing object is reported before the errors that remain.
     AtomicReference<Optional<Patch>> patch = new AtomicReference<>(Optional.empty());
@@ -102,10 +101,14 @@ public final class PatchOperation implements Operation {
     return rendering.writeResult(target, view, format, written);
   }
 
-  private static ParsedDocument checkSyntax(byte[] body) {
+  /// Returns the parsed patch; empty if it has an error that is reported only when it is applied.
+  private static Optional<ParsedDocument> checkSyntax(byte[] body) {
     try {
-      return BodyParser.json(body);
-    } catch (MalformedException _) {
+      return Optional.of(BodyParser.json(body));
+    } catch (MalformedException malformed) {
+      if (malformed.tooLargeNumber().isPresent()) {
+        return Optional.empty();
+      }
       throw ApiErrors.badRequest("invalid JSON patch");
     }
   }
@@ -166,7 +169,15 @@ public final class PatchOperation implements Operation {
       try {
         return BodyParser.json(body);
       } catch (MalformedException malformed) {
-        String why = String.valueOf(malformed.getMessage());
+        String target = type.equals(JSON_PATCH) ? "struct field jsonPatchOp.value" : "value";
+        String why =
+            malformed
+                .tooLargeNumber()
+                .map(
+                    number ->
+                        "json: cannot unmarshal number %s into Go %s of type float64"
+                            .formatted(number, target))
+                .orElse(String.valueOf(malformed.getMessage()));
         // "Invalid JSON Patch" is the error of upstream's library for merge patches too.
         throw ApiErrors.badRequest(
             type.equals(MERGE_PATCH) && unvalidated

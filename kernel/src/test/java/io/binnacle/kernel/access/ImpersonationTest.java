@@ -1,5 +1,10 @@
 package io.binnacle.kernel.access;
 
+import io.binnacle.spi.authorization.Decision;
+import io.binnacle.spi.authorization.Authorizer;
+import java.util.ArrayList;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.binnacle.apimachinery.error.FailureSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -31,17 +36,17 @@ class ImpersonationTest {
 
   private static UserInfo impersonate(
       FakeAuthorizer authorizer, UserInfo user, Map<String, List<String>> headers) {
-    return impersonate(authorizer, user, headers, /* allowsConstrained= */ true);
+    return impersonate(authorizer, user, headers, ImpersonationFilter.CONSTRAINED);
   }
 
   private static UserInfo impersonate(
-      FakeAuthorizer authorizer,
+      Authorizer authorizer,
       UserInfo user,
       Map<String, List<String>> headers,
-      boolean allowsConstrained) {
+      ImpersonationFilter filter) {
     try (Metrics metrics = new Metrics()) {
       return new Impersonation(
-              new AuthorizationChain(List.of(authorizer)), metrics.access(), allowsConstrained)
+              new AuthorizationChain(List.of(authorizer)), metrics.access(), filter)
           .impersonate(asked(user), new Headers(headers), AuditTrail.NONE);
     }
   }
@@ -145,14 +150,14 @@ class ImpersonationTest {
     Status status =
         catchThrowableOfType(
                 ApiException.class,
-                () -> impersonate(constrained, ALICE, as("bob"), /* allowsConstrained= */ false))
+                () -> impersonate(constrained, ALICE, as("bob"), ImpersonationFilter.LEGACY))
             .status();
 
     assertThat(status.message())
         .isEqualTo(
             "users \"bob\" is forbidden: User \"alice\" cannot impersonate resource \"users\" in API"
                 + " group \"\" at the cluster scope");
-    assertThat(impersonate(original, ALICE, as("bob"), /* allowsConstrained= */ false).name())
+    assertThat(impersonate(original, ALICE, as("bob"), ImpersonationFilter.LEGACY).name())
         .isEqualTo("bob");
   }
 
@@ -288,6 +293,42 @@ class ImpersonationTest {
             "requested &user.DefaultInfo{Name:\"\", UID:\"\", Groups:[]string(nil),"
                 + " Extra:map[string][]string{\"k\":[]string{\"v\"}}} without impersonating a user"
                 + " name");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LEGACY, 400, NONE", "LEGACY_WITH_INTERNAL_ERROR, 500, FILTER"})
+  void theLegacyFilterListsWhatWasRequestedWithoutAUser(
+      ImpersonationFilter filter, int code, FailureSource source) {
+    Map<String, List<String>> headers = as("", "Group", "g", "Extra-K", "v", "Uid", "7");
+
+    ApiException refused =
+        catchThrowableOfType(
+            ApiException.class, () -> impersonate(new FakeAuthorizer(), ALICE, headers, filter));
+
+    assertThat(refused.status().code()).isEqualTo(code);
+    assertThat(refused.source()).isEqualTo(source);
+    assertThat(refused.status().message())
+        .isEqualTo(
+            "requested [{Group  g    } {UserExtra  v  authentication.k8s.io/v1  k}"
+                + " {UID  7  authentication.k8s.io/v1  }] without impersonating a user");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LEGACY, ''", "CONSTRAINED, v1"})
+  void theLegacyFilterChecksUsersWithoutAnApiVersion(ImpersonationFilter filter, String version) {
+    List<String> versions = new ArrayList<>();
+    Authorizer authorizer =
+        request -> {
+          if (!request.verb().equals("impersonate")) {
+            return Decision.noOpinion();
+          }
+          versions.add(((AccessRequest.ResourceAccess) request).version());
+          return new Decision.Allow("");
+        };
+
+    var _ = impersonate(authorizer, ALICE, as("bob", "Uid", "7"), filter);
+
+    assertThat(versions).containsExactly(version, "v1");
   }
 
   @Test

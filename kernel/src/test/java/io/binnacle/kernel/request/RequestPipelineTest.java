@@ -1,5 +1,6 @@
 package io.binnacle.kernel.request;
 
+import io.binnacle.kernel.access.ImpersonationFilter;
 import static io.binnacle.kernel.request.TestRequests.request;
 import static io.binnacle.kernel.request.TestRequests.unendingRequest;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,7 +98,7 @@ class RequestPipelineTest {
         new Impersonation(
             new AuthorizationChain(List.of(authorizer)),
             metrics.access(),
-            /* allowsConstrained= */ true),
+            ImpersonationFilter.CONSTRAINED),
         new AuthorizationChain(List.of(authorizer)),
         request -> {
           done.add(request);
@@ -456,7 +457,7 @@ class RequestPipelineTest {
             new Impersonation(
                 new AuthorizationChain(List.of(request -> new Decision.Allow(""))),
                 metrics.access(),
-                /* allowsConstrained= */ true),
+                ImpersonationFilter.CONSTRAINED),
             new AuthorizationChain(List.of(request -> new Decision.Allow(""))),
             request -> operations.dispatch(request),
             List.of(),

@@ -115,7 +115,12 @@ public final class ApiAggregator implements AggregatedApiFinder {
 
   /// Returns the controller that fetches the discovery and OpenAPI documents of aggregated APIs.
   public ServerController documentController() {
-    return new ApiDocumentController(apiServices, connections, catalog.get().schemas(), remoteApis);
+    return new ApiDocumentController(
+        apiServices,
+        connections,
+        catalog.get().schemas(),
+        catalog.get().features().version(),
+        remoteApis);
   }
 
   /// Returns the controller that keeps an APIService for each API that this server serves.

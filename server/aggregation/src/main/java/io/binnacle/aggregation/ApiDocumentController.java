@@ -1,5 +1,6 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.spi.SpiException;
@@ -23,6 +24,7 @@ final class ApiDocumentController implements ServerController {
   private final ApiServiceInformer apiServices;
   private final ServerConnections connections;
   private final SchemaSet schemas;
+  private final KubernetesVersion version;
   private final RemoteApiCatalog catalog;
   private final Map<ObjectKey, Downloads> downloads = new ConcurrentHashMap<>();
 
@@ -30,10 +32,12 @@ final class ApiDocumentController implements ServerController {
       ApiServiceInformer apiServices,
       ServerConnections connections,
       SchemaSet schemas,
+      KubernetesVersion version,
       RemoteApiCatalog catalog) {
     this.apiServices = apiServices;
     this.connections = connections;
     this.schemas = schemas;
+    this.version = version;
     this.catalog = catalog;
   }
 
@@ -62,7 +66,8 @@ final class ApiDocumentController implements ServerController {
 
   /// The downloads from one server.
   private final class Downloads {
-    private final DiscoveryDownload discovery = new DiscoveryDownload(connections, schemas);
+    private final DiscoveryDownload discovery =
+        new DiscoveryDownload(connections, schemas, version);
     private final OpenApiDownload openApi = new OpenApiDownload(connections);
 
     /// @return whether the server answered all requests

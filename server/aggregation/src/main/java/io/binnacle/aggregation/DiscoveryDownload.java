@@ -1,5 +1,8 @@
 package io.binnacle.aggregation;
 
+import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.apimachinery.version.VersionChange;
+import java.util.stream.Collectors;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.schema.IllTypedException;
@@ -33,14 +36,19 @@ final class DiscoveryDownload {
   private final ServerConnections connections;
   private final SchemaSet schemas;
 
+  /// The versions of aggregated discovery that are read, the preferred one first.
+  private final List<String> formats;
+
   /// The hash of the last document, and the API's resources in it.
   private Optional<CachedResources> cached = Optional.empty();
 
   private record CachedResources(String hash, List<Value> resources) {}
 
-  DiscoveryDownload(ServerConnections connections, SchemaSet schemas) {
+  DiscoveryDownload(ServerConnections connections, SchemaSet schemas, KubernetesVersion version) {
     this.connections = connections;
     this.schemas = schemas;
+    this.formats =
+        VersionChange.DISCOVERY_V2_ONLY.isIn(version) ? List.of("v2") : List.of("v2", "v2beta1");
   }
 
   /// Returns the resources as aggregated discovery lists them.
@@ -51,7 +59,9 @@ final class DiscoveryDownload {
     headers.add(
         new Header(
             "Accept",
-            TYPE.formatted("v2") + AGGREGATED + "," + TYPE.formatted("v2beta1") + AGGREGATED));
+            formats.stream()
+                .map(format -> TYPE.formatted(format) + AGGREGATED)
+                .collect(Collectors.joining(","))));
     cached.ifPresent(last -> headers.add(new Header("If-None-Match", last.hash())));
     CompleteResponse response = get(apiService, "/apis", headers);
     if (response.status() == 304 && cached.isPresent()) {
@@ -62,7 +72,10 @@ final class DiscoveryDownload {
       throw unusable("the server responded with status 503");
     }
     String type = response.header("Content-Type").orElse("").replace(" ", "");
-    if (response.status() != 200 || !type.contains(";g=apidiscovery.k8s.io;v=v2")) {
+    boolean isAggregated =
+        formats.stream()
+            .anyMatch(format -> (type + ";").contains(";g=apidiscovery.k8s.io;v=" + format + ";"));
+    if (response.status() != 200 || !isAggregated) {
       return listedResources(apiService);
     }
     List<Value> resources = find(normalize(read(response)), apiService);

@@ -1,5 +1,8 @@
 package io.binnacle.aggregation;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +65,32 @@ class DiscoveryDownloadTest {
   }
 
   private DiscoveryDownload download() {
-    return new DiscoveryDownload(connections, BuiltInApis.catalog().schemas());
+    return download("1.36");
+  }
+
+  private DiscoveryDownload download(String version) {
+    return new DiscoveryDownload(
+        connections, BuiltInApis.catalog().schemas(), KubernetesRelease.of(version).version());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.36, aggregated", "1.37, listed"})
+  void readsTheBetaFormatOnlyBefore137(String version, String resource) throws Exception {
+    server.answerBy(
+        (request, client) ->
+            request.target().equals("/apis")
+                ? client.write(
+                    200,
+                    AGGREGATED.replace("v=v2", "v=v2beta1"),
+                    """
+                    {"items":[{"metadata":{"name":"toys.example.com"},"versions":[
+                    {"version":"v1","resources":[{"resource":"aggregated"}]}]}]}\
+                    """)
+                : client.writeJson("{\"resources\":[{\"name\":\"listed\",\"kind\":\"Toy\"}]}"));
+
+    assertThat(DiscoveryDownload.objects(download(version).resources(apiService)))
+        .extracting(found -> found.text("resource").orElseThrow())
+        .containsExactly(resource);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.binnacle.server;
 
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.kernel.access.ImpersonationFilter;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.memory.MemoryBudget;
@@ -137,10 +139,7 @@ record RequestComponentsFactory(
     runtime.hooks().markFinished(PostStartHook.ADMISSION);
 
     Impersonation impersonation =
-        new Impersonation(
-            authorization,
-            runtime.metrics().access(),
-            isEnabled(FeatureGate.CONSTRAINED_IMPERSONATION));
+        new Impersonation(authorization, runtime.metrics().access(), impersonationFilter());
     Dashboard dashboard =
         new Dashboard(
             store::dashboard, api::enabledCatalog, authorization, impersonation, runtime.clock());
@@ -258,6 +257,15 @@ record RequestComponentsFactory(
             storage.encryption(),
             options.encryption().automaticReload());
     return ServerHealth.start(runtime, checks.etcdChecks(), hooks, checks.ownChecks());
+  }
+
+  private ImpersonationFilter impersonationFilter() {
+    if (isEnabled(FeatureGate.CONSTRAINED_IMPERSONATION)) {
+      return ImpersonationFilter.CONSTRAINED;
+    }
+    return VersionChange.IMPERSONATION_BAD_REQUEST.isIn(options.features())
+        ? ImpersonationFilter.LEGACY
+        : ImpersonationFilter.LEGACY_WITH_INTERNAL_ERROR;
   }
 
   private boolean isEnabled(FeatureGate gate) {

@@ -1,5 +1,6 @@
 package io.binnacle.flowcontrol;
 
+import io.binnacle.kernel.access.ImpersonationFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
@@ -68,7 +69,7 @@ final class FlowClassificationTest {
             new Impersonation(
                 new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
                 metrics.access(),
-                /* allowsConstrained= */ true),
+                ImpersonationFilter.CONSTRAINED),
             new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
             _ -> new Response.Content(200, "text/plain", new byte[0]),
             List.of(),

@@ -1,5 +1,6 @@
 package io.binnacle.flowcontrol;
 
+import io.binnacle.kernel.access.ImpersonationFilter;
 import static io.binnacle.kernel.request.TestRequests.request;
 import static io.binnacle.kernel.request.TestRequests.unendingRequest;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +45,7 @@ class FlowControlPipelineTest {
           new Impersonation(
               new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
               metrics.access(),
-              /* allowsConstrained= */ true),
+              ImpersonationFilter.CONSTRAINED),
           new AuthorizationChain(List.of(_ -> new Decision.Allow(""))),
           _ -> ok(),
           List.of(),

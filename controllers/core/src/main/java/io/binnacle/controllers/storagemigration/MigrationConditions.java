@@ -37,9 +37,11 @@ final class MigrationConditions {
         .isPresent();
   }
 
-  static Instant startOf(StorageVersionMigration running) {
-    return Conditions.find(running, RUNNING)
+  /// Returns when a migration started to run, or when it was created if it is not running yet.
+  static Instant startOf(StorageVersionMigration migration) {
+    return Conditions.find(migration, RUNNING)
         .flatMap(Condition::lastTransitionTime)
+        .or(() -> migration.metadata().creationTimestamp())
         .orElse(Instant.EPOCH);
   }
 

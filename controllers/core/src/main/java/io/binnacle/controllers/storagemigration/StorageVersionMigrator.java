@@ -1,5 +1,6 @@
 package io.binnacle.controllers.storagemigration;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import static io.binnacle.controllers.storagemigration.MigrationConditions.isFinished;
 import static io.binnacle.controllers.storagemigration.MigrationConditions.isRunning;
 
@@ -78,14 +79,15 @@ public final class StorageVersionMigrator implements TypedController {
   private Result advance(StorageVersionMigration migration, TypedClient client)
       throws SpiException, InterruptedException {
     MigratedCrd crd = new MigratedCrd(resourceOf(migration), client, clock, version);
-    if (!isRunning(migration)) {
+    // Where a status needs a checkpoint, the migration starts in the write that sets it.
+    if (!isRunning(migration) && hasRelaxedStatus()) {
       crd.start(migration.name());
       client.updateStatus(MigrationConditions.started(migration, clock.instant()));
       return new Result.Done();
     }
     if (isFinished(migration)) {
       crd.finish(MigrationConditions.hasSucceeded(migration));
-      client.updateStatus(MigrationConditions.closed(migration, clock.instant()));
+      writeStatus(MigrationConditions.closed(migration, clock.instant()), client);
       return new Result.Done();
     }
     Optional<MigratedResource> found =
@@ -96,7 +98,7 @@ public final class StorageVersionMigrator implements TypedController {
     MigratedResource resource = found.get();
     Optional<String> obstacle = resource.obstacle();
     if (obstacle.isPresent()) {
-      client.updateStatus(MigrationConditions.failed(migration, obstacle.get(), clock.instant()));
+      writeStatus(MigrationConditions.failed(migration, obstacle.get(), clock.instant()), client);
     } else if (!migration.status().resourceVersion().isEmpty()) {
       rewrite(migration, resource, client);
     } else if (crd.isServedAsSpecified(resource)) {
@@ -114,7 +116,7 @@ public final class StorageVersionMigrator implements TypedController {
     if (now.isBefore(MigrationConditions.startOf(migration).plus(DISCOVERY_TIMEOUT))) {
       return new Result.Again(DISCOVERY_PERIOD);
     }
-    client.updateStatus(MigrationConditions.failed(migration, failure, now));
+    writeStatus(MigrationConditions.failed(migration, failure, now), client);
     return new Result.Done();
   }
 
@@ -128,11 +130,12 @@ public final class StorageVersionMigrator implements TypedController {
       report(MigrationProgress.failed(e), migration, client);
       return;
     }
-    client.updateStatus(
+    writeStatus(
         MigratedResource.isComparable(checkpoint)
-            ? migration.withStatus(status -> status.withResourceVersion(checkpoint))
+            ? started(migration).withStatus(status -> status.withResourceVersion(checkpoint))
             : MigrationConditions.failed(
-                migration, resource.invalidVersion(checkpoint), clock.instant()));
+                migration, resource.invalidVersion(checkpoint), clock.instant()),
+        client);
   }
 
   private void rewrite(
@@ -154,10 +157,39 @@ public final class StorageVersionMigrator implements TypedController {
       throws SpiException {
     // Each change of the status starts the next pass at once, instead of after the backoff.
     if (!progress.isRetriable() || !MigrationConditions.reportsTransientError(migration)) {
-      client.updateStatus(MigrationConditions.after(progress, migration, clock.instant()));
+      writeStatus(MigrationConditions.after(progress, migration, clock.instant()), client);
     }
     if (progress.isRetriable()) {
       throw progress.failure().orElseThrow();
+    }
+  }
+
+  private boolean hasRelaxedStatus() {
+    return VersionChange.MIGRATION_STATUS_RELAXED.isIn(version);
+  }
+
+  private StorageVersionMigration started(StorageVersionMigration migration) {
+    return isRunning(migration)
+        ? migration
+        : MigrationConditions.started(migration, clock.instant());
+  }
+
+  /// Older versions reject a status without a checkpoint, or one that is running and finished.
+  private void writeStatus(StorageVersionMigration migration, TypedClient client)
+      throws ApiFailure {
+    if (hasRelaxedStatus()) {
+      client.updateStatus(migration);
+    } else if (isFinished(migration)) {
+      // A migration that fails before its checkpoint rewrites nothing, so any version will do.
+      String checkpoint =
+          migration.status().resourceVersion().isEmpty()
+              ? migration.metadata().resourceVersion()
+              : migration.status().resourceVersion();
+      client.updateStatus(
+          MigrationConditions.closed(migration, clock.instant())
+              .withStatus(status -> status.withResourceVersion(checkpoint)));
+    } else if (!migration.status().resourceVersion().isEmpty()) {
+      client.updateStatus(migration);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.codec;
 
+import java.util.function.Supplier;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -25,7 +26,7 @@ final class JsonTokenizer {
 
   /// The error of the first number that is too large. Go checks the syntax of the whole document
   /// first, so this waits for [#expectEnd].
-  private @Nullable String numberError;
+  private @Nullable Supplier<MalformedException> numberError;
 
   JsonTokenizer(byte[] json) {
     this.json = json;
@@ -101,7 +102,7 @@ final class JsonTokenizer {
       throw syntaxError(position, "after top-level value");
     }
     if (numberError != null) {
-      throw new MalformedException(numberError);
+      throw numberError.get();
     }
   }
 
@@ -230,7 +231,7 @@ final class JsonTokenizer {
       digits += skipDigits("in exponent of numeric literal");
     }
     if (digits > MAX_DIGITS) {
-      return rejectNumber("a number has too many digits");
+      return rejectNumber(() -> new MalformedException("a number has too many digits"));
     }
     String text = new String(json, start, position - start, StandardCharsets.ISO_8859_1);
     return position == endOfInteger && fitsLong(text)
@@ -246,13 +247,13 @@ final class JsonTokenizer {
   private NumberValue floating(String text) {
     double number = Double.parseDouble(text);
     if (!Double.isFinite(number)) {
-      return rejectNumber("number " + text + " cannot be represented");
+      return rejectNumber(() -> MalformedException.ofNumber(text));
     }
     return new NumberValue.FloatNumber(number, text);
   }
 
   /// Returns a placeholder, with which the caller reads on.
-  private NumberValue rejectNumber(String error) {
+  private NumberValue rejectNumber(Supplier<MalformedException> error) {
     if (numberError == null) {
       numberError = error;
     }

@@ -20,9 +20,6 @@ public enum VersionChange {
   /// An unsafe deletion needs its gate, and can be a dry run. Before, Binnacle always allows it.
   UNSAFE_DELETION_FOLLOWS_GATE(1, 37),
 
-  /// A write without changes encrypts an object again if its key is outdated.
-  UNCHANGED_UPDATE_REENCRYPTS(1, 37),
-
   /// Updates of RBAC objects, PVCs, ReplicationControllers, ResourceClaims and their templates,
   /// VolumeAttachments and VolumeAttributesClasses are validated once. Before, they are first
   /// validated as new objects, and clients see most errors twice. The rules then run twice here
@@ -37,6 +34,9 @@ public enum VersionChange {
 
   /// A set in a label selector can end with an even number of commas.
   SELECTOR_TRAILING_COMMAS(1, 35),
+
+  /// `Impersonate-*` headers without a user get 400 instead of 500.
+  IMPERSONATION_BAD_REQUEST(1, 35),
 
   /// The errors of declarative validation are reported too, and repeated errors only once.
   DECLARED_ERRORS(1, 37),
@@ -67,6 +67,9 @@ public enum VersionChange {
   /// The violation of a rule prints a scalar's value instead of the schema's type, and nothing for
   /// an object or a list.
   RULE_ERRORS_SHOW_VALUE(1, 35),
+
+  /// An update can keep more `selectableFields` than a new CRD may have.
+  STORED_SELECTABLE_FIELDS_ALLOWED(1, 35),
 
   /// A format is recognized only on its own type, and unknown ones cause warnings on all types.
   FORMATS_BY_TYPE(1, 36),
@@ -170,6 +173,9 @@ public enum VersionChange {
   /// The status column prefers a failed container's reason to `Completed`.
   POD_COLUMN_SHOWS_ERROR(1, 35),
 
+  /// A resize cannot add other resources to a container that has no requests or no limits.
+  RESIZE_CHECKS_ADDED_RESOURCES(1, 35),
+
   /// A rejected eviction reports the budget's condition, not only its numbers of pods.
   EVICTION_EXPLAINS_BUDGET(1, 35),
 
@@ -187,6 +193,13 @@ public enum VersionChange {
 
   /// The limits of restart rules are reported as "Too many" instead of "Too long".
   TOO_MANY_RESTART_RULES(1, 36),
+
+  /// An update can keep a stored `allocatedResourcesStatus` while its gate is disabled.
+  STORED_RESOURCE_HEALTH_KEPT(1, 36),
+
+  /// The obsolete annotations for init containers are dropped after mutating admission instead of
+  /// during decoding.
+  INIT_ANNOTATIONS_DROPPED_LATE(1, 37),
 
   /// A container with `claims` can be resized. Before, only the new container's are ignored.
   RESIZE_WITH_CLAIMS(1, 37),
@@ -236,6 +249,10 @@ public enum VersionChange {
   /// A changed `startTime` of a Job is reported as immutable instead of required.
   JOB_START_TIME_IMMUTABLE(1, 36),
 
+  /// With the gates for suspended Jobs, a Job that has never started can change its template even
+  /// without the condition `Suspended`.
+  UNSTARTED_JOBS_MUTABLE(1, 36),
+
   /// An update of a Job is not first validated as a new Job.
   SINGLE_JOB_VALIDATION(1, 37),
 
@@ -276,6 +293,9 @@ public enum VersionChange {
 
   /// The traffic distribution `PreferClose` causes a warning.
   PREFER_CLOSE_DEPRECATED(1, 35),
+
+  /// An Ingress can keep a default backend whose name starts with a digit, like other backends.
+  STORED_DEFAULT_BACKEND_ALLOWED(1, 35),
 
   /// A Service's `externalIPs` cause a warning.
   EXTERNAL_IPS_DEPRECATED(1, 36),
@@ -480,6 +500,13 @@ public enum VersionChange {
 
   /// The storage version migrator may read and write CRDs.
   MIGRATION_UPDATES_CRD(1, 36),
+
+  /// A StorageVersionMigration's status needs no `resourceVersion`, and can be both running and
+  /// finished.
+  MIGRATION_STATUS_RELAXED(1, 36),
+
+  /// Aggregated APIs are not asked for the discovery format `v2beta1`.
+  DISCOVERY_V2_ONLY(1, 37),
 
   /// A Node's changed `providerID` is reported as invalid instead of forbidden.
   PROVIDER_ID_SET_ONCE(1, 37),

@@ -195,7 +195,7 @@ record CrdSpecRules(
     SelectableFieldRules.check(
         fields,
         root.object(),
-        SelectableFieldRules.hadTooMany(fields, before.field("selectableFields")));
+        SelectableFieldRules.mayKeepTooMany(fields, before.field("selectableFields")));
   }
 
   private static void checkDeprecationWarning(ValidatedField version) {

@@ -1,5 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.spi.value.ObjectValue;
@@ -52,8 +53,10 @@ final class SelectableFieldRules {
     }
   }
 
-  /// Whether the stored CRD already has the same fields, and more than the maximum.
-  static boolean hadTooMany(ValidatedField fields, ValidatedField old) {
-    return old.size() > MAX_FIELDS && fields.value().equals(old.value());
+  /// Whether the CRD may keep more fields than the maximum, because the stored one has the same.
+  static boolean mayKeepTooMany(ValidatedField fields, ValidatedField old) {
+    return fields.has(VersionChange.STORED_SELECTABLE_FIELDS_ALLOWED)
+        && old.size() > MAX_FIELDS
+        && fields.value().equals(old.value());
   }
 }

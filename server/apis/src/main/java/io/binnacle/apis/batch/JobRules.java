@@ -170,7 +170,8 @@ final class JobRules implements KindRules {
   private static boolean isSuspendedWithoutPods(ValidatedField job) {
     ValidatedField status = job.field("status");
     return job.field("spec", "suspend").isTrue()
-        && (!status.field("startTime").isPresent()
+        && ((job.has(VersionChange.UNSTARTED_JOBS_MUTABLE)
+                && !status.field("startTime").isPresent())
             || JobStatusRules.isConditionTrue(status, "Suspended"))
         && status.field("active").integer().orElse(0) == 0;
   }

@@ -18,4 +18,20 @@ public interface GatedFeature {
   ///
   /// @param old the stored object; empty on creation
   ObjectValue drop(ObjectValue object, Optional<ObjectValue> old);
+
+  /// Returns the same feature, which writes drop even if the stored object uses it.
+  default GatedFeature droppedEvenIfStored() {
+    record AlwaysDropped(GatedFeature feature) implements GatedFeature {
+      @Override
+      public String gate() {
+        return feature.gate();
+      }
+
+      @Override
+      public ObjectValue drop(ObjectValue object, Optional<ObjectValue> old) {
+        return feature.drop(object, Optional.empty());
+      }
+    }
+    return new AlwaysDropped(this);
+  }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.apis.networking;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
@@ -75,9 +76,13 @@ final class IngressRules implements KindRules {
         stored.field("rules").items().stream()
             .flatMap(rule -> rule.field("http", "paths").items().stream())
             .map(path -> path.field("backend"));
+    Stream<ValidatedField> ofDefault =
+        stored.has(VersionChange.STORED_DEFAULT_BACKEND_ALLOWED)
+            ? Stream.of(stored.field("defaultBackend"))
+            : Stream.empty();
     boolean isRelaxed =
         stored.isEnabled(FeatureGate.RELAXED_SERVICE_NAME_VALIDATION)
-            || Stream.concat(Stream.of(stored.field("defaultBackend")), ofPaths)
+            || Stream.concat(ofDefault, ofPaths)
                 .map(backend -> backend.field("service", "name").text())
                 .anyMatch(
                     name ->

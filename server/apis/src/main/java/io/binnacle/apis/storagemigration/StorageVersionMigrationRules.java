@@ -1,5 +1,6 @@
 package io.binnacle.apis.storagemigration;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ConditionRules;
@@ -39,7 +40,8 @@ final class StorageVersionMigrationRules implements KindRules {
     ValidatedField status = object.field("status");
     ValidatedField before = object.other(old).field("status");
     ValidatedField version = status.field("resourceVersion");
-    if (!version.isEmpty() && !RESOURCE_VERSION.matcher(version.text()).matches()) {
+    boolean isOptional = object.has(VersionChange.MIGRATION_STATUS_RELAXED);
+    if (!(isOptional && version.isEmpty()) && !RESOURCE_VERSION.matcher(version.text()).matches()) {
       version.reportInvalidString("resource version is not well formed: " + version.text());
     }
     ConditionRules.check(status.field("conditions"));
@@ -53,6 +55,14 @@ final class StorageVersionMigrationRules implements KindRules {
     if (isTrue(conditions, "Succeeded") && isTrue(conditions, "Failed")) {
       conditions.reportInvalid(
           "Both success and failed conditions cannot be true at the same time");
+    }
+    if (!conditions.has(VersionChange.MIGRATION_STATUS_RELAXED) && isTrue(conditions, "Running")) {
+      if (isTrue(conditions, "Succeeded")) {
+        conditions.reportInvalid("Running condition cannot be true when success condition is true");
+      }
+      if (isTrue(conditions, "Failed")) {
+        conditions.reportInvalid("Running condition cannot be true when failed condition is true");
+      }
     }
     if (isTrue(before, "Succeeded") && !isTrue(conditions, "Succeeded")) {
       conditions.reportInvalid("Success condition cannot be set to false once it is true");

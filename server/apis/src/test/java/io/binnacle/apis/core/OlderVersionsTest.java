@@ -25,8 +25,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Sends the same writes to Kubernetes 1.34, 1.35 and 1.36, and compares what a client can rely on
-/// with the responses of kube-apiserver. The wording of errors may differ.
+/// Sends the same writes to Kubernetes 1.34, 1.35 and 1.36, and compares their outcomes with those
+/// of kube-apiserver. The recorded responses of `GoldenIT` have the messages.
 class OlderVersionsTest {
   private final Map<String, EngineFixture> engines = new HashMap<>();
 

@@ -41,6 +41,8 @@ class EngineOptionsTest {
           1.36 | missing | merge-patch+json | {        | configmaps "missing" not found
           1.37 | missing | merge-patch+json | {        | invalid JSON patch
           1.37 | a       | json-patch+json  | ''       | invalid JSON patch
+          1.37 | missing | merge-patch+json | 1e999    | configmaps "missing" not found
+          1.37 | a       | merge-patch+json | '{"a":1e999}' | error decoding patch: json: cannot unmarshal number 1e999 into Go value
           1.36 | a       | apply-patch+yaml | 'a: ['   | error decoding YAML: error converting YAML to JSON: yaml: line 1
           1.37 | a       | apply-patch+yaml | 'a: ['   | error encoding patch: yaml: line 1
           1.37 | a       | apply-patch+yaml | ' {"a":' | error decoding patch: error converting YAML to JSON: yaml: line 1

@@ -1,5 +1,8 @@
 package io.binnacle.apis.engine;
 
+import io.binnacle.apimachinery.codec.JsonWriter;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -58,6 +61,28 @@ class Kubernetes137WritesTest {
             .formatted(quantity);
     Answer answer = engine.patch(AUTOSCALERS + "/a", patch.replace("'", "\\\""));
     return answer.body().integer("metadata", "generation").orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "pods         | {'metadata':{'name':'a',%s},%s}",
+        "podtemplates | {'metadata':{'name':'a'},'template':{'metadata':{%s},%s}}"
+      })
+  void obsoleteAnnotationsForInitContainersHaveAManagerButAreNotStored(
+      String resource, String object) {
+    String key = "pod.beta.kubernetes.io/init-containers";
+    String body =
+        object.formatted(
+            "'annotations':{'" + key + "':'[]'}",
+            "'spec':{'containers':[{'name':'c','image':'i'}]}");
+
+    ObjectValue created =
+        engine.send("POST /api/v1/namespaces/default/" + resource, body.replace('\'', '"')).body();
+
+    assertThat(JsonWriter.text(created)).contains("\"f:" + key).doesNotContain("\"" + key);
   }
 
   @Test

@@ -67,6 +67,25 @@ class SuspendedJobUpdatesTest {
         .allMatch(error -> error.endsWith("field is immutable"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1.35, MutableSchedulingDirectivesForSuspendedJobs, b, 1, false",
+    "1.35, MutablePodResourcesForSuspendedJobs,         a, 2, false",
+    "1.36, MutableSchedulingDirectivesForSuspendedJobs, b, 1, true",
+    "1.36, MutablePodResourcesForSuspendedJobs,         a, 2, true",
+  })
+  void needsTheConditionSuspendedBefore136(
+      String version, String gate, String zone, int cpu, boolean isAccepted) throws Exception {
+    CheckedKinds kinds =
+        new CheckedKinds(KubernetesRelease.of(version).features(Map.of(gate, true)));
+    ObjectValue unstarted = kinds.complete(parse(JOB.formatted("a", 1, "")));
+    ObjectValue stopped = kinds.complete(parse(JOB.formatted("a", 1, STOPPED)));
+    ObjectValue job = kinds.complete(parse(JOB.formatted(zone, cpu, "")));
+
+    assertThat(kinds.errors("update", job, unstarted, job)).hasSize(isAccepted ? 0 : 1);
+    assertThat(kinds.errors("update", job, stopped, job)).isEmpty();
+  }
+
   private static ObjectValue parse(String yaml) throws Exception {
     return (ObjectValue) YamlReader.parse(yaml).value();
   }

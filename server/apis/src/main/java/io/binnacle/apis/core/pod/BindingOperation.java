@@ -1,12 +1,12 @@
 package io.binnacle.apis.core.pod;
 
+import io.binnacle.apis.core.podspec.InitContainerAnnotations;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Response;
@@ -134,8 +134,7 @@ final class BindingOperation implements Operation {
     if (FeatureGate.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING.isEnabledIn(features)) {
       bound = bound.withoutAt("status", "nominatedNodeName");
     }
-    bound =
-        mergeMetadata(bound, PodDefaults.withoutInitContainerAnnotations(binding), "annotations");
+    bound = mergeMetadata(bound, InitContainerAnnotations.removeFrom(binding), "annotations");
     if (FeatureGate.POD_TOPOLOGY_LABELS_ADMISSION.isEnabledIn(features)) {
       bound = mergeMetadata(bound, binding, "labels");
     }

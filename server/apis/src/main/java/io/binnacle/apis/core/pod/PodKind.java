@@ -1,5 +1,8 @@
 package io.binnacle.apis.core.pod;
 
+import java.util.List;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.kind.GatedFeature;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
@@ -72,6 +75,7 @@ public final class PodKind {
         .strategy(traits -> new PodStrategy(traits, features))
         .defaults(PodDefaults.all(features))
         .gatedFields(GatedPodFields.at("spec"))
+        .gatedFields(List.of(resourceHealth(features)))
         .gatedFields(
             GatedFields.of(
                 "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"),
@@ -82,8 +86,6 @@ public final class PodKind {
                 "status.allocatedResources",
                 "status.resources"),
             inContainerStatuses("ImageVolumeWithDigest", "volumeMounts.*.volumeStatus"),
-            inContainerStatuses(
-                FeatureGate.RESOURCE_HEALTH_STATUS.gateName(), "allocatedResourcesStatus"),
             inContainerStatuses(
                 FeatureGate.RESOURCE_HEALTH_STATUS_MESSAGE.gateName(),
                 "allocatedResourcesStatus.*.resources.*.message"))
@@ -111,6 +113,15 @@ public final class PodKind {
                     "status.nominatedNodeName")
                 .withAlias("spec.host", "spec.nodeName"))
         .table(PodKind.class, pod -> PodCells.cells(pod, features.version()));
+  }
+
+  private static GatedFeature resourceHealth(KubernetesFeatures features) {
+    GatedFields fields =
+        inContainerStatuses(
+            FeatureGate.RESOURCE_HEALTH_STATUS.gateName(), "allocatedResourcesStatus");
+    return VersionChange.STORED_RESOURCE_HEALTH_KEPT.isIn(features)
+        ? fields
+        : fields.droppedEvenIfStored();
   }
 
   private static GatedFields inContainerStatuses(String gate, String path) {

@@ -199,6 +199,11 @@ final class PodResizeRules {
   /// Returns whether two containers differ only in their CPU and memory.
   private static boolean equalExceptCpuAndMemory(ValidatedField now, ValidatedField old) {
     ObjectValue resources = now.field("resources").object();
+    if (!now.has(VersionChange.RESIZE_CHECKS_ADDED_RESOURCES)) {
+      for (String kind : List.of("requests", "limits")) {
+        resources = old.field("resources", kind).isEmpty() ? resources.without(kind) : resources;
+      }
+    }
     return withoutCpuAndMemory(
                 now.has(VersionChange.RESIZE_WITH_CLAIMS) ? resources : resources.without("claims"))
             .equals(withoutCpuAndMemory(old.field("resources").object()))

@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.podspec;
 
+import java.util.ArrayList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.kind.GatedFeature;
 import io.binnacle.apis.kind.GatedFields;
@@ -51,9 +52,11 @@ public final class GatedPodFields {
 
   /// Returns the features for a kind that has its pod specification at a path.
   public static List<GatedFeature> at(String podSpec) {
-    return Stream.concat(
-            ALL.stream().map(feature -> feature.below(podSpec)), GatedPodPart.at(podSpec).stream())
-        .toList();
+    List<GatedFeature> features = new ArrayList<>();
+    ALL.forEach(feature -> features.add(feature.below(podSpec)));
+    features.addAll(GatedPodPart.at(podSpec));
+    features.add(new InitContainerAnnotations(podSpec));
+    return List.copyOf(features);
   }
 
   private static GatedFields inContainers(String gate, String... paths) {

@@ -20,12 +20,6 @@ import java.util.regex.Pattern;
 /// The defaults of pods, pod templates, containers and pod volumes.
 public final class PodDefaults {
   private static final List<String> CONTAINER_LISTS = List.of("containers", "initContainers");
-  private static final List<String> INIT_CONTAINER_ANNOTATIONS =
-      List.of(
-          "pod.beta.kubernetes.io/init-containers",
-          "pod.alpha.kubernetes.io/init-containers",
-          "pod.beta.kubernetes.io/init-container-statuses",
-          "pod.alpha.kubernetes.io/init-container-statuses");
 
   private static final Pattern IMAGE_NAME =
       Pattern.compile(
@@ -78,7 +72,9 @@ public final class PodDefaults {
         computed("core.v1.Volume", volume -> withVolumeDefaults(volume, features)),
         computed("core.v1.PodSpec", PodDefaults::withMatchingServiceAccounts),
         computed("core.v1.Pod", pod -> withPodDefaults(pod, features)),
-        computed("core.v1.PodTemplateSpec", PodDefaults::withoutInitContainerAnnotations),
+        computed(
+            "core.v1.PodTemplateSpec",
+            template -> InitContainerAnnotations.afterDecoding(template, features)),
         computed("core.v1.PodStatus", PodDefaults::withMatchingPodIps));
   }
 
@@ -142,7 +138,7 @@ public final class PodDefaults {
     if (spec.integer("terminationGracePeriodSeconds").orElse(0L) < 0) {
       spec = spec.with("terminationGracePeriodSeconds", Value.of(1));
     }
-    return withoutInitContainerAnnotations(pod).with("spec", withHostPorts(spec));
+    return InitContainerAnnotations.afterDecoding(pod, features).with("spec", withHostPorts(spec));
   }
 
   private static ObjectValue withRequestsFromLimits(ObjectValue container) {
@@ -184,21 +180,6 @@ public final class PodDefaults {
                   ? port.with("hostPort", number.get())
                   : port;
             }));
-  }
-
-  /// Removes the annotations in which old Kubernetes versions kept init containers, so that no
-  /// client reads them.
-  public static ObjectValue withoutInitContainerAnnotations(ObjectValue holder) {
-    ObjectValue result = holder;
-    Optional<ObjectValue> annotations = holder.object("metadata", "annotations");
-    if (annotations.isPresent()) {
-      for (String annotation : INIT_CONTAINER_ANNOTATIONS) {
-        if (annotations.get().has(annotation)) {
-          result = result.withoutAt("metadata", "annotations", annotation);
-        }
-      }
-    }
-    return result;
   }
 
   /// Keeps `podIP` equal to the first item of `podIPs`; `podIP` takes precedence.
