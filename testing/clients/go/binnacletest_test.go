@@ -2,6 +2,8 @@ package binnacletest
 
 import (
 	"crypto/tls"
+	"crypto/x509"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"net"
@@ -9,6 +11,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -66,13 +69,40 @@ func TestAFailedTestLogsItsRequestsAndLosesItsControlPlane(t *testing.T) {
 		server = plane.Server()
 		plane.Inject(Fault{Verb: "patch", Resource: "configmaps", Times: 1, Effect: Refuse(409)})
 		plane.ApplyYAML(configMap("red"))
+		t.Errorf("got the status %d", send(t, plane, http.MethodPatch, settingsPath))
 	})
 
-	contains(t, output, "error: binnacletest: cannot apply the manifests", "409 patch", "(fault: Refuse")
+	contains(t, output, "error: got the status 409", "201 patch", "409 patch", "(fault: Refuse", "matched 1 request by kubernetes-admin")
 	h, _ := findHost()
 	if _, err := find(h, server); err == nil {
 		t.Errorf("%s is still listed", server)
 	}
+}
+
+func TestARuleThatMatchedOnlyABuiltInControllerIsLogged(t *testing.T) {
+	output := record(t, func(t T) {
+		plane := New(t)
+		plane.Inject(Fault{Verb: "create", Resource: "serviceaccounts", Times: 1, Effect: Refuse(409)})
+		plane.ApplyYAML("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}")
+		plane.AwaitQuiescence()
+	})
+
+	contains(t, output, "warning: ", "matched only built-in controllers", "service-account-controller")
+	if strings.Contains(output, "error: ") {
+		t.Errorf("the test failed:\n%s", output)
+	}
+}
+
+func TestTheKubeconfigOutlivesAYear(t *testing.T) {
+	plane := New(t, Flags("--default-controllers=false"))
+	plane.Advance(400 * 24 * time.Hour)
+
+	for _, each := range []*ControlPlane{plane, plane.Fork(t)} {
+		if status := send(t, each, http.MethodGet, "/api/v1/namespaces"); status != http.StatusOK {
+			t.Errorf("got the status %d", status)
+		}
+	}
+	contains(t, plane.Timeline(), "Clock advanced by 9600h0m0s")
 }
 
 func TestAttachedTestsReportAndRemoveTheirOwnRules(t *testing.T) {
@@ -187,6 +217,27 @@ func TestAHostCanPrintMoreThanAPipeHolds(t *testing.T) {
 	if err := h.process.Wait(); err != nil {
 		t.Fatal("the host was blocked:", err)
 	}
+}
+
+// send returns the status of a request with the control plane's kubeconfig.
+func send(t T, plane *ControlPlane, method, path string) int {
+	t.Helper()
+	field := func(name string) []byte {
+		encoded := regexp.MustCompile(name + `-data: (\S+)`).FindSubmatch(plane.Kubeconfig())[1]
+		pem, err := base64.StdEncoding.DecodeString(string(encoded))
+		check(t, "decode "+name, err)
+		return pem
+	}
+	certificate, err := tls.X509KeyPair(field("client-certificate"), field("client-key"))
+	check(t, "read the certificate", err)
+	config := &tls.Config{Certificates: []tls.Certificate{certificate}, RootCAs: x509.NewCertPool()}
+	config.RootCAs.AppendCertsFromPEM(field("certificate-authority"))
+	request, err := http.NewRequest(method, plane.Server()+path, nil)
+	check(t, "create the request", err)
+	response, err := (&http.Transport{TLSClientConfig: config, DisableKeepAlives: true}).RoundTrip(request)
+	check(t, "send the request", err)
+	defer response.Body.Close()
+	return response.StatusCode
 }
 
 // recorder is a test whose failures are recorded instead of reported.

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -120,6 +121,7 @@ func (c *ControlPlane) History(path string) []Change {
 type report struct {
 	Timeline        string
 	UnmatchedFaults []string
+	MatchedFaults   []struct{ ID, Summary, Warning string }
 }
 
 // Timeline returns a line for each recent request and Event, including the requests of the control
@@ -185,6 +187,17 @@ func (c *ControlPlane) finish() {
 		lines := strings.Split(strings.TrimSuffix(r.Timeline, "\n"), "\n")
 		last := lines[max(0, len(lines)-reportLines):]
 		c.t.Logf("binnacletest: the last %d requests and Events of %s:\n%s", len(last), c.Server(), strings.Join(last, "\n"))
+	}
+	for _, matched := range r.MatchedFaults {
+		// The others are those of other tests that have attached to the control plane.
+		if !slices.ContainsFunc(rules, func(rule *Rule) bool { return rule.id == matched.ID }) {
+			continue
+		}
+		if matched.Warning != "" {
+			c.t.Logf("binnacletest: warning: %s", matched.Warning)
+		} else if c.t.Failed() || problems != nil {
+			c.t.Logf("binnacletest: %s", matched.Summary)
+		}
 	}
 	// Last, because Ginkgo's Errorf does not return.
 	if problems != nil {

@@ -16,6 +16,8 @@ type Fault struct {
 	// a webhook.
 	Resource string `json:"resource"`
 	// Namespace, Name and User match all requests if they are empty. A create request has no name.
+	// An empty User matches the built-in controllers too. The user of [ControlPlane.Kubeconfig] is
+	// "kubernetes-admin".
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name,omitempty"`
 	User      string `json:"user,omitempty"`
@@ -62,19 +64,20 @@ func ExpireWatch(afterEvents int) Effect {
 // A Rule is an injected fault.
 type Rule struct {
 	plane   *ControlPlane
-	path    string
+	id      string
 	wasRead atomic.Bool
 }
 
 // Inject applies a fault to requests that start later, so not to a watch that is already open. If
-// several rules match a request, the newest applies.
+// several rules match a request, the newest applies. No rule applies to [ControlPlane.Apply].
 //
-// The test fails if no request matches the rule, unless the test has called [Rule.Matched].
+// The test fails if no request matches the rule, unless the test has called [Rule.Matched]. It
+// logs a warning if the rule has no User and matched only built-in controllers.
 func (c *ControlPlane) Inject(fault Fault) *Rule {
 	c.t.Helper()
 	var created struct{ ID string }
 	c.must("inject the fault", http.MethodPost, "/faults", fault, &created)
-	rule := &Rule{plane: c, path: "/faults/" + url.PathEscape(created.ID)}
+	rule := &Rule{plane: c, id: created.ID}
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	c.rules = append(c.rules, rule)
@@ -96,14 +99,18 @@ func (r *Rule) Remove() {
 	check(r.plane.t, "remove the fault rule", r.remove())
 }
 
+func (r *Rule) path() string {
+	return "/faults/" + url.PathEscape(r.id)
+}
+
 func (r *Rule) matched() (int, error) {
 	var count struct{ Matched int }
-	err := r.plane.call(http.MethodGet, r.path, nil, &count)
+	err := r.plane.call(http.MethodGet, r.path(), nil, &count)
 	return count.Matched, err
 }
 
 func (r *Rule) remove() error {
-	return r.plane.call(http.MethodDelete, r.path, nil, nil)
+	return r.plane.call(http.MethodDelete, r.path(), nil, nil)
 }
 
 // finish removes the rule and returns its count. Reading the count also keeps the rule out of the

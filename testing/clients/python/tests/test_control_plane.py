@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from kubernetes import client, config, watch
 
-from pytest_binnacle import BinnacleError, ControlPlane, UnmatchedFaultWarning
+from pytest_binnacle import BinnacleError, BuiltInFaultWarning, ControlPlane, UnmatchedFaultWarning
 
 SETTINGS = "/api/v1/namespaces/default/configmaps/settings"
 
@@ -137,6 +137,33 @@ def test_faults_end_and_delay_watches(control_plane: ControlPlane) -> None:
         assert slow.matched() == 1
 
 
+def test_manifests_use_up_no_rule(control_plane: ControlPlane) -> None:
+    conflict = control_plane.when("patch", "configmaps", times=1).refuse(409)
+    control_plane.apply(config_map(color="red"))
+    assert conflict.matched() == 0
+    with pytest.raises(client.ApiException, match="409"):
+        client.CoreV1Api().patch_namespaced_config_map("settings", "default", config_map(color="blue"))
+    assert "matched 1 request by kubernetes-admin" in control_plane.report()
+
+
+def test_closing_warns_of_a_rule_that_only_a_built_in_controller_matched(control_plane: ControlPlane) -> None:
+    conflict = control_plane.when("create", "pods", times=1).refuse(409)
+    control_plane.apply("""
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}
+""")
+    control_plane.await_quiescence()
+    assert conflict.matched() == 1
+    with pytest.warns(
+        BuiltInFaultWarning, match="1 request by system:serviceaccount:kube-system:replicaset-controller"
+    ):
+        control_plane.close()
+
+
 def test_closing_warns_of_unmatched_rules_in_forks_too(control_plane: ControlPlane) -> None:
     control_plane.fork().when("delete", "secrets").refuse(409)
     with pytest.warns(UnmatchedFaultWarning, match="secrets"):
@@ -177,3 +204,9 @@ webhooks:
         control_plane.await_quiescence()
         with pytest.raises(client.ApiException, match="not today"):
             client.CoreV1Api().create_namespaced_secret("default", {"metadata": {"name": "a"}})
+
+        outage = control_plane.when("webhook", "deny.example.com").refuse(500)
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        with pytest.raises(BinnacleError, match="not today"):
+            control_plane.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "a"}})
+        assert outage.matched() == 0

@@ -1,6 +1,7 @@
 """A Kubernetes control plane for each pytest test. Request the fixture `control_plane`."""
 
 from pytest_binnacle.control_plane import (
+    BuiltInFaultWarning,
     Change,
     ControlPlane,
     Fault,
@@ -12,6 +13,7 @@ from pytest_binnacle.host import BinnacleError, Host
 
 __all__ = [
     "BinnacleError",
+    "BuiltInFaultWarning",
     "Change",
     "ControlPlane",
     "Fault",

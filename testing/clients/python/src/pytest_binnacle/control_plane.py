@@ -25,6 +25,10 @@ class UnmatchedFaultWarning(UserWarning):
     """No request matched a fault rule, so the test may not have tested what it was meant to."""
 
 
+class BuiltInFaultWarning(UserWarning):
+    """A fault rule without a user matched only built-in controllers, so not the operator under test."""
+
+
 @dataclass(frozen=True)
 class Change:
     """A change of an object. `object` is the state after the change, or before it for a deletion."""
@@ -155,7 +159,9 @@ class ControlPlane:
     ) -> FaultRule:
         """Selects requests for a fault, as in `when("update", "deployments.apps", times=2).refuse(409)`.
 
-        `verb` and `resource` are as in RBAC, or `*`. A rule does not apply to a watch that is already open.
+        `verb` and `resource` are as in RBAC, or `*`. A rule does not apply to a watch that is already open, or to
+        `apply` and `load`. Without `user`, it matches the built-in controllers too. The user of `kubeconfig` is
+        `kubernetes-admin`.
         """
         requests = _present(verb=verb, resource=resource, namespace=namespace, name=name, user=user, times=times)
         return FaultRule(self._host, f"{self._path}/faults", requests)
@@ -195,9 +201,11 @@ class ControlPlane:
         return str(self._request("GET", "report?all=true")["timeline"])
 
     def report(self) -> str:
-        """Returns what a failed test shows: the clients' requests and the Events, also of the open forks."""
+        """Returns what a failed test shows, also of open forks: clients' requests, Events and whom rules matched."""
         forks = (f"\nFork {fork.server}:\n{fork.report()}" for fork in self._open_forks())
-        return str(self._request("GET", "report")["timeline"]) + "".join(forks)
+        report = self._request("GET", "report")
+        rules = (f"{rule['summary']}\n" for rule in report["matchedFaults"])
+        return "".join((report["timeline"], *rules, *forks))
 
     def webhook_certificate(self) -> WebhookCertificate:
         """Returns the certificate with which the test must serve redirected webhooks."""
@@ -213,7 +221,7 @@ class ControlPlane:
         self._request("POST", "webhook-redirects", _present(port=port, service=service))
 
     def close(self) -> None:
-        """Deletes the control plane and its forks, and warns of unmatched fault rules. Can be called again."""
+        """Deletes the control plane and its forks, and warns of fault rules that missed. Can be called again."""
         if self._closed:
             return
         self._closed = True
@@ -222,7 +230,11 @@ class ControlPlane:
             cleanup.callback(self._host.request, "DELETE", self._path)
             for fork in self._forks:
                 cleanup.callback(fork.close)
-            for rule in self._request("GET", "report")["unmatchedFaults"]:
+            report = self._request("GET", "report")
+            for rule in report["matchedFaults"]:
+                if rule["warning"]:
+                    warnings.warn(rule["warning"], BuiltInFaultWarning, stacklevel=1)
+            for rule in report["unmatchedFaults"]:
                 warnings.warn(f"no request matched the fault rule {rule}", UnmatchedFaultWarning, stacklevel=1)
 
     def __enter__(self) -> "ControlPlane":

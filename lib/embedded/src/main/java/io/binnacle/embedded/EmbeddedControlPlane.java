@@ -14,7 +14,7 @@ public interface EmbeddedControlPlane extends AutoCloseable {
 
   /// Creates or changes the objects of the manifests, as server-side apply does, and sets their
   /// statuses too. Namespaces and CustomResourceDefinitions come first, wherever they stand in the
-  /// manifests. Returns when the definitions are served.
+  /// manifests. Returns when the definitions are served. No [fault][#inject] applies to this.
   void apply(List<Manifest> manifests);
 
   /// Listens on a free port of 127.0.0.1, if it does not yet, and returns the URL.

@@ -6,6 +6,17 @@ public interface FaultHandle extends AutoCloseable {
   /// the fault out of [EmbeddedControlPlane#unmatchedFaults].
   int matched();
 
+  /// Describes the rule and the users whose requests it has applied to; empty if there were none.
+  default String summary() {
+    return "";
+  }
+
+  /// Returns a warning if the rule names no user and has applied only to controllers within the
+  /// server, so not to the code under test; otherwise an empty string.
+  default String warning() {
+    return "";
+  }
+
   @Override
   void close();
 }

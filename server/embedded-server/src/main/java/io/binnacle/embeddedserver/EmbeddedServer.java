@@ -111,7 +111,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   @Override
   public void apply(List<Manifest> manifests) {
     try (ContextClassLoader _ = ContextClassLoader.enter()) {
-      ManifestApplication.apply(manifests, requests::send);
+      ManifestApplication.apply(manifests, call -> FaultRules.exempt(() -> requests.send(call)));
     }
   }
 

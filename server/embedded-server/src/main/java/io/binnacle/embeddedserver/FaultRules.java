@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.FaultHandle;
@@ -15,12 +16,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /// The faults that a program has injected, the newest first. Thread-safe.
 final class FaultRules {
   /// The user of the server's own requests. A fault only matches them if it names this user.
   static final String SERVER = "system:apiserver";
+
+  private static final RequestContext.Key<Boolean> EXEMPT = new RequestContext.Key<>();
 
   private final List<Rule> rules = new CopyOnWriteArrayList<>();
 
@@ -36,14 +39,8 @@ final class FaultRules {
   record Unmatched(Fault fault, boolean missedWatch) {
     /// @param served to tell whether the resource was mistyped
     String describe(ServedResources served) {
-      RequestMatch match = fault.requests();
-      return "\"%s\" on \"%s\"".formatted(match.verb(), match.resource())
-          + (match.namespace().isEmpty() ? "" : " in namespace " + match.namespace())
-          + (match.name().isEmpty() ? "" : " named " + match.name())
-          + (match.user().isEmpty() ? "" : " by " + match.user())
-          + ", "
-          + fault.effect()
-          + FaultRuleValidator.unknownResource(match, served)
+      return text(fault)
+          + FaultRuleValidator.unknownResource(fault.requests(), served)
               .or(this::otherReason)
               .map(reason -> ": " + reason)
               .orElse("");
@@ -59,13 +56,26 @@ final class FaultRules {
     }
   }
 
+  private static String text(Fault fault) {
+    RequestMatch match = fault.requests();
+    return "\"%s\" on \"%s\"".formatted(match.verb(), match.resource())
+        + (match.namespace().isEmpty() ? "" : " in namespace " + match.namespace())
+        + (match.name().isEmpty() ? "" : " named " + match.name())
+        + (match.user().isEmpty() ? "" : " by " + match.user())
+        + ", "
+        + fault.effect();
+  }
+
   /// The properties of a request or of a webhook call that a [RequestMatch] is compared with.
-  record Subject(String verb, String resource, String namespace, String name, String user) {
+  ///
+  /// @param isBuiltIn whether the request comes from within the server
+  record Subject(
+      String verb, String resource, String namespace, String name, String user, boolean isBuiltIn) {
     static final String WEBHOOK = "webhook";
 
-    static Subject of(String user, RequestInfo info) {
+    static Subject of(String user, RequestInfo info, boolean isBuiltIn) {
       return switch (info) {
-        case PathInfo path -> new Subject(path.verbWord(), path.path(), "", "", user);
+        case PathInfo path -> new Subject(path.verbWord(), path.path(), "", "", user, isBuiltIn);
         case ResourceInfo resource ->
             new Subject(
                 resource.verbWord(),
@@ -73,12 +83,13 @@ final class FaultRules {
                     + (resource.subresource().isEmpty() ? "" : "/" + resource.subresource()),
                 resource.namespace(),
                 resource.name().isEmpty() ? resource.selectedName() : resource.name(),
-                user);
+                user,
+                isBuiltIn);
       };
     }
 
     static Subject ofWebhook(String name) {
-      return new Subject(WEBHOOK, name, "", "", "");
+      return new Subject(WEBHOOK, name, "", "", "", /* isBuiltIn= */ false);
     }
 
     private boolean isMatchedBy(Fault fault) {
@@ -107,7 +118,7 @@ final class FaultRules {
   private final class Rule implements FaultHandle {
     private final Fault fault;
     private final Runnable onRead;
-    private final AtomicInteger matched = new AtomicInteger();
+    private final FaultMatches matches = new FaultMatches();
     private final boolean missedWatch;
 
     Rule(Fault fault, Runnable onRead) {
@@ -119,15 +130,27 @@ final class FaultRules {
     /// Whether the fault applies to a request. Counts the request, up to the number of times that
     /// the fault is to occur.
     boolean match(Subject subject) {
-      return subject.isMatchedBy(fault)
-          && matched.getAndUpdate(count -> Math.min(count + 1, fault.times())) < fault.times();
+      return subject.isMatchedBy(fault) && matches.add(subject, fault.times());
     }
 
     @Override
     public int matched() {
       onRead.run();
       unmatched.remove(this);
-      return matched.get();
+      return matches.count();
+    }
+
+    @Override
+    public String summary() {
+      return matches.count() == 0 ? "" : "Fault rule " + text(fault) + " matched " + matches;
+    }
+
+    @Override
+    public String warning() {
+      return fault.requests().user().isEmpty() && matches.areAllBuiltIn()
+          ? "the fault rule %s matched only built-in controllers: %s; set the rule's user to select whose requests it matches"
+              .formatted(text(fault), matches)
+          : "";
     }
 
     @Override
@@ -144,6 +167,11 @@ final class FaultRules {
     return rule;
   }
 
+  /// Sends a request of the test kit. No rule applies to it, or to the webhooks that it calls.
+  static <T> T exempt(Supplier<T> request) {
+    return EXEMPT.with(true).call(request::get);
+  }
+
   static boolean isWildcard(String word) {
     return word.isEmpty() || word.equals("*");
   }
@@ -151,7 +179,7 @@ final class FaultRules {
   /// Returns the faults that no request has matched, the oldest first.
   List<Unmatched> unmatched() {
     return unmatched.stream()
-        .filter(rule -> rule.matched.get() == 0)
+        .filter(rule -> rule.matches.count() == 0)
         .map(rule -> new Unmatched(rule.fault, rule.missedWatch))
         .toList();
   }
@@ -166,6 +194,9 @@ final class FaultRules {
 
   /// Returns the effect of the newest fault that matches a request, and counts the request for it.
   Optional<Effect> match(Subject subject) {
+    if (EXEMPT.orElse(false)) {
+      return Optional.empty();
+    }
     return rules.stream()
         .filter(rule -> rule.match(subject))
         .findFirst()

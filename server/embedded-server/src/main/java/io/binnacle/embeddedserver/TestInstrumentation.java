@@ -87,7 +87,7 @@ final class TestInstrumentation implements RequestInterceptor {
     }
     Instant began = now();
     long start = System.nanoTime();
-    Subject subject = Subject.of(user.name(), info);
+    Subject subject = Subject.of(user.name(), info, request.client().isInternal());
     Optional<Effect> effect = faults.isEmpty() ? Optional.empty() : faults.match(subject);
     Response response =
         ORIGIN

@@ -41,7 +41,8 @@ record ToolRequests(RequestSender sender) {
 
   private ObjectValue send(HttpCall call) {
     String failed = "cannot " + call.method() + " " + call.target() + ": ";
-    try (HttpReply reply = SENDING.with(true).call(() -> sender.send(call))) {
+    try (HttpReply reply =
+        SENDING.with(true).call(() -> FaultRules.exempt(() -> sender.send(call)))) {
       ObjectValue body = JsonReader.readStored(reply.body().readAllBytes());
       if (reply.status() >= 300) {
         throw new ControlPlaneException(failed + body.text("message").orElse(""));

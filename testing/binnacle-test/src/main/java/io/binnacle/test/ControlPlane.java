@@ -2,6 +2,8 @@ package io.binnacle.test;
 
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.Fault;
+import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
@@ -13,8 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /// A running Kubernetes control plane. Thread-safe. Methods throw a [ControlPlaneException] when
@@ -25,8 +30,8 @@ public final class ControlPlane implements AutoCloseable {
 
   private final EmbeddedControlPlane server;
 
-  /// False before the first rule and after the stop, when the server need not or cannot be asked.
-  private volatile boolean mayHaveRules;
+  /// Empty before the first rule and after the stop, when the server need not or cannot be asked.
+  private final Queue<FaultHandle> rules = new ConcurrentLinkedQueue<>();
 
   private ControlPlane(EmbeddedControlPlane server) {
     this.server = server;
@@ -146,21 +151,32 @@ public final class ControlPlane implements AutoCloseable {
 
   /// Begins a rule by which requests fail or are delayed, for example `when("update",
   /// "configmaps").refuse(409)`. The rule's last call throws an `IllegalArgumentException` if the
-  /// verb or the resource is unknown. The resource of a CRD may be installed later.
+  /// verb or the resource is unknown. The resource of a CRD may be installed later. Rules do not
+  /// apply to [#load] and [#apply].
   ///
   /// @param verb as in RBAC, for example `create`, `watch` or `*`; `webhook` for calls of admission
   ///   webhooks
   /// @param resource as in RBAC, with its group, for example `pods`, `deployments.apps`,
   ///   `pods/status` or `*`; for calls of webhooks the webhook's name
   public FaultRule when(String verb, String resource) {
-    mayHaveRules = true;
-    return new FaultRule(server, verb, resource);
+    return new FaultRule(this::inject, verb, resource);
+  }
+
+  private FaultHandle inject(Fault fault) {
+    FaultHandle rule = server.inject(fault);
+    rules.add(rule);
+    return rule;
   }
 
   /// Describes each rule of [#when] that no request has matched so far, with the likely reason.
   /// Leaves out the rules whose `matched()` the test has read.
   public List<String> unmatchedRules() {
-    return mayHaveRules ? server.unmatchedFaults() : List.of();
+    return rules.isEmpty() ? List.of() : server.unmatchedFaults();
+  }
+
+  /// Returns a warning for each rule that names no user and has matched only built-in controllers.
+  List<String> ruleWarnings() {
+    return rules.stream().map(FaultHandle::warning).filter(text -> !text.isEmpty()).toList();
   }
 
   /// Returns the certificate with which to serve [redirected webhooks][#redirectWebhooks(int)].
@@ -209,16 +225,22 @@ public final class ControlPlane implements AutoCloseable {
     return server.timeline();
   }
 
-  String clientTimeline() {
-    return server.clientTimeline();
+  /// Returns what a failed test shows: the clients' requests, the Events, and whom rules matched.
+  String report() {
+    return server.clientTimeline()
+        + rules.stream()
+            .map(FaultHandle::summary)
+            .filter(text -> !text.isEmpty())
+            .map(text -> text + "\n")
+            .collect(Collectors.joining());
   }
 
   /// Stops the control plane. No thread, port or file is left. Prints a warning to standard error
-  /// if there are [#unmatchedRules].
+  /// if there are [#unmatchedRules], or rules that matched only built-in controllers.
   @Override
   public void close() {
     try {
-      UnmatchedRules.warn(unmatchedRules());
+      FaultRuleChecks.warn(this);
     } finally {
       stop();
     }
@@ -226,7 +248,7 @@ public final class ControlPlane implements AutoCloseable {
 
   /// Stops the control plane without a warning.
   void stop() {
-    mayHaveRules = false;
+    rules.clear();
     server.close();
   }
 }

@@ -155,7 +155,7 @@ final class ControlPlaneExtension
   }
 
   private static void checkRules(ExtensionContext context) {
-    ownedBy(context).ifPresent(controlPlane -> UnmatchedRules.check(controlPlane, context));
+    ownedBy(context).ifPresent(controlPlane -> FaultRuleChecks.check(controlPlane, context));
   }
 
   /// Returns the control plane of a test, its own or a shared one, if it was started.

@@ -72,7 +72,7 @@ final class FailureReport {
     }
     try {
       Files.createDirectories(file().getParent());
-      Files.writeString(file(), controlPlane.clientTimeline());
+      Files.writeString(file(), controlPlane.report());
       failure.addSuppressed(new Location(CONTENT + file()));
     } catch (IOException | RuntimeException e) {
       failure.addSuppressed(new Location("cannot write the " + CONTENT + e));

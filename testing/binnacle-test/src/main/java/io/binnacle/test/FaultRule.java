@@ -1,29 +1,29 @@
 package io.binnacle.test;
 
-import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.RequestMatch;
 import java.time.Duration;
+import java.util.function.Function;
 
 /// Builds a rule by which requests fail or are delayed. The last call, for example [#refuse], puts
 /// the rule into force; it ends when the returned handle or the control plane is closed. If several
 /// rules match a request, the newest applies. A rule does not apply to a watch that is already
 /// open.
 public final class FaultRule {
-  private final EmbeddedControlPlane server;
+  private final Function<Fault, FaultHandle> injection;
   private final RequestMatch requests;
   private final int times;
 
-  private FaultRule(EmbeddedControlPlane server, RequestMatch requests, int times) {
-    this.server = server;
+  private FaultRule(Function<Fault, FaultHandle> injection, RequestMatch requests, int times) {
+    this.injection = injection;
     this.requests = requests;
     this.times = times;
   }
 
-  FaultRule(EmbeddedControlPlane server, String verb, String resource) {
-    this(server, RequestMatch.of(verb, resource), Integer.MAX_VALUE);
+  FaultRule(Function<Fault, FaultHandle> injection, String verb, String resource) {
+    this(injection, RequestMatch.of(verb, resource), Integer.MAX_VALUE);
   }
 
   /// Restricts the rule to objects in this namespace.
@@ -40,7 +40,8 @@ public final class FaultRule {
             requests.verb(), requests.resource(), requests.namespace(), name, requests.user()));
   }
 
-  /// Restricts the rule to requests of this user.
+  /// Restricts the rule to requests of this user, such as `kubernetes-admin` for the test's
+  /// kubeconfig. Otherwise the rule matches the built-in controllers too.
   public FaultRule by(String user) {
     return with(
         new RequestMatch(
@@ -49,7 +50,7 @@ public final class FaultRule {
 
   /// Restricts the rule to the next `count` requests.
   public FaultRule times(int count) {
-    return new FaultRule(server, requests, count);
+    return new FaultRule(injection, requests, count);
   }
 
   /// Answers with an error, for example 409, 429 or 500, instead of handling the request.
@@ -83,10 +84,10 @@ public final class FaultRule {
   }
 
   private FaultRule with(RequestMatch narrower) {
-    return new FaultRule(server, narrower, times);
+    return new FaultRule(injection, narrower, times);
   }
 
   private FaultHandle inject(Effect effect) {
-    return server.inject(new Fault(requests, effect, times));
+    return injection.apply(new Fault(requests, effect, times));
   }
 }

@@ -64,13 +64,15 @@ class ControlPlaneIT {
   }
 
   @Test
-  void requestsFailByRule() throws Exception {
+  void requestsFailByRuleButManifestsDoNot() throws Exception {
     String path = "/api/v1/namespaces/default/configmaps/refused";
     String object = "{apiVersion: v1, kind: ConfigMap, metadata: {name: refused}}";
     try (FaultHandle fault =
         controlPlane.when("*", "configmaps").named("refused").times(1).refuse(429)) {
-      assertThatThrownBy(() -> controlPlane.apply(object)).hasMessageContaining("refused");
       controlPlane.apply(object);
+      assertThat(fault.matched()).isZero();
+      assertThat(get(path)).contains("TooManyRequests");
+      assertThat(get(path)).contains("\"kind\":\"ConfigMap\"");
       assertThat(fault.matched()).isEqualTo(1);
     }
     assertThat(controlPlane.history(path)).hasSize(1);

@@ -11,6 +11,7 @@ import io.binnacle.embedded.HttpReply;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,8 +80,36 @@ class MistakesIT {
     assertThat(plane.when("post", "/healthz").refuse(500).matched()).isZero();
     assertThat(plane.history("/api/v1/namespaces/default/configmaps/missing")).isEmpty();
     assertThat(all.matched()).isZero();
-    assertThat(plane.clientTimeline()).isEmpty();
+    assertThat(plane.report()).isEmpty();
     assertThat(plane.unmatchedRules()).isEmpty();
+  }
+
+  @Test
+  @BinnacleTest(controllers = "serviceaccount-controller")
+  void aRuleSaysWhomItMatchedAndWarnsIfThatWasOnlyAController(
+      ControlPlane plane, KubernetesClient client) {
+    String controller = "system:serviceaccount:kube-system:service-account-controller";
+    plane.awaitQuiescence();
+    plane.when("create", "serviceaccounts").inNamespace("a").delay(Duration.ofMillis(1));
+    plane
+        .when("create", "serviceaccounts")
+        .inNamespace("b")
+        .by(controller)
+        .delay(Duration.ofMillis(1));
+    plane.apply("{apiVersion: v1, kind: Namespace, metadata: {name: a}}");
+    plane.apply("{apiVersion: v1, kind: Namespace, metadata: {name: b}}");
+    plane.awaitQuiescence();
+    assertThat(plane.unmatchedRules()).isEmpty();
+    assertThat(plane.ruleWarnings())
+        .singleElement()
+        .asString()
+        .contains("in namespace a", "matched only built-in controllers", controller);
+
+    client
+        .resource("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: own, namespace: a}")
+        .create();
+    assertThat(plane.ruleWarnings()).isEmpty();
+    assertThat(plane.report()).contains(controller + " (built in), 1 request by kubernetes-admin");
   }
 
   @BinnacleTest

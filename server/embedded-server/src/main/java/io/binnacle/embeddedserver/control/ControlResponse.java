@@ -43,7 +43,10 @@ record ControlResponse(int status, String mediaType, Object body) {
       String fieldManager,
       @JsonRawValue String object) {}
 
-  record Report(String timeline, List<String> unmatchedFaults) {}
+  /// @param warning empty if there is none
+  record MatchedFault(String id, String summary, String warning) {}
+
+  record Report(String timeline, List<String> unmatchedFaults, List<MatchedFault> matchedFaults) {}
 
   static ControlResponse json(int status, Record body) {
     return new ControlResponse(status, JSON, body);

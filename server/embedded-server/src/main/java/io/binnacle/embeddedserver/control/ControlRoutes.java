@@ -320,6 +320,7 @@ final class ControlRoutes {
           case "false" -> plane.clientTimeline();
           default -> throw ControlErrors.badRequest("all: must be true or false");
         };
-    return ControlResponse.json(200, new ControlResponse.Report(timeline, plane.unmatchedFaults()));
+    return ControlResponse.json(
+        200, new ControlResponse.Report(timeline, plane.unmatchedFaults(), hosted.matchedFaults()));
   }
 }

@@ -6,8 +6,9 @@ import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
 import io.binnacle.embedded.FaultHandle;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class HostedControlPlane {
   private final URI server;
 
   /// Guarded by itself.
-  private final Map<String, FaultHandle> faults = new HashMap<>();
+  private final Map<String, FaultHandle> faults = new LinkedHashMap<>();
 
   // Guarded by this.
   private final Set<Thread> users = new HashSet<>();
@@ -135,6 +136,19 @@ final class HostedControlPlane {
       String faultId = Integer.toString(faults.size() + 1);
       faults.put(faultId, plane.inject(fault));
       return faultId;
+    }
+  }
+
+  /// Returns the rules that have matched a request, oldest first.
+  List<ControlResponse.MatchedFault> matchedFaults() {
+    synchronized (faults) {
+      return faults.entrySet().stream()
+          .map(
+              rule ->
+                  new ControlResponse.MatchedFault(
+                      rule.getKey(), rule.getValue().summary(), rule.getValue().warning()))
+          .filter(rule -> !rule.summary().isEmpty())
+          .toList();
     }
   }
 

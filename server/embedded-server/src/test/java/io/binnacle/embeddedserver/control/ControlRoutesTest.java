@@ -165,6 +165,14 @@ class ControlRoutesTest {
         .singleElement()
         .asString()
         .contains("missed");
+    assertThat(report.json().objects("matchedFaults"))
+        .singleElement()
+        .satisfies(
+            matched -> {
+              assertThat(matched.text("summary").orElseThrow())
+                  .endsWith("matched 1 request by kubernetes-admin");
+              assertThat(matched.text("warning")).contains("");
+            });
     applyYaml(path, "{apiVersion: v1, kind: Namespace, metadata: {name: busy}}").expect(204);
     client.post(path + "/quiescence", "{'timeoutSeconds': 60}").expect(200);
     assertThat(client.get(path + "/report?all=true").text("timeline")).contains("by system:");

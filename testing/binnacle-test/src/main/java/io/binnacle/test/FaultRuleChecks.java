@@ -4,17 +4,21 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Reports the fault rules of a test that never matched a request.
-final class UnmatchedRules {
-  /// The JUnit configuration parameter that makes them a failure in all tests.
+/// Reports the fault rules of a test that matched no request, or only built-in controllers.
+final class FaultRuleChecks {
+  /// The JUnit configuration parameter that makes unmatched rules a failure in all tests.
   private static final String FAIL = "binnacle.test.failOnUnmatchedRules";
 
-  private UnmatchedRules() {}
+  private FaultRuleChecks() {}
 
   /// Prints a warning, or fails if the test asks for that.
   ///
   /// @param owner the test or class at whose end the control plane is closed
   static void check(ControlPlane controlPlane, ExtensionContext owner) {
+    String source =
+        owner.getRequiredTestClass().getSimpleName()
+            + owner.getTestMethod().map(method -> "." + method.getName()).orElse("");
+    controlPlane.ruleWarnings().forEach(warning -> warn(source, warning));
     Optional<String> message = message(controlPlane.unmatchedRules());
     if (message.isEmpty()) {
       return;
@@ -26,15 +30,13 @@ final class UnmatchedRules {
     if (fails && owner.getExecutionException().isEmpty()) {
       throw new AssertionError(message.get());
     }
-    warn(
-        owner.getRequiredTestClass().getSimpleName()
-            + owner.getTestMethod().map(method -> "." + method.getName()).orElse(""),
-        message.get());
+    warn(source, message.get());
   }
 
   /// Prints a warning if there are such rules.
-  static void warn(List<String> rules) {
-    message(rules).ifPresent(message -> warn("ControlPlane", message));
+  static void warn(ControlPlane controlPlane) {
+    controlPlane.ruleWarnings().forEach(warning -> warn("ControlPlane", warning));
+    message(controlPlane.unmatchedRules()).ifPresent(message -> warn("ControlPlane", message));
   }
 
   private static void warn(String source, String message) {
