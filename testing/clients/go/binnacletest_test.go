@@ -62,6 +62,21 @@ func TestForksStartFromTheTemplateAndAreIndependent(t *testing.T) {
 	contains(t, string(kubeconfig), second.Server())
 }
 
+func TestAKustomizationIsRenderedAndItsHistoryInherited(t *testing.T) {
+	directory := t.TempDir()
+	write(t, filepath.Join(directory, "settings.yaml"), "---\n"+configMap("red"))
+	write(t, filepath.Join(directory, "unlisted.yaml"), "not: [a manifest")
+	write(t, filepath.Join(directory, "kustomization.yaml"), "namePrefix: dev-\nresources: [settings.yaml]")
+	template := NewTemplate(Manifests(directory), InheritHistory())
+	defer template.Close()
+
+	changes := template.Fork(t).History("/api/v1/namespaces/default/configmaps/dev-settings")
+
+	if len(changes) != 1 || changes[0].Verb != "create" {
+		t.Errorf("got the changes %+v, want the creation", changes)
+	}
+}
+
 func TestAFailedTestLogsItsRequestsAndLosesItsControlPlane(t *testing.T) {
 	var server string
 	output := record(t, func(t T) {
@@ -181,9 +196,9 @@ func TestBadOptionsEndTheTest(t *testing.T) {
 	directory := t.TempDir()
 	contains(t, record(t, func(t T) { New(t, Manifests(directory)) }), "has no .yaml")
 	file := filepath.Join(directory, "latin1.yaml")
-	contains(t, record(t, func(t T) { New(t, Manifests(file)) }), "no such file")
+	contains(t, record(t, func(t T) { New(t, Manifests(file)) }), "latin1.yaml: cannot read")
 	write(t, file, configMap("gr\xfcn"))
-	contains(t, record(t, func(t T) { New(t, Manifests(file)) }), "latin1.yaml is not UTF-8")
+	contains(t, record(t, func(t T) { New(t, Manifests(file)) }), "latin1.yaml:1: is not UTF-8")
 	contains(t, record(t, func(t T) { New(t, Flags("--no-such-flag")) }), "--no-such-flag")
 }
 

@@ -25,6 +25,8 @@ type Option func(*settings) error
 type settings struct {
 	Flags     []string   `json:"flags,omitempty"`
 	Manifests []manifest `json:"manifests,omitempty"`
+
+	inheritHistory bool
 }
 
 // Flags passes flags of "binnacle dev", such as "--kubernetes-version=1.35". Use absolute paths in
@@ -36,18 +38,30 @@ func Flags(flags ...string) Option {
 	}
 }
 
-// Manifests loads files and directories as [ControlPlane.Apply] does.
+// Manifests loads files, directories and kustomizations as [ControlPlane.Apply] does.
 func Manifests(paths ...string) Option {
 	return func(s *settings) error {
-		manifests, err := readManifests(paths)
+		manifests, err := manifestsAt(paths)
 		s.Manifests = append(s.Manifests, manifests...)
 		return err
+	}
+}
+
+// InheritHistory makes the [ControlPlane.History] of each fork begin with that of this control
+// plane or [Template], so that it shows how the objects of the manifests were created.
+func InheritHistory() Option {
+	return func(s *settings) error {
+		s.inheritHistory = true
+		return nil
 	}
 }
 
 // description is a control plane as the control API returns it.
 type description struct {
 	ID, Server, KubernetesVersion, Kubeconfig string
+
+	// forksInheritHistory is not a part of the response.
+	forksInheritHistory bool
 }
 
 func (d description) path() string {
@@ -74,6 +88,7 @@ func create(options []Option) (h *host, created description, err error) {
 		}
 	}
 	err = h.call(http.MethodPost, "", s, &created)
+	created.forksInheritHistory = s.inheritHistory
 	return h, created, err
 }
 
@@ -88,7 +103,8 @@ func (c *ControlPlane) Fork(t T) *ControlPlane {
 func fork(t T, h *host, parent description) *ControlPlane {
 	t.Helper()
 	var created description
-	check(t, "fork the control plane", h.call(http.MethodPost, parent.path()+"/forks", nil, &created))
+	body := fields{"history": parent.forksInheritHistory}
+	check(t, "fork the control plane", h.call(http.MethodPost, parent.path()+"/forks", body, &created))
 	return own(t, h, created)
 }
 

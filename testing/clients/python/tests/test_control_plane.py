@@ -55,14 +55,23 @@ def test_loads_the_manifests_of_a_directory(control_plane: ControlPlane, tmp_pat
     assert control_plane.history(SETTINGS)[0].object["data"] == {"color": "grün"}
 
 
+def test_a_kustomization_is_rendered(control_plane: ControlPlane, tmp_path: Path) -> None:
+    for name in ("a", "unlisted"):
+        (tmp_path / f"{name}.json").write_text(json.dumps(config_map(name)))
+    (tmp_path / "kustomization.yaml").write_text("namePrefix: dev-\nresources: [a.json]")
+    control_plane.load(tmp_path)
+    names = {each.metadata.name for each in client.CoreV1Api().list_namespaced_config_map("default").items}
+    assert names - {"kube-root-ca.crt"} == {"dev-a"}
+
+
 def test_an_error_names_the_manifest(control_plane: ControlPlane, tmp_path: Path) -> None:
     with pytest.raises(BinnacleError, match="has no .yaml"):
         control_plane.load(tmp_path)
     file = tmp_path / "wrong.yaml"
-    with pytest.raises(BinnacleError, match="wrong.yaml: No such file"):
+    with pytest.raises(BinnacleError, match="wrong.yaml: cannot read the manifests"):
         control_plane.load(file)
     file.write_text("# grün", "latin-1")
-    with pytest.raises(BinnacleError, match="wrong.yaml: invalid text at byte 4"):
+    with pytest.raises(BinnacleError, match="wrong.yaml:1: is not UTF-8"):
         control_plane.load(file)
     file.write_text(json.dumps(config_map("Not A Name")))
     with pytest.raises(BinnacleError, match="wrong.yaml"):

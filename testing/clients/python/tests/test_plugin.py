@@ -167,6 +167,8 @@ def test_a_marker_replaces_the_flags_and_adds_manifests(pytester: pytest.Pyteste
         @pytest.mark.parametrize("run", [1, 2])
         def test_unmarked(control_plane, run):
             assert (take_secrets(), control_plane.kubernetes_version) == (["all"], "1.35")
+            changes = control_plane.history("/api/v1/namespaces/default/secrets/all")
+            assert [change.verb for change in changes] == ["create", "delete"]
 
         @pytest.mark.binnacle(manifests="one.yaml")
         def test_wrong(control_plane): ...

@@ -6,7 +6,7 @@ import re
 import shutil
 import tempfile
 import warnings
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
@@ -15,7 +15,6 @@ from typing import Any
 from urllib.parse import urlencode
 
 from pytest_binnacle.host import BinnacleError, Host
-from pytest_binnacle.manifests import read_manifests
 
 # The longest wait for quiescence that the control API accepts. Also ample for the work that a new time causes.
 _LONGEST_WAIT_SECONDS = 3600
@@ -131,9 +130,12 @@ class ControlPlane:
         self.kubeconfig = description["kubeconfig"]
         self.kubeconfig_path = self._write("kubeconfig", self.kubeconfig)
 
-    def fork(self) -> "ControlPlane":
-        """Returns an independent copy, which is closed with this control plane at the latest."""
-        fork = ControlPlane(self._host, self._request("POST", "forks"), self._directory)
+    def fork(self, *, history: bool = False) -> "ControlPlane":
+        """Returns an independent copy, which is closed with this control plane at the latest.
+
+        With `history`, its objects keep their earlier changes.
+        """
+        fork = ControlPlane(self._host, self._request("POST", "forks", {"history": history}), self._directory)
         self._forks = [*self._open_forks(), fork]
         return fork
 
@@ -144,8 +146,8 @@ class ControlPlane:
         self._request("POST", "manifests", {"manifests": named})
 
     def load(self, *paths: str | os.PathLike[str]) -> None:
-        """Applies files, or the YAML and JSON files in directories. Returns when their CRDs are served."""
-        self._request("POST", "manifests", {"manifests": read_manifests(map(Path, paths))})
+        """Applies files, kustomizations, or the YAML and JSON files in directories. Returns when CRDs are served."""
+        self._request("POST", "manifests", {"manifests": manifests_at(paths)})
 
     def when(
         self,
@@ -257,6 +259,11 @@ class ControlPlane:
         file.touch(0o600)
         file.write_text(text, encoding="utf-8")
         return file
+
+
+def manifests_at(paths: Iterable[str | os.PathLike[str]]) -> list[dict[str, str]]:
+    """Returns the control API's items for paths. The host reads the files."""
+    return [{"path": str(Path(path).absolute())} for path in paths]
 
 
 def _present(**fields: object) -> dict[str, object]:

@@ -7,10 +7,9 @@ from typing import Any
 
 import pytest
 
-from pytest_binnacle.control_plane import ControlPlane
+from pytest_binnacle.control_plane import ControlPlane, manifests_at
 from pytest_binnacle.default_cluster import make_default
 from pytest_binnacle.host import BinnacleError, Host, HostProvider
-from pytest_binnacle.manifests import read_manifests
 
 _PROVIDER = pytest.StashKey[HostProvider]()
 _CONTROL_PLANE = pytest.StashKey[tuple[ControlPlane, pytest.TempPathFactory]]()
@@ -51,14 +50,14 @@ class _Parents:
         self._parents[settings] = parent
         if len(self._parents) > _PARENTS_KEPT:
             self._parents.pop(next(iter(self._parents))).close()
-        return parent.fork()
+        return parent.fork(history=True)
 
     def close(self) -> None:
         while self._parents:
             self._parents.popitem()[1].close()
 
     def _create(self, settings: _Settings) -> ControlPlane:
-        body = {"flags": settings.flags, "manifests": read_manifests(settings.manifests)}
+        body = {"flags": settings.flags, "manifests": manifests_at(settings.manifests)}
         parent = ControlPlane(self._host, self._host.request("POST", "", body), self._directory)
         try:
             # Every test then starts with what the controllers make of the manifests.
@@ -71,7 +70,9 @@ class _Parents:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("binnacle_flags", "Flags of `binnacle dev` for each control plane", type="args")
-    parser.addini("binnacle_manifests", "Files or directories to load into each control plane", type="paths")
+    parser.addini(
+        "binnacle_manifests", "Files, directories or kustomizations to load into each control plane", type="paths"
+    )
 
 
 def pytest_configure(config: pytest.Config) -> None:

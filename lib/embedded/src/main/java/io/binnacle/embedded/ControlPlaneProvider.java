@@ -11,4 +11,13 @@ public interface ControlPlaneProvider {
   ///   `--controllers=garbage-collector-controller` or `--kubernetes-version=1.37`
   /// @throws ControlPlaneException when a flag is wrong or the control plane cannot start
   EmbeddedControlPlane start(List<String> arguments);
+
+  /// Reads a file, or the YAML and JSON files directly in a directory, for
+  /// [EmbeddedControlPlane#apply]. Renders a kustomization with `kubectl`.
+  ///
+  /// @return empty for a directory without such files
+  /// @throws ControlPlaneException if the path cannot be read
+  default List<Manifest> readManifests(String path) {
+    throw new UnsupportedOperationException("readManifests");
+  }
 }

@@ -27,6 +27,11 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// changes of the other. Its clock continues from this one's time.
   EmbeddedControlPlane fork();
 
+  /// Like [#fork], but the fork's [#history] begins with that of this control plane.
+  default EmbeddedControlPlane forkWithHistory() {
+    throw new UnsupportedOperationException("forkWithHistory");
+  }
+
   /// The time by the control plane's clock. It follows the system's clock until [#advance].
   Instant now();
 

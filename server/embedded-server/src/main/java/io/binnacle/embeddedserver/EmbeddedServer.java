@@ -131,13 +131,24 @@ final class EmbeddedServer implements EmbeddedControlPlane {
 
   @Override
   public EmbeddedControlPlane fork() {
+    return fork(/* withHistory= */ false);
+  }
+
+  @Override
+  public EmbeddedControlPlane forkWithHistory() {
+    return fork(/* withHistory= */ true);
+  }
+
+  private EmbeddedControlPlane fork(boolean withHistory) {
     return SeparateThread.call(
         () -> {
           SharedHeap.ofProcess().requireRoom(server.dataBytes());
           // The fork gets fresh Leases.
           try (ServerTime.Work _ = time.beginUse()) {
             return start(
-                settings, instruments.fork(), (_, environment) -> server.fork(environment));
+                settings,
+                instruments.fork(withHistory),
+                (_, environment) -> server.fork(environment));
           }
         });
   }

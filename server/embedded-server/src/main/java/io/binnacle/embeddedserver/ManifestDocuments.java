@@ -4,14 +4,21 @@ import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.manifests.ManifestException;
 import io.binnacle.manifests.ManifestObject;
-import io.binnacle.manifests.ManifestReader;
+import io.binnacle.manifests.ManifestText;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Reads the objects of manifests, in the order in which they can be created.
 final class ManifestDocuments {
+  private static final Logger LOG = LoggerFactory.getLogger(ManifestDocuments.class);
+
   private ManifestDocuments() {}
 
   /// An object and where it comes from.
@@ -53,17 +60,36 @@ final class ManifestDocuments {
   static List<Document> read(List<Manifest> manifests) {
     List<Document> documents = new ArrayList<>();
     for (Manifest manifest : manifests) {
+      ManifestText text = new ManifestText(manifest.source(), manifest.text());
+      // The kits of Binnacle 0.4.0 send it along with the other files of its directory.
+      if (text.isKustomizationFile()) {
+        continue;
+      }
       try {
-        for (ManifestObject object :
-            ManifestReader.readLeniently(manifest.source(), manifest.text())) {
+        for (ManifestObject object : text.parse(ManifestDocuments::logWarning)) {
           documents.add(new Document(manifest.source(), object.forApply()));
         }
       } catch (ManifestException e) {
-        throw new ControlPlaneException(manifest.source() + ": " + e.problem(), e);
+        throw new ControlPlaneException(String.valueOf(e.getMessage()), e);
       }
     }
     // The sort is stable: objects for which the order does not matter keep that of the manifests.
     documents.sort(Comparator.comparingInt(Document::order));
     return documents;
+  }
+
+  /// See [io.binnacle.embedded.ControlPlaneProvider#readManifests].
+  static List<Manifest> readFiles(String path) {
+    try {
+      return ManifestText.readAll(Path.of(path), ManifestDocuments::logWarning).stream()
+          .map(file -> new Manifest(file.source(), file.text()))
+          .toList();
+    } catch (SpiException | InvalidPathException e) {
+      throw new ControlPlaneException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static void logWarning(String warning) {
+    LOG.atWarn().addKeyValue("warning", warning).log("manifests read with a warning");
   }
 }

@@ -75,7 +75,12 @@ final class ObjectHistory {
     return verb.equals("apply") || verb.equals("patch") ? verb : "update";
   }
 
-  private void add(RecordedChange change) {
+  /// @param fork a new history
+  synchronized void copyTo(ObjectHistory fork) {
+    changes.forEach(fork::add);
+  }
+
+  private synchronized void add(RecordedChange change) {
     changes.add(change);
     bytes += change.length();
     while (bytes > MAX_BYTES) {

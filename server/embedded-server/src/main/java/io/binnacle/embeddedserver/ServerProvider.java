@@ -3,6 +3,7 @@ package io.binnacle.embeddedserver;
 import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.Manifest;
 import io.binnacle.process.JarLocation;
 import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
@@ -40,5 +41,12 @@ public final class ServerProvider implements ControlPlaneProvider {
     return templates
         .computeIfAbsent(flags, _ -> new ControlPlaneTemplate(configuration, jarFolder))
         .start();
+  }
+
+  @Override
+  public List<Manifest> readManifests(String path) {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      return ManifestDocuments.readFiles(path);
+    }
   }
 }

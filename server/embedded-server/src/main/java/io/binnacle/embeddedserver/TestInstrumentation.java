@@ -257,9 +257,13 @@ final class TestInstrumentation implements RequestInterceptor {
   }
 
   /// Returns the instrumentation for a fork of the control plane. Its clock continues from the
-  /// present time, and it has no faults and no history.
-  TestInstrumentation fork() {
-    return new TestInstrumentation(builtIn, time.fork());
+  /// present time, and it has no faults.
+  TestInstrumentation fork(boolean withHistory) {
+    TestInstrumentation fork = new TestInstrumentation(builtIn, time.fork());
+    if (withHistory) {
+      history.copyTo(fork.history);
+    }
+    return fork;
   }
 
   ControlledTime time() {

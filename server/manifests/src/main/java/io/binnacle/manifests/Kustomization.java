@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /// A directory with a kustomization file. Its other files are not its objects: the kustomization
 /// selects, changes and generates those.
 record Kustomization(Path directory) {
-  private static final List<String> FILE_NAMES =
+  static final List<String> FILE_NAMES =
       List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
 
   /// Returns the kustomization of a directory that has one, or of the kustomization file itself.
@@ -27,10 +27,10 @@ record Kustomization(Path directory) {
         : Optional.empty();
   }
 
-  /// Returns the objects that `kubectl kustomize` prints.
+  /// Returns what `kubectl kustomize` prints.
   ///
   /// @param kubectl the program
-  List<ManifestObject> render(String kubectl, Consumer<String> warnings) throws ManifestException {
+  ManifestText render(String kubectl, Consumer<String> warnings) throws ManifestException {
     try {
       // A second pipe could fill up while the first is read.
       Path messages = Files.createTempFile("binnacle-kustomize", ".log");
@@ -60,7 +60,7 @@ record Kustomization(Path directory) {
     }
   }
 
-  private List<ManifestObject> render(Process process, Path messages, Consumer<String> warnings)
+  private ManifestText render(Process process, Path messages, Consumer<String> warnings)
       throws IOException, InterruptedException, ManifestException {
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -70,7 +70,7 @@ record Kustomization(Path directory) {
       throw error("kubectl kustomize failed: " + message);
     }
     message.lines().forEach(line -> warnings.accept(directory + ": " + line));
-    return ManifestReader.read(directory + " (output of kubectl kustomize)", output, warnings);
+    return new ManifestText(directory + " (output of kubectl kustomize)", output);
   }
 
   private ManifestException error(String problem) {

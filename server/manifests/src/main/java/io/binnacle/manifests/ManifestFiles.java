@@ -30,7 +30,7 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
   /// order of their paths.
   List<ManifestObject> read(Path path, Consumer<String> warnings) throws SpiException {
     if (path.toString().equals(StartupManifests.STANDARD_INPUT)) {
-      return parse("standard input", standardInput::readAllBytes, warnings);
+      return text("standard input", standardInput::readAllBytes).parse(warnings);
     }
     if (URL.matcher(path.toString()).matches() && !Files.exists(path)) {
       throw new ManifestException(
@@ -39,14 +39,51 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     }
     Optional<Kustomization> kustomization = Kustomization.at(path);
     if (kustomization.isPresent()) {
-      return kustomization.get().render(kubectl, warnings);
+      return kustomization.get().render(kubectl, warnings).parse(warnings);
     }
     List<ManifestObject> objects = new ArrayList<>();
     for (Path file :
         Files.isDirectory(path) ? filesBelow(path, new HashSet<>(), warnings) : List.of(path)) {
-      objects.addAll(parse(file.toString(), () -> Files.readAllBytes(file), warnings));
+      objects.addAll(text(file).parse(warnings));
     }
     return objects;
+  }
+
+  /// See [ManifestText#readAll].
+  List<ManifestText> readOneLevel(Path path, Consumer<String> warnings) throws SpiException {
+    Optional<Kustomization> kustomization = Kustomization.at(path);
+    if (kustomization.isPresent()) {
+      return List.of(kustomization.get().render(kubectl, warnings));
+    }
+    List<ManifestText> texts = new ArrayList<>();
+    for (Path file : Files.isDirectory(path) ? filesIn(path) : List.of(path)) {
+      // A pipe or a device may never end, and the process is shared by many tests.
+      if (Files.exists(file) && !Files.isRegularFile(file)) {
+        throw new ManifestException(file.toString(), "is not a regular file");
+      }
+      texts.add(text(file));
+    }
+    return texts;
+  }
+
+  private static List<Path> filesIn(Path directory) throws ManifestException {
+    return entries(directory).stream()
+        .filter(entry -> hasManifestExtension(entry) && !Files.isDirectory(entry))
+        .toList();
+  }
+
+  /// Returns the entries of a directory of manifests in the order of their names.
+  private static List<Path> entries(Path directory) throws ManifestException {
+    requirePlainFiles(directory);
+    try (Stream<Path> listed = Files.list(directory)) {
+      // Hidden entries are .git, editors' files, and the second copy in a mounted ConfigMap.
+      return listed
+          .filter(entry -> !String.valueOf(entry.getFileName()).startsWith("."))
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw unreadable(directory.toString(), e);
+    }
   }
 
   /// Follows symlinks, and reads each directory once, however many of them lead to it.
@@ -58,20 +95,8 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     if (!visited.add(real)) {
       return List.of();
     }
-    requirePlainFiles(directory);
-    List<Path> entries;
-    try (Stream<Path> listed = Files.list(directory)) {
-      entries = listed.sorted().toList();
-    } catch (IOException e) {
-      throw unreadable(directory.toString(), e);
-    }
     List<Path> files = new ArrayList<>();
-    for (Path entry : entries) {
-      String name = String.valueOf(entry.getFileName());
-      // Hidden entries are .git, editors' files, and the second copy in a mounted ConfigMap.
-      if (name.startsWith(".")) {
-        continue;
-      }
+    for (Path entry : entries(directory)) {
       if (Files.isDirectory(entry) && real.startsWith(realPath(entry))) {
         warnings.accept(entry + ": skipped, because it links to a directory that contains it");
       } else if (Files.isDirectory(entry)) {
@@ -116,10 +141,13 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     byte[] read() throws IOException;
   }
 
-  private static List<ManifestObject> parse(String name, Content content, Consumer<String> warnings)
-      throws SpiException {
+  private static ManifestText text(Path file) throws SpiException {
+    return text(file.toString(), () -> Files.readAllBytes(file));
+  }
+
+  private static ManifestText text(String name, Content content) throws SpiException {
     try {
-      return ManifestReader.read(name, TextFile.decode(name, content.read()), warnings);
+      return new ManifestText(name, TextFile.decode(name, content.read()));
     } catch (IOException e) {
       throw unreadable(name, e);
     }

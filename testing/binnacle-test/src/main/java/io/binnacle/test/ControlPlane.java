@@ -51,16 +51,21 @@ public final class ControlPlane implements AutoCloseable {
     return new ControlPlane(server.fork());
   }
 
+  /// Like [#fork], for a test that does not know that its control plane is a fork.
+  ControlPlane forkWithHistory() {
+    return new ControlPlane(server.forkWithHistory());
+  }
+
   /// Creates or updates the objects in manifests. Returns when the CustomResourceDefinitions among
   /// them are served.
   ///
-  /// @param paths files of YAML or JSON, or folders of them, on the class path or relative to the
-  ///   working directory
+  /// @param paths files of YAML or JSON, folders of them, or kustomizations, on the class path or
+  ///   relative to the working directory
   public void load(String... paths) {
     // Frameworks such as Quarkus load tests by a class loader of their own.
     ClassLoader classPath = Thread.currentThread().getContextClassLoader();
     apply(
-        ManifestFiles.read(
+        ManifestPaths.read(
             List.of(paths), classPath == null ? ControlPlane.class.getClassLoader() : classPath));
   }
 
@@ -210,7 +215,7 @@ public final class ControlPlane implements AutoCloseable {
   }
 
   /// Returns all changes of an object since the start or the fork, oldest first, even if it has
-  /// been deleted.
+  /// been deleted. They include the creation of an object of [Manifests].
   ///
   /// @param path for example `/api/v1/namespaces/default/configmaps/settings`
   /// @throws IllegalArgumentException if no object can have this path, for example because its

@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Documented
 public @interface Manifests {
-  /// Files of YAML or JSON, or folders of them, on the class path or relative to the working
-  /// directory.
+  /// Files of YAML or JSON, folders of them, or kustomizations, on the class path or relative to
+  /// the working directory.
   String[] value();
 }

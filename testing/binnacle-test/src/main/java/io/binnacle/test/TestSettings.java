@@ -77,7 +77,7 @@ record TestSettings(
   /// Starts the control plane of the test, as a fork of a warm one.
   ControlPlane fork() {
     return WarmControlPlanes.fork(
-        flags(), ManifestFiles.read(manifests, owner.getRequiredTestClass().getClassLoader()));
+        flags(), ManifestPaths.read(manifests, owner.getRequiredTestClass().getClassLoader()));
   }
 
   private List<String> flags() {

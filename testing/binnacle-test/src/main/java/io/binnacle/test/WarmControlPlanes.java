@@ -67,19 +67,20 @@ final class WarmControlPlanes {
 
     /// Returns empty after [#close].
     Optional<ControlPlane> fork(Content content) {
-      Optional<ControlPlane> fork = fork();
+      boolean withHistory = !content.manifests().isEmpty();
+      Optional<ControlPlane> fork = fork(withHistory);
       if (fork.isPresent()) {
         return fork;
       }
       start(content);
-      return fork();
+      return fork(withHistory);
     }
 
     /// Returns empty if the control plane is not started. Several threads may fork it at once.
-    private Optional<ControlPlane> fork() {
+    private Optional<ControlPlane> fork(boolean withHistory) {
       lock.readLock().lock();
       try {
-        return started.map(ControlPlane::fork);
+        return started.map(warm -> withHistory ? warm.forkWithHistory() : warm.fork());
       } finally {
         lock.readLock().unlock();
       }

@@ -5,6 +5,7 @@ import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
+import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.process.Invocation.Request;
 import io.binnacle.embedded.process.Outcome.Failed;
 import io.binnacle.embedded.process.Outcome.Referred;
@@ -86,6 +87,11 @@ public final class ChildProcessProvider implements ControlPlaneProvider {
   @Override
   public EmbeddedControlPlane start(List<String> arguments) {
     return provider.start(arguments);
+  }
+
+  @Override
+  public List<Manifest> readManifests(String path) {
+    return provider.readManifests(path);
   }
 
   @SuppressWarnings("ReferenceEquality") // The proxy has no other equality.

@@ -128,7 +128,7 @@ public final class ControlPlaneFlags {
     }
     if (parsed.values().containsKey(Setting.MANIFESTS)) {
       throw new ConfigurationException(
-          Setting.MANIFESTS.flag(), "cannot be set here; send the text in the field manifests");
+          Setting.MANIFESTS.flag(), "cannot be set here; use the field manifests");
     }
     if ("-".equals(parsed.values().get(Setting.AUDIT.logPath))) {
       throw new ConfigurationException(

@@ -71,7 +71,7 @@ final class ControlRoutes {
         delete(ONE, this::deleteControlPlane),
         post(ONE + "/forks", using(this::fork)),
         get(ONE + "/kubeconfig", using((hosted, _) -> kubeconfig(hosted))),
-        post(ONE + "/manifests", using(ControlRoutes::apply)),
+        post(ONE + "/manifests", using(this::apply)),
         post(ONE + "/faults", using(ControlRoutes::inject)),
         get(ONE + "/faults/{fault}", using(ControlRoutes::describeFault)),
         delete(ONE + "/faults/{fault}", using(ControlRoutes::removeFault)),
@@ -179,7 +179,7 @@ final class ControlRoutes {
 
   private ControlResponse create(ControlRequest request) {
     RequestBodies.Create body = request.json(RequestBodies.Create.class);
-    List<Manifest> manifests = RequestBodies.manifests(body.manifests());
+    List<Manifest> manifests = RequestBodies.manifests(body.manifests(), provider);
     ControlPlaneFlags flags;
     try {
       flags = inherited.with(body.flags());
@@ -201,8 +201,10 @@ final class ControlRoutes {
   }
 
   private ControlResponse fork(HostedControlPlane parent, ControlRequest request) {
-    var _ = request.json(RequestBodies.Fork.class);
-    return add(parent.plane().fork(), parent.release(), parent.hasOutput(), List.of());
+    boolean withHistory = request.json(RequestBodies.Fork.class).history().orElse(false);
+    EmbeddedControlPlane fork =
+        withHistory ? parent.plane().forkWithHistory() : parent.plane().fork();
+    return add(fork, parent.release(), parent.hasOutput(), List.of());
   }
 
   /// Stops the new control plane if this fails, since no client would know its ID.
@@ -237,12 +239,14 @@ final class ControlRoutes {
     return new ControlResponse(200, ControlResponse.YAML, hosted.plane().kubeconfig());
   }
 
-  private static ControlResponse apply(HostedControlPlane hosted, ControlRequest request) {
+  private ControlResponse apply(HostedControlPlane hosted, ControlRequest request) {
     if (request.hasType(ControlResponse.YAML)) {
       hosted.plane().apply(List.of(new Manifest("body", request.text())));
     } else {
       RequestBodies.Apply body = request.json(RequestBodies.Apply.class);
-      hosted.plane().apply(RequestBodies.manifests(required("manifests", body.manifests())));
+      hosted
+          .plane()
+          .apply(RequestBodies.manifests(required("manifests", body.manifests()), provider));
     }
     return ControlResponse.NO_CONTENT;
   }

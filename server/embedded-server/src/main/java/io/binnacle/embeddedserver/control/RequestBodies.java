@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver.control;
 
+import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.Value;
@@ -16,13 +17,13 @@ import java.util.Optional;
 final class RequestBodies {
   private RequestBodies() {}
 
-  record Create(List<String> flags, List<ManifestText> manifests) {}
+  record Create(List<String> flags, List<ManifestItem> manifests) {}
 
-  record Fork() {}
+  record Fork(Optional<Boolean> history) {}
 
-  record Apply(Optional<List<ManifestText>> manifests) {}
+  record Apply(Optional<List<ManifestItem>> manifests) {}
 
-  record ManifestText(Optional<String> source, Optional<String> text) {}
+  record ManifestItem(Optional<String> source, Optional<String> text, Optional<String> path) {}
 
   record Advance(Optional<Value> seconds) {}
 
@@ -34,13 +35,38 @@ final class RequestBodies {
     return value.orElseThrow(() -> ControlErrors.badRequest(field + ": is required"));
   }
 
-  static List<Manifest> manifests(List<ManifestText> items) {
+  static List<Manifest> manifests(List<ManifestItem> items, ControlPlaneProvider files) {
     List<Manifest> manifests = new ArrayList<>();
-    for (ManifestText item : items) {
-      String text = required("manifests[" + manifests.size() + "].text", item.text());
-      manifests.add(new Manifest(item.source().orElse("manifest"), text));
+    for (int i = 0; i < items.size(); i++) {
+      ManifestItem item = items.get(i);
+      String field = "manifests[" + i + "]";
+      if (item.path().isEmpty()) {
+        String text = required(field + ".text", item.text());
+        manifests.add(new Manifest(item.source().orElse("manifest"), text));
+      } else if (item.text().isPresent() || item.source().isPresent()) {
+        throw ControlErrors.badRequest(field + ".path: cannot be set with text or source");
+      } else {
+        manifests.addAll(read(absolute(field + ".path", item.path()), files));
+      }
     }
     return manifests;
+  }
+
+  private static List<Manifest> read(String path, ControlPlaneProvider files) {
+    List<Manifest> found = files.readManifests(path);
+    if (found.isEmpty()) {
+      throw ControlErrors.of(422, path + ": has no .yaml, .yml or .json file");
+    }
+    return found;
+  }
+
+  /// The host and the test rarely have the same working directory.
+  static String absolute(String field, Optional<String> value) {
+    String path = required(field, value);
+    if (!path.startsWith("/")) {
+      throw ControlErrors.badRequest(field + ": must be an absolute path");
+    }
+    return path;
   }
 
   static int integer(String field, Optional<Value> value, int min, int max) {

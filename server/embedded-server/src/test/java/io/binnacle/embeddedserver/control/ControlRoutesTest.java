@@ -11,11 +11,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -127,6 +130,40 @@ class ControlRoutesTest {
   }
 
   @Test
+  void readsTheFilesOfADirectoryButNotItsSubdirectories(@TempDir Path directory) throws Exception {
+    Files.writeString(directory.resolve("a.yaml"), configMap("top"));
+    Files.writeString(directory.resolve(".a.yaml"), "[");
+    Files.writeString(
+        Files.createDirectory(directory.resolve("invalid.yaml")).resolve("b.yaml"), "[");
+    String body = "{'manifests': [{'path': '" + directory + "'}]}";
+    client.post(path + "/manifests", body).expect(204);
+    assertThat(status(created, CONFIG_MAPS + "top")).isEqualTo(200);
+
+    Files.writeString(
+        directory.resolve("b.yaml"), "apiVersion: v1\nkind: Secret\napiVersion: v1\n");
+    client.post(path + "/manifests", body).expect(422, "missing between two objects");
+    Files.writeString(directory.resolve("Chart.yaml"), "name: web");
+    client.post(path + "/manifests", body).expect(422, "is a Helm chart");
+  }
+
+  @Test
+  void acceptsTheKustomizationFileThatEarlierKitsSend() throws Exception {
+    String text = "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}";
+    String body = "{'manifests': [{'source': 'crd/NAME', 'text': '" + text + "'}]}";
+    client.post(path + "/manifests", body.replace("NAME", "kustomization.yaml")).expect(204);
+    client.post(path + "/manifests", body.replace("NAME", "a.yaml")).expect(422, "kustomization");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 0", "'{''history'': true}', 1"})
+  void aForkHasEarlierHistoryOnRequest(String body, int changes) throws Exception {
+    String fork = PLANES + "/" + client.post(path + "/forks", body).expect(201).text("id");
+    Response history = client.get(fork + "/history?path=" + CONFIG_MAPS + "first");
+    client.delete(fork).expect(204);
+    assertThat(history.expect(200).json().objects("items")).hasSize(changes);
+  }
+
+  @Test
   void returnsTheHistoryOfAnObject() throws Exception {
     client
         .post(path + "/manifests", "{'manifests': [{'text': '" + configMap("old") + "'}]}")
@@ -230,6 +267,10 @@ class ControlRoutesTest {
           /manifests | {'manifests': [null]} | 400 | manifests[0]: is required
           /manifests | {'manifests': [{'text': ''}, {}]} | 400 | manifests[1].text: is required
           /manifests | {'manifests': [{'txt': ''}]} | 400 | manifests[0].txt: unknown field; did you mean
+          /manifests | {'manifests': [{'path': '-'}]} | 400 | manifests[0].path: must be an absolute path
+          /manifests | {'manifests': [{'path': '/a', 'text': ''}]} | 400 | manifests[0].path: cannot be set with text
+          /manifests | {'manifests': [{'path': '/dev/null'}]} | 422 | is not a regular file
+          /forks | {'history': 1} | 400 | history: must be
           /manifests | {'manifests': 'a'} | 400 | manifests: must be an array
           /manifests | {'manifests': [{'text': 1}]} | 400 | manifests[0].text: must be a string
           /manifests | {'manifests': [{'source': 'b.yaml', 'text': '['}]} | 422 | b.yaml:
