@@ -94,6 +94,32 @@ func TestAFailedTestLogsItsRequestsAndLosesItsControlPlane(t *testing.T) {
 	}
 }
 
+func TestTheClusterOfAFailedTestIsKeptOnRequest(t *testing.T) {
+	plane := New(t)
+	plane.ApplyYAML(configMap("red"))
+	temporary := t.TempDir()
+	t.Setenv("TMPDIR", temporary)
+	fail := func(t T) {
+		plane.Fork(t)
+		t.Errorf("on purpose")
+	}
+
+	t.Setenv(keepVariable, "")
+	record(t, fail)
+	t.Setenv(keepVariable, "true")
+	record(t, func(t T) { plane.Fork(t) })
+	output := record(t, fail)
+
+	dumps, _ := filepath.Glob(filepath.Join(temporary, "*", "objects.yaml"))
+	if len(dumps) != 1 {
+		t.Fatalf("got the dumps %v, want one:\n%s", dumps, output)
+	}
+	contains(t, output, " dev --ephemeral ", dumps[0], " ui --kubeconfig ")
+	objects, err := os.ReadFile(dumps[0])
+	check(t, "read the dump", err)
+	contains(t, string(objects), "color: red")
+}
+
 func TestARuleThatMatchedOnlyABuiltInControllerIsLogged(t *testing.T) {
 	output := record(t, func(t T) {
 		plane := New(t)

@@ -26,7 +26,9 @@ const (
 // A ControlPlane belongs to the test that created it or attached to it. A method that fails ends
 // that test with Fatalf, so call the methods from the test's goroutine.
 //
-// If the test fails, its log gets the last requests of clients and the last Events.
+// If the test fails, its log gets the last requests of clients and the last Events. With
+// BINNACLE_KEEP_FAILED=true in the environment, the log also gets the commands that open a saved
+// copy of the cluster.
 type ControlPlane struct {
 	t           T
 	host        *host
@@ -183,7 +185,8 @@ func (c *ControlPlane) finish() {
 		descriptions := strings.Join(r.UnmatchedFaults, "\n")
 		problems = errors.Join(problems, fmt.Errorf("no request matched these fault rules:\n%s", descriptions))
 	}
-	if (c.t.Failed() || problems != nil) && r.Timeline != "" {
+	failed := c.t.Failed() || problems != nil
+	if failed && r.Timeline != "" {
 		lines := strings.Split(strings.TrimSuffix(r.Timeline, "\n"), "\n")
 		last := lines[max(0, len(lines)-reportLines):]
 		c.t.Logf("binnacletest: the last %d requests and Events of %s:\n%s", len(last), c.Server(), strings.Join(last, "\n"))
@@ -195,9 +198,12 @@ func (c *ControlPlane) finish() {
 		}
 		if matched.Warning != "" {
 			c.t.Logf("binnacletest: warning: %s", matched.Warning)
-		} else if c.t.Failed() || problems != nil {
+		} else if failed {
 			c.t.Logf("binnacletest: %s", matched.Summary)
 		}
+	}
+	if failed {
+		c.keepIfWanted()
 	}
 	// Last, because Ginkgo's Errorf does not return.
 	if problems != nil {

@@ -1,11 +1,14 @@
 """Runs pytest on small projects, whose `binnacle` is a script that reuses the running host."""
 
 import os
+import re
+import shlex
 import socket
 import subprocess
 import sys
 import time
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -60,6 +63,42 @@ def test_workers_share_one_host_and_report_failures(pytester: pytest.Pytester, l
     result.stdout.fnmatch_lines(["*Binnacle requests and events*", "*secrets*evidence*"])
     result.stdout.fnmatch_lines(["*UnmatchedFaultWarning: no request matched the fault rule*secrets*"])
     assert launches.read_text().split() == ["started", "stopped"]
+
+
+def test_keeps_the_cluster_of_a_failed_test_on_request(
+    pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch, binnacle_host: Host
+) -> None:
+    monkeypatch.setenv("BINNACLE_CONTROL_URL", binnacle_host.url)
+    monkeypatch.setenv("BINNACLE_CONTROL_TOKEN", binnacle_host.token)
+    monkeypatch.delenv("BINNACLE_KEEP_FAILED", raising=False)
+    temporary = pytester.mkdir("it's temporary")
+    monkeypatch.setattr("tempfile.tempdir", str(temporary))
+    service = "{apiVersion: v1, kind: Service, metadata: {name: evidence}, spec: {clusterIP: None}}"
+    pytester.makepyfile(f"""
+        {PASSING}
+
+        def test_fails(control_plane):
+            control_plane.apply({service!r})
+            assert False
+    """)
+    pytester.runpytest().assert_outcomes(passed=1, failed=1)
+    assert list(temporary.glob("binnacle-*")) == []
+
+    monkeypatch.setenv("BINNACLE_KEEP_FAILED", "true")
+    lines = pytester.runpytest().outlines
+    assert len(list(temporary.glob("binnacle-*"))) == 1
+    dev, kubectl, ui = (shlex.split(line) for line in lines if re.match("  .* --(manifests|kubeconfig) ", line))
+    with ExitStack() as stack:
+
+        def first_line(command: list[str]) -> str:
+            process = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
+            stack.callback(process.terminate)
+            assert process.stdout
+            return process.stdout.readline()
+
+        assert "https://127.0.0.1:" in first_line(dev)
+        assert "service/evidence" in subprocess.check_output(kubectl, text=True)
+        assert first_line(ui).startswith("http://127.0.0.1:")
 
 
 def test_the_host_stops_when_pytest_is_killed(pytester: pytest.Pytester, launches: Path) -> None:

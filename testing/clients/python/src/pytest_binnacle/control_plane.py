@@ -209,6 +209,16 @@ class ControlPlane:
         rules = (f"{rule['summary']}\n" for rule in report["matchedFaults"])
         return "".join((report["timeline"], *rules, *forks))
 
+    def keep(self, name: str) -> str:
+        """Saves the cluster and its open forks in new temporary directories. Returns the commands that open them."""
+        prefix = f"binnacle-{re.sub(r'[^A-Za-z0-9_]+', '-', name)[:50]}-"
+        body = {
+            "directory": os.path.abspath(tempfile.mkdtemp(prefix=prefix)),
+            "program": os.environ.get("BINNACLE") or "binnacle",
+        }
+        own = str(self._request("POST", "keep", body)["instructions"])
+        return own + "".join(f"\nFork {fork.server}:\n{fork.keep(name)}" for fork in self._open_forks())
+
     def webhook_certificate(self) -> WebhookCertificate:
         """Returns the certificate with which the test must serve redirected webhooks."""
         pem = self._request("GET", "webhook-certificate")

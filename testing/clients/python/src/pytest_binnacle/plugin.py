@@ -1,5 +1,6 @@
 """The fixtures, options and hooks that pytest loads."""
 
+import os
 from collections.abc import Generator, Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -138,7 +139,16 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
     report = yield
     if report.failed and _CONTROL_PLANE in item.stash:
         report.sections.append(("Binnacle requests and events", _failure_report(*item.stash[_CONTROL_PLANE])))
+        if os.environ.get("BINNACLE_KEEP_FAILED") in ("1", "true"):
+            report.sections.append(("Binnacle cluster", _keep(item.stash[_CONTROL_PLANE][0], item.name)))
     return report
+
+
+def _keep(plane: ControlPlane, name: str) -> str:
+    try:
+        return plane.keep(name)
+    except (BinnacleError, OSError) as error:
+        return f"cannot keep the cluster: {error}"
 
 
 def _failure_report(plane: ControlPlane, directories: pytest.TempPathFactory) -> str:

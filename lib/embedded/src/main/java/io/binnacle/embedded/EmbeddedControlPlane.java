@@ -111,6 +111,15 @@ public interface EmbeddedControlPlane extends AutoCloseable {
     return timeline();
   }
 
+  /// Saves the objects and the timeline as they are now, for a user to inspect after the test.
+  ///
+  /// @param directory an existing, empty directory
+  /// @param binnacle the words of the command that runs Binnacle
+  /// @return text with the commands that open the saved cluster
+  default String keep(String directory, List<String> binnacle) {
+    throw new UnsupportedOperationException("keep");
+  }
+
   /// Stops the control plane. Afterwards none of its threads, ports and files is left.
   @Override
   void close();

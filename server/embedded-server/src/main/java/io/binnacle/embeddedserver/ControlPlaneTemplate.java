@@ -58,7 +58,10 @@ final class ControlPlaneTemplate {
     Prepared prepared = keys.isPresent() ? keys.get().get() : source.prepare();
     EmbeddedServer server =
         EmbeddedServer.start(
-            new EmbeddedSettings(prepared.options(), source.plugins()),
+            new EmbeddedSettings(
+                prepared.options(),
+                source.plugins(),
+                EmbeddedSettings.apiFlags(configuration, prepared.options())),
             (_, environment) -> source.template().start(prepared, environment));
     prepareNextKeys(source);
     return server;

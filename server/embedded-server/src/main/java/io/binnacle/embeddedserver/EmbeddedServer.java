@@ -19,6 +19,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.tls.LoopbackCertificate;
 import io.binnacle.tls.Pki;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -231,6 +232,15 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   public String timeline() {
     time.noteUse();
     return instruments.timeline();
+  }
+
+  @Override
+  public String keep(String directory, List<String> binnacle) {
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      KeptCluster kept = new KeptCluster(Path.of(directory).toAbsolutePath());
+      List<String> problems = kept.write(new ObjectDump(toolRequests), instruments.timeline());
+      return kept.instructions(binnacle, settings.apiFlags(), problems);
+    }
   }
 
   @Override

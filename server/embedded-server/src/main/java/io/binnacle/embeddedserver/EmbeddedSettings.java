@@ -21,6 +21,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param options the options for the server
 /// @param plugins the plugins that the options name; closed with the settings
-public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
+/// @param apiFlags the flags with which another server has the same version, gates and APIs
+public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins, List<String> apiFlags)
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedSettings.class);
 
@@ -113,11 +115,24 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins)
             .addKeyValue("warning", warning)
             .log("manifests read with a warning; check the files of --manifests");
       }
-      return new EmbeddedSettings(options, plugins);
+      return new EmbeddedSettings(options, plugins, apiFlags(configuration, options));
     } catch (SpiException | RuntimeException e) {
       plugins.close();
       throw e;
     }
+  }
+
+  static List<String> apiFlags(Configuration configuration, ServerOptions options) {
+    List<String> flags = new ArrayList<>();
+    for (Setting<?> setting : KubernetesSettings.ALL) {
+      if (setting.equals(Setting.KUBERNETES_VERSION)) {
+        // The setting may refer to a file, such as go.mod.
+        flags.add(setting.flag() + "=" + options.release());
+      } else if (configuration.isSet(setting)) {
+        flags.add(setting.flag() + "=" + configuration.text(setting));
+      }
+    }
+    return List.copyOf(flags);
   }
 
   private static void checkKeepsNoData(Configuration configuration) throws StartException {

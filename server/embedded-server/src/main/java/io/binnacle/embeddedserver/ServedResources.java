@@ -23,7 +23,9 @@ final class ServedResources {
       String group,
       String version,
       String plural,
+      String kind,
       boolean isNamespaced,
+      boolean isWatchable,
       List<String> aliases,
       List<String> subresources) {
     String name() {
@@ -53,7 +55,9 @@ final class ServedResources {
         group.text("metadata", "name").orElse(""),
         version.text("version").orElse(""),
         resource.text("resource").orElse(""),
+        resource.text("responseKind", "kind").orElse(""),
         resource.hasTextAt("Namespaced", "scope"),
+        resource.texts("verbs").contains("watch"),
         Stream.concat(
                 resource.text("responseKind", "kind").stream(),
                 Stream.concat(
@@ -64,6 +68,11 @@ final class ServedResources {
         resource.objects("subresources").stream()
             .flatMap(subresource -> subresource.text("subresource").stream())
             .toList());
+  }
+
+  /// Returns all versions of all resources, the preferred version of each first.
+  List<Resource> all() {
+    return List.copyOf(resources);
   }
 
   /// Returns the served versions of a resource.

@@ -1,5 +1,7 @@
 package io.binnacle.embeddedserver;
 
+import java.util.List;
+
 /// The settings of a control plane and its forks, closed when the last of these has stopped.
 /// Thread-safe.
 final class SharedSettings {
@@ -8,6 +10,10 @@ final class SharedSettings {
 
   SharedSettings(EmbeddedSettings settings) {
     this.settings = settings;
+  }
+
+  List<String> apiFlags() {
+    return settings.apiFlags();
   }
 
   /// Each call is followed by one of [#release].

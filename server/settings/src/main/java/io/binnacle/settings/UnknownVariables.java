@@ -24,6 +24,7 @@ public final class UnknownVariables {
           "FAST_START",
           "JAVA_HOME",
           "JAVA_OPTIONS",
+          "KEEP_FAILED",
           "VERSION");
 
   /// The variables that Kubernetes sets in every container for a Service `binnacle`.

@@ -12,6 +12,7 @@ import io.binnacle.embedded.WebhookCertificate;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -238,6 +239,11 @@ public final class ControlPlane implements AutoCloseable {
             .filter(text -> !text.isEmpty())
             .map(text -> text + "\n")
             .collect(Collectors.joining());
+  }
+
+  /// Saves the cluster in an empty directory, and returns the commands that open it.
+  String keep(Path directory) {
+    return server.keep(directory.toAbsolutePath().toString(), ProviderLoader.command());
   }
 
   /// Stops the control plane. No thread, port or file is left. Prints a warning to standard error

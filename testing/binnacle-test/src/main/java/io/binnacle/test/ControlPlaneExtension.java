@@ -119,6 +119,8 @@ final class ControlPlaneExtension
   @Override
   public void handleTestExecutionException(ExtensionContext context, Throwable failure)
       throws Throwable {
+    // Before @AfterEach methods delete objects.
+    find(context).ifPresent(controlPlane -> report(context).keepCluster(failure, controlPlane));
     throw find(context).isPresent() ? report(context).nameInMessage(failure) : failure;
   }
 
@@ -145,7 +147,12 @@ final class ControlPlaneExtension
   }
 
   private static void addReport(Throwable failure, ExtensionContext test) {
-    find(test).ifPresent(controlPlane -> report(test).add(failure, controlPlane));
+    find(test)
+        .ifPresent(
+            controlPlane -> {
+              report(test).add(failure, controlPlane);
+              report(test).keepCluster(failure, controlPlane);
+            });
   }
 
   private static FailureReport report(ExtensionContext test) {

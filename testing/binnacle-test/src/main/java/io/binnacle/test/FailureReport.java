@@ -13,13 +13,17 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/// The file with the requests and events of a failed test. Not thread-safe.
+/// The file with the requests and events of a failed test, and its cluster if that is to be kept.
+/// Not thread-safe.
 final class FailureReport {
   private static final String NAME = "binnacle-test";
   private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)");
   private static final String CONTENT = "requests and events of this test: ";
 
+  private static final String KEEP_VARIABLE = "BINNACLE_KEEP_FAILED";
+
   private final ExtensionContext test;
+  private boolean isKept;
   private Optional<Path> file = Optional.empty();
 
   /// The suppressed exception by which a printed failure names the file.
@@ -79,9 +83,26 @@ final class FailureReport {
     }
   }
 
+  /// If the environment asks for it, saves the cluster and prints how to open it. Only the first
+  /// call does so, which is the closest to the failure.
+  void keepCluster(Throwable failure, ControlPlane controlPlane) {
+    boolean isWanted = System.getenv().getOrDefault(KEEP_VARIABLE, "").matches("1|true");
+    if (!isWanted || isKept || failure instanceof TestAbortedException) {
+      return;
+    }
+    isKept = true;
+    try {
+      Path folder = Files.createDirectories(file().getParent());
+      Path directory = Files.createTempDirectory(folder, name(test) + "-");
+      System.err.print(controlPlane.keep(directory));
+    } catch (IOException | RuntimeException e) {
+      failure.addSuppressed(new Location("cannot keep the cluster: " + e));
+    }
+  }
+
   private Path file() throws IOException {
     if (file.isEmpty()) {
-      file = Optional.of(folder().resolve(name(test)).toAbsolutePath());
+      file = Optional.of(folder().resolve(name(test) + ".txt").toAbsolutePath());
     }
     return file.get();
   }
@@ -98,7 +119,7 @@ final class FailureReport {
     return Files.createTempDirectory(NAME + "-");
   }
 
-  /// Returns the name of the file: the test's class and method, with the numbers of the invocations
+  /// Returns the name for files: the test's class and method, with the numbers of the invocations
   /// if the class or the method has several.
   private static String name(ExtensionContext test) {
     String numbers =
@@ -110,7 +131,6 @@ final class FailureReport {
     return test.getRequiredTestClass().getName()
         + "."
         + test.getRequiredTestMethod().getName()
-        + numbers
-        + ".txt";
+        + numbers;
   }
 }

@@ -41,6 +41,12 @@ final class ProviderLoader {
     return loaded;
   }
 
+  /// Returns the words that run Binnacle, since a Java project need not have the `binnacle`
+  /// command.
+  static List<String> command() {
+    return List.of(java().toString(), "-jar", ServerJar.locate().toAbsolutePath().toString());
+  }
+
   private static boolean canRunServer() {
     return Runtime.version().feature() >= REQUIRED_VERSION;
   }

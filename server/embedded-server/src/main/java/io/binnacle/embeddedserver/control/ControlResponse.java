@@ -31,6 +31,8 @@ record ControlResponse(int status, String mediaType, Object body) {
 
   record FaultCount(String id, int matched) {}
 
+  record Kept(String instructions) {}
+
   record Time(Instant now) {}
 
   record Quiescence(boolean quiescent) {}

@@ -80,6 +80,7 @@ final class ControlRoutes {
         post(ONE + "/quiescence", using(ControlRoutes::awaitQuiescence)),
         get(ONE + "/webhook-certificate", using((hosted, _) -> webhookCertificate(hosted))),
         post(ONE + "/webhook-redirects", using(ControlRoutes::redirectWebhooks)),
+        post(ONE + "/keep", using(ControlRoutes::keep)),
         get(ONE + "/history", using(ControlRoutes::history), "path"),
         get(ONE + "/report", using(ControlRoutes::report), "all"));
   }
@@ -298,6 +299,14 @@ final class ControlRoutes {
     int port = RequestBodies.integer("port", body.port(), 1, 65_535);
     hosted.plane().redirectWebhooks(body.service().orElse("*"), port);
     return ControlResponse.NO_CONTENT;
+  }
+
+  private static ControlResponse keep(HostedControlPlane hosted, ControlRequest request) {
+    RequestBodies.Keep body = request.json(RequestBodies.Keep.class);
+    String directory = RequestBodies.absolute("directory", body.directory());
+    String instructions =
+        hosted.plane().keep(directory, List.of(body.program().orElse("binnacle")));
+    return ControlResponse.json(200, new ControlResponse.Kept(instructions));
   }
 
   private static ControlResponse history(HostedControlPlane hosted, ControlRequest request) {

@@ -25,6 +25,8 @@ final class RequestBodies {
 
   record ManifestItem(Optional<String> source, Optional<String> text, Optional<String> path) {}
 
+  record Keep(Optional<String> directory, Optional<String> program) {}
+
   record Advance(Optional<Value> seconds) {}
 
   record Wait(Optional<Value> timeoutSeconds) {}

@@ -3,6 +3,7 @@ package io.binnacle.embeddedserver.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.embeddedserver.ServerProvider;
@@ -216,6 +217,68 @@ class ControlRoutesTest {
   }
 
   @Test
+  void aKeptClusterStartsWithThePrintedFlagsAndHasTheSameObjects(@TempDir Path directory)
+      throws Exception {
+    Response failed =
+        client
+            .post(
+                PLANES,
+                "{'flags': ['--kubernetes-version=1.35', '--feature-gates=HPAScaleToZero=true']}")
+            .expect(201);
+    String plane = PLANES + "/" + failed.text("id");
+    applyYaml(
+            plane,
+            """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: boats.example.com}
+            spec:
+              group: example.com
+              scope: Cluster
+              names: {plural: boats, kind: Boat, listKind: Fleet}
+              conversion:
+                strategy: Webhook
+                webhook: {conversionReviewVersions: [v1], clientConfig: {service: {namespace: default, name: stopped}}}
+              versions:
+              - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+              - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
+            ---
+            {apiVersion: example.com/v1, kind: Boat, metadata: {name: dinghy}}
+            ---
+            {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: a, image: a}]}}
+            """)
+        .expect(204);
+    client
+        .post(
+            plane + "/faults",
+            "{'verb': 'list', 'resource': 'pods', 'user': 'kubernetes-admin', 'effect': {'type': 'Refuse', 'status': 500}}")
+        .expect(201);
+    client.post(plane + "/clock/advance", "{'seconds': 60}").expect(200);
+
+    String body = "{'directory': '" + directory + "'}";
+    String instructions = client.post(plane + "/keep", body).expect(200).text("instructions");
+    client.post(plane + "/keep", body).expect(422, "must be an empty directory");
+    client.delete(plane).expect(204);
+
+    List<String> flags =
+        List.of("--kubernetes-version=1.35", "--feature-gates=HPAScaleToZero=true");
+    String manifests = directory.resolve("objects.yaml").toString();
+    assertThat(instructions)
+        .contains(flags)
+        .contains("--manifests " + manifests)
+        .doesNotContain("Not kept");
+    assertThat(directory.resolve("timeline.txt")).content().contains("Clock advanced by 1m0s");
+    try (EmbeddedControlPlane kept =
+            new ServerProvider()
+                .start(List.of(flags.get(0), flags.get(1), "--manifests=" + manifests));
+        HttpReply boat = kept.send(HttpCall.get("/apis/example.com/v1/boats/dinghy"));
+        HttpReply pod = kept.send(HttpCall.get("/api/v1/namespaces/default/pods/web"))) {
+      assertThat(boat.status()).isEqualTo(200);
+      assertThat(pod.body()).asString(StandardCharsets.UTF_8).contains("\"phase\":\"Running\"");
+    }
+  }
+
+  @Test
   void redirectsWebhooks() throws Exception {
     String redirects = path + "/webhook-redirects";
     client.post(redirects, "{'port': 9443}").expect(422, "refers to a Service");
@@ -270,6 +333,8 @@ class ControlRoutesTest {
           /manifests | {'manifests': [{'path': '-'}]} | 400 | manifests[0].path: must be an absolute path
           /manifests | {'manifests': [{'path': '/a', 'text': ''}]} | 400 | manifests[0].path: cannot be set with text
           /manifests | {'manifests': [{'path': '/dev/null'}]} | 422 | is not a regular file
+          /keep | {} | 400 | directory: is required
+          /keep | {'directory': 'kept'} | 400 | directory: must be an absolute path
           /forks | {'history': 1} | 400 | history: must be
           /manifests | {'manifests': 'a'} | 400 | manifests: must be an array
           /manifests | {'manifests': [{'text': 1}]} | 400 | manifests[0].text: must be a string

@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.command.CommandCall;
-import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cluster.migration.ClusterSettings;
 import io.binnacle.cluster.migration.ObjectImport;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
+import io.binnacle.process.ShellWords;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.tls.ImportedPki;

@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.server;
 
 import io.binnacle.cli.command.CommandCall;
-import io.binnacle.cli.command.ShellWords;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.ServerOptions;
+import io.binnacle.process.ShellWords;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import java.nio.file.Path;

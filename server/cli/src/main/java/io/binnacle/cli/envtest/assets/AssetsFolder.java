@@ -2,11 +2,11 @@ package io.binnacle.cli.envtest.assets;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.jar.JarResource;
-import io.binnacle.cli.command.ShellWords;
 import io.binnacle.embeddedserver.envtest.flags.KnownFlags;
 import io.binnacle.launcher.AotCache;
 import io.binnacle.launcher.BundledRuntime;
 import io.binnacle.launcher.ServerJvm;
+import io.binnacle.process.ShellWords;
 import io.binnacle.settings.Setting;
 import java.io.File;
 import java.io.IOException;

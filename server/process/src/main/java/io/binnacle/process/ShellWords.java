@@ -1,4 +1,4 @@
-package io.binnacle.cli.command;
+package io.binnacle.process;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;
