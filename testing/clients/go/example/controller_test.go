@@ -2,6 +2,8 @@ package backup
 
 import (
 	"context"
+	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,8 +22,15 @@ import (
 
 var template = binnacletest.NewTemplate(binnacletest.Manifests("crd.yaml"))
 
-func init() {
+func TestMain(m *testing.M) {
 	ctrl.SetLogger(zap.New())
+	os.Exit(binnacletest.Guard(m))
+}
+
+func TestTheDefaultConfigurationReachesNoCluster(t *testing.T) {
+	if _, err := ctrl.GetConfig(); err == nil || !strings.Contains(err.Error(), "binnacletest.Guard") {
+		t.Errorf("got the error %v, want that of the guard", err)
+	}
 }
 
 func TestStatusIsWrittenDespiteConflicts(t *testing.T) {

@@ -24,6 +24,7 @@ def make_default(kubeconfig: Path, patch: pytest.MonkeyPatch) -> None:
     _check_kopf()
     # A test may import the client later. Before KUBECONFIG changes, it reads the value to which `patch` returns.
     has_official_client = _import_client("kubernetes")
+    _reset_kr8s(patch)
     for name in list(filter(_OTHER_CLUSTER.fullmatch, os.environ)):
         patch.delenv(name)
     for name in _KUBECONFIG:
@@ -44,6 +45,16 @@ def _import_client(package: str) -> bool:
     except ImportError:
         return False
     return True
+
+
+def _reset_kr8s(patch: pytest.MonkeyPatch) -> None:
+    """kr8s reuses its first client for every call that specifies none, whatever KUBECONFIG is by then."""
+    try:
+        # A test may import it later, and its client must not outlive the test either.
+        api = import_module("kr8s._api").Api
+    except ImportError:
+        return
+    patch.setattr(api, "_instances", {})
 
 
 def _check_kopf() -> None:

@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Generator, Iterator
+from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -10,10 +11,12 @@ import pytest
 
 from pytest_binnacle.control_plane import ControlPlane, manifests_at
 from pytest_binnacle.default_cluster import make_default
+from pytest_binnacle.guard import guard
 from pytest_binnacle.host import BinnacleError, Host, HostProvider
 
 _PROVIDER = pytest.StashKey[HostProvider]()
 _CONTROL_PLANE = pytest.StashKey[tuple[ControlPlane, pytest.TempPathFactory]]()
+_GUARD = pytest.StashKey[ExitStack]()
 _CHANNEL = "binnacle_channel"
 _PARENTS_KEPT = 8
 _REPORT_LINES = 100
@@ -70,13 +73,32 @@ class _Parents:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addini("binnacle_guard", "Hide the real kubeconfig for the whole run", type="bool", default=False)
     parser.addini("binnacle_flags", "Flags of `binnacle dev` for each control plane", type="args")
     parser.addini(
         "binnacle_manifests", "Files, directories or kustomizations to load into each control plane", type="paths"
     )
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
+    """Runs before any conftest.py can create a client."""
+    _start_guard(early_config)
+
+
+def _start_guard(config: pytest.Config) -> None:
+    if config.getini("binnacle_guard") and _GUARD not in config.stash:
+        stack = config.stash[_GUARD] = ExitStack()
+        config.add_cleanup(stack.close)
+        try:
+            stack.enter_context(guard())
+        except pytest.fail.Exception as unsafe:
+            raise pytest.UsageError(f"binnacle_guard: {unsafe}") from None
+
+
 def pytest_configure(config: pytest.Config) -> None:
+    # A plugin that a conftest.py loads misses the earlier hook.
+    _start_guard(config)
     config.addinivalue_line("markers", "binnacle(flags=[], manifests=[]): replace the flags and add manifests")
     provider = config.stash[_PROVIDER] = HostProvider()
     config.add_cleanup(provider.close)
