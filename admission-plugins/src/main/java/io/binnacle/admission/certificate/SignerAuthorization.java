@@ -1,5 +1,6 @@
 package io.binnacle.admission.certificate;
 
+import java.util.Optional;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.AdmissionErrors;
@@ -38,11 +39,20 @@ record SignerAuthorization(Authorizer authorizer) {
             "user not permitted to " + verb + " requests with signerName \"" + signer + "\"");
   }
 
+  /// @throws SpiException if no permission is granted and one of them cannot be checked
   boolean isPermitted(UserInfo user, String verb, String signer) throws SpiException {
+    Optional<SpiException> failure = Optional.empty();
     for (ResourceAccess access : SignerPermissions.anyOf(user, verb, signer)) {
-      if (authorizer.authorize(access) instanceof Decision.Allow) {
-        return true;
+      try {
+        if (authorizer.authorize(access) instanceof Decision.Allow) {
+          return true;
+        }
+      } catch (SpiException e) {
+        failure = Optional.of(e);
       }
+    }
+    if (failure.isPresent()) {
+      throw failure.get();
     }
     return false;
   }

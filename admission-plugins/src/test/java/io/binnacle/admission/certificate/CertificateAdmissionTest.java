@@ -128,6 +128,22 @@ class CertificateAdmissionTest {
         .hasMessage("not yet");
   }
 
+  @Test
+  void permissionForTheDomainSufficesIfTheCheckForTheSignerFails() throws SpiException {
+    Authorizer failingForSigner =
+        access -> {
+          if (((AccessRequest.ResourceAccess) access).name().equals("example.com/*")) {
+            return new Decision.Allow("");
+          }
+          throw new SpiException(ErrorKind.UNAVAILABLE, "NOT_READY", "not yet");
+        };
+    AdmissionRequest request =
+        Requests.update(REQUESTS, request("example.com/a", "{}"), request("example.com/a", "{}"));
+
+    assertThat(refusal(new CertificateApproval(new SignerAuthorization(failingForSigner)), request))
+        .isEmpty();
+  }
+
   private static String pem(String file) throws IOException {
     try (InputStream in = CertificateAdmissionTest.class.getResourceAsStream(file + ".pem")) {
       return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.US_ASCII);
