@@ -1,5 +1,7 @@
 package io.binnacle.apimachinery.regex;
 
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// since the schemas of custom resources use the same ones for every object. Immutable and
 /// thread-safe.
 public final class GoPattern {
+  /// An escape, with the name of its Unicode class if it has one.
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(?:[pP]\\{\\^?([\\w -]{1,64})}|.)");
+
   private static final int MAX_CACHED_PATTERNS = 500;
 
   /// Longer patterns are compiled each time, so that clients cannot fill the memory.
@@ -62,6 +67,18 @@ public final class GoPattern {
     return compileCached(pattern) instanceof Compiled.Invalid(String error)
         ? Optional.of(error)
         : Optional.empty();
+  }
+
+  /// Returns the first class in a pattern that names a script of several words, such as
+  /// `\p{Old_Italic}`. Go rejects these since 1.25.
+  public static Optional<String> scriptOfSeveralWords(String pattern) {
+    return ESCAPE
+        .matcher(pattern)
+        .results()
+        .filter(escape -> escape.group(1) != null)
+        .filter(escape -> NamedClasses.isScriptOfSeveralWords(escape.group(1)))
+        .map(MatchResult::group)
+        .findFirst();
   }
 
   /// Returns whether a pattern matches any part of a text, as `regexp.MatchString`. A malformed one

@@ -1,5 +1,8 @@
 package io.binnacle.apimachinery.regex;
 
+import java.util.stream.Collectors;
+import java.util.Arrays;
+import java.util.Set;
 import static java.util.Map.entry;
 
 import io.binnacle.apimachinery.hash.HashTables;
@@ -87,6 +90,12 @@ final class NamedClasses {
 
     static final Map<String, IntPredicate> BY_NAME = collect();
 
+    static final Set<String> OF_SEVERAL_WORDS =
+        Arrays.stream(UnicodeScript.values())
+            .filter(script -> script.name().contains("_") || script == UnicodeScript.SIGNWRITING)
+            .map(script -> canonical(script.name()))
+            .collect(Collectors.toSet());
+
     private static Map<String, IntPredicate> collect() {
       Map<String, IntPredicate> classes = new HashMap<>();
       classes.put("any", _ -> true);
@@ -132,6 +141,11 @@ final class NamedClasses {
   /// Returns the class for the name in `\p{name}`.
   static Optional<IntPredicate> unicode(String name) {
     return Optional.ofNullable(Unicode.BY_NAME.get(canonical(name)));
+  }
+
+  /// Returns whether the name in `\p{name}` is that of a script such as `Old_Italic`.
+  static boolean isScriptOfSeveralWords(String name) {
+    return Unicode.OF_SEVERAL_WORDS.contains(canonical(name));
   }
 
   /// Go ignores ASCII case, underscores, hyphens and spaces in Unicode names.

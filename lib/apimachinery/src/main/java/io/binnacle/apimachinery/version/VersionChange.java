@@ -71,6 +71,10 @@ public enum VersionChange {
   /// An update can keep more `selectableFields` than a new CRD may have.
   STORED_SELECTABLE_FIELDS_ALLOWED(1, 35),
 
+  /// Kubernetes is built with Go 1.25 or later, whose patterns cannot name a script that has
+  /// several words, such as `Old_Italic`.
+  ONE_WORD_SCRIPTS(1, 35),
+
   /// A format is recognized only on its own type, and unknown ones cause warnings on all types.
   FORMATS_BY_TYPE(1, 36),
 

@@ -1,5 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.regex.GoPattern;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.schema.StringFormats;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Warns of unknown formats in the schemas of CustomResourceDefinitions. Values are not validated
-/// against such formats. Pure.
+/// against such formats. Also warns of patterns that only Binnacle compiles. Pure.
 final class SchemaFormatWarnings implements KindWarnings {
   /// Keywords whose value is one schema. The keywords in `SCHEMA_LIST` have a list of schemas, the
   /// keywords in `SCHEMA_MAP` a map of schemas.
@@ -28,34 +29,29 @@ final class SchemaFormatWarnings implements KindWarnings {
 
   @Override
   public void onCreate(ValidatedField object, WarningList warnings) {
-    unknownFormats(object).forEach(format -> warnings.add(warning(format)));
+    warningsOf(object).forEach(warnings::add);
   }
 
   @Override
   public void onUpdate(ValidatedField object, ValidatedField old, WarningList warnings) {
-    Set<String> oldFormats = unknownFormats(old);
-    unknownFormats(object).stream()
-        .filter(format -> !oldFormats.contains(format))
-        .forEach(format -> warnings.add(warning(format)));
+    Set<String> earlier = warningsOf(old);
+    warningsOf(object).stream()
+        .filter(warning -> !earlier.contains(warning))
+        .forEach(warnings::add);
   }
 
-  private static String warning(String format) {
-    return "unrecognized format \"" + format + "\"";
-  }
-
-  private static Set<String> unknownFormats(ValidatedField crd) {
-    Set<String> formats = new LinkedHashSet<>();
+  private static Set<String> warningsOf(ValidatedField crd) {
+    Set<String> found = new LinkedHashSet<>();
     for (ValidatedField version : crd.field("spec", "versions").items()) {
-      collectUnknownFormats(
+      collect(
           crd.features().version(),
           version.field("schema", "openAPIV3Schema").value().orElse(NullValue.NULL),
-          formats);
+          found);
     }
-    return formats;
+    return found;
   }
 
-  private static void collectUnknownFormats(
-      KubernetesVersion version, Value value, Set<String> formats) {
+  private static void collect(KubernetesVersion version, Value value, Set<String> found) {
     if (!(value instanceof ObjectValue schema)) {
       return;
     }
@@ -64,20 +60,28 @@ final class SchemaFormatWarnings implements KindWarnings {
     if (!format.isEmpty()
         && (VersionChange.FORMATS_BY_TYPE.isIn(version) || type.equals("string"))
         && !StringFormats.isRecognized(version, type, format)) {
-      formats.add(format);
+      found.add("unrecognized format \"" + format + "\"");
+    }
+    if (VersionChange.ONE_WORD_SCRIPTS.isIn(version)) {
+      schema
+          .text("pattern")
+          .flatMap(GoPattern::scriptOfSeveralWords)
+          .ifPresent(
+              script ->
+                  found.add(
+                      "Kubernetes would reject this request: a pattern cannot use " + script));
     }
     SINGLE_SCHEMA.forEach(
-        member ->
-            collectUnknownFormats(version, schema.get(member).orElse(NullValue.NULL), formats));
+        member -> collect(version, schema.get(member).orElse(NullValue.NULL), found));
     for (String member : SCHEMA_LIST) {
       if (schema.get(member).orElse(NullValue.NULL) instanceof ListValue schemas) {
-        schemas.forEach(item -> collectUnknownFormats(version, item, formats));
+        schemas.forEach(item -> collect(version, item, found));
       }
     }
     for (String member : SCHEMA_MAP) {
       ObjectValue schemas = schema.object(member).orElse(ObjectValue.empty());
       for (int i = 0; i < schemas.size(); i++) {
-        collectUnknownFormats(version, schemas.valueAt(i), formats);
+        collect(version, schemas.valueAt(i), found);
       }
     }
   }

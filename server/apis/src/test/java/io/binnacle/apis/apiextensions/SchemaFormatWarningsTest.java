@@ -33,4 +33,27 @@ class SchemaFormatWarningsTest {
 
     assertThat(kind.createWarnings(crd)).hasSize(count);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.34, \\p{Old_Italic}, 0",
+    "1.35, \\p{Old_Italic}, 1",
+    "1.36, a[\\P{^SignWriting}], 1",
+    "1.36, \\p{Greek}\\p{Cased_Letter}, 0",
+    "1.36, \\\\p{Old_Italic}, 0"
+  })
+  void scriptsThatGoRejectsGetAWarning(String version, String pattern, int count) throws Exception {
+    ObjectValue crd =
+        (ObjectValue)
+            YamlReader.parse(
+                    "spec: {versions: [{schema: {openAPIV3Schema: {pattern: '%s'}}}]}"
+                        .formatted(pattern))
+                .value();
+    KindDefinition kind =
+        Kinds.of(
+            KubernetesRelease.of(version).defaults(),
+            "customresourcedefinitions.apiextensions.k8s.io");
+
+    assertThat(kind.createWarnings(crd)).hasSize(count);
+  }
 }
