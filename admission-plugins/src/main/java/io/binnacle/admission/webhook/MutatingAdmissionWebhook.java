@@ -101,7 +101,11 @@ public final class MutatingAdmissionWebhook extends WebhookAdmission implements 
         }
       }
     }
-    return new Round(current.original().object(), version, versionLeftBy);
+    Optional<ObjectValue> result = current.original().object();
+    return new Round(
+        version == 0 ? result : result.map(object -> context.normalize(request, object)),
+        version,
+        versionLeftBy);
   }
 
   /// Calls one webhook.

@@ -134,21 +134,15 @@ record WebhookCaller(WebhookClient client, boolean mutating) {
       return patchFailure(invocation, response, e);
     }
     requireJsonPatch(response);
-    annotatePatch(invocation, response, context);
-    return new Outcome.Allowed(
-        patched.object().equals(request.object()) ? Optional.empty() : Optional.of(patched));
-  }
-
-  /// Annotates the audit event with the patch, unless it has no operations.
-  private static void annotatePatch(
-      WebhookInvocation invocation, AdmissionResponse response, AdmissionContext context) {
     String patch = response.patch().utf8();
     if (EMPTY_PATCH.matcher(patch).matches()) {
-      return;
+      return new Outcome.Allowed(Optional.empty());
     }
     context.annotateAudit(
         PATCH_KEY_PREFIX + invocation.auditKey(context),
         invocation.auditValue("\"patch\":" + patch + ",\"patchType\":\"JSONPatch\""));
+    return new Outcome.Allowed(
+        context.countsAsChange(request, patched) ? Optional.of(patched) : Optional.empty());
   }
 
   private static Outcome patchFailure(

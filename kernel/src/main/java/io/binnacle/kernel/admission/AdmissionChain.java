@@ -191,7 +191,8 @@ public final class AdmissionChain {
             case Mutation.Unchanged _ -> request;
             case Mutation.Changed changed -> {
               changed.warnings().forEach(scope.warnings());
-              yield request.withObject(objects.normalize(request, changed.object()));
+              yield request.withObject(
+                  objects.normalize(request, changed.object(), scope.warnings()));
             }
             case Mutation.Denied denied -> throw admission.denial(denied.status());
           };

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.admission;
 
+import java.util.function.Consumer;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -184,7 +185,8 @@ public final class AdmissionObjectConverter {
   }
 
   /// Applies a JSON patch to the object of a request and decodes the result.
-  AdmissionRequest patch(AdmissionRequest request, byte[] patch) throws SpiException {
+  AdmissionRequest patch(AdmissionRequest request, byte[] patch, PatchScope scope)
+      throws SpiException {
     JsonPatch operations;
     try {
       operations = JsonPatch.ofUnvalidated(JsonReader.read(patch));
@@ -210,15 +212,15 @@ public final class AdmissionObjectConverter {
     if (!(patched instanceof ObjectValue document)) {
       throw new SpiException(ErrorKind.CALLER, "PATCH_FAILED", TypeMetaErrors.notAnObject(patched));
     }
-    return request.withObject(decodePatched(request, document));
+    return request.withObject(decodePatched(request, document, scope));
   }
 
-  private ObjectValue decodePatched(AdmissionRequest request, ObjectValue patched)
+  private ObjectValue decodePatched(AdmissionRequest request, ObjectValue patched, PatchScope scope)
       throws SpiException {
     ObjectValue document =
         new PatchedTypeCheck(catalog.get().enabled(), request.kind()).checkAndRestore(patched);
     try {
-      return decode(request, document).object();
+      return decode(request, document, scope).object();
     } catch (IllTypedException e) {
       throw failure("PATCH_FAILED", e);
     }
@@ -228,7 +230,8 @@ public final class AdmissionObjectConverter {
   /// have, and sets defaults.
   ///
   /// @return the object and the dropped fields
-  NormalizedObject decode(AdmissionRequest request, ObjectValue document) throws IllTypedException {
+  NormalizedObject decode(AdmissionRequest request, ObjectValue document, PatchScope scope)
+      throws IllTypedException {
     ResourceCatalog served = catalog.get();
     Optional<ServedResource> resource = resourceOfObject(served, request);
     if (resource.isEmpty()) {
@@ -242,8 +245,12 @@ public final class AdmissionObjectConverter {
       return new NormalizedObject(complete, decoded.unknownFields());
     }
     NormalizedObject decoded = resource.get().decodeWithoutPruning(document, ObjectValue.empty());
+    scope
+        .onDecoded()
+        .accept(request.kind(), resource.get().omittedEmptyFields(document, decoded.object()));
+    ObjectValue timed = resource.get().strategy().withTimeDefaults(decoded.object(), scope.now());
     return new NormalizedObject(
-        resource.get().normalize(resource.get().withDefaults(decoded.object())),
+        resource.get().normalize(resource.get().withDefaults(timed)),
         resource.get().goType().isEmpty() ? List.of() : decoded.unknownFields());
   }
 
@@ -251,7 +258,7 @@ public final class AdmissionObjectConverter {
   /// to the internal version at this point, so later plugins and validation see only one form.
   ///
   /// @throws ApiException if upstream could not convert the object
-  ObjectValue normalize(AdmissionRequest request, ObjectValue mutated) {
+  ObjectValue normalize(AdmissionRequest request, ObjectValue mutated, Consumer<String> warnings) {
     Optional<Strategy> strategy =
         resourceOfObject(catalog.get(), request).map(ServedResource::strategy);
     if (strategy.isEmpty()) {
@@ -261,7 +268,8 @@ public final class AdmissionObjectConverter {
     if (error.isPresent()) {
       throw ApiErrors.withoutReason(error.get());
     }
-    return strategy.get().normalize(mutated);
+    ObjectValue before = request.object().orElse(ObjectValue.empty());
+    return strategy.get().normalize(strategy.get().afterMutation(mutated, before, warnings));
   }
 
   /// Returns the resource of a request; empty if its object has another kind, such as Scale.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.admission;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.apimachinery.schema.IllTypedException;
@@ -38,6 +39,7 @@ final class RequestAdmission {
   private final Map<String, Object> states = new ConcurrentHashMap<>();
   private final RequestContext requestContext = RequestContext.current();
   private final RequestTrace trace = RequestTrace.current();
+  private final AtomicBoolean wasPatched = new AtomicBoolean();
   private volatile boolean reinvocation;
   private volatile boolean reinvocationRequested;
   private volatile boolean webhookRejected;
@@ -122,7 +124,8 @@ final class RequestAdmission {
     @Override
     public NormalizedObject decode(AdmissionRequest request, ObjectValue document)
         throws IllTypedException {
-      return objects.decode(request, document);
+      wasPatched.set(true);
+      return objects.decode(request, document, scope.patches());
     }
 
     @Override
@@ -143,7 +146,19 @@ final class RequestAdmission {
 
     @Override
     public AdmissionRequest patch(AdmissionRequest request, byte[] patch) throws SpiException {
-      return objects.patch(request, patch);
+      return objects.patch(request, patch, scope.patches());
+    }
+
+    @Override
+    public boolean countsAsChange(AdmissionRequest request, AdmissionRequest patched) {
+      boolean isFirst = !wasPatched.getAndSet(true);
+      return !patched.object().equals(request.object())
+          || (isFirst && scope.patches().hasPreciseTime().getAsBoolean());
+    }
+
+    @Override
+    public ObjectValue normalize(AdmissionRequest request, ObjectValue changed) {
+      return objects.normalize(request, changed, _ -> {});
     }
 
     @Override

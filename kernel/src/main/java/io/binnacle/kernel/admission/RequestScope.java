@@ -11,4 +11,13 @@ import java.util.function.Consumer;
 /// @param auditAnnotations collects annotations for the audit event, by key and value
 /// @param deadline when the client stops waiting
 public record RequestScope(
-    Consumer<String> warnings, BiConsumer<String, String> auditAnnotations, Deadline deadline) {}
+    Consumer<String> warnings,
+    BiConsumer<String, String> auditAnnotations,
+    Deadline deadline,
+    PatchScope patches) {
+
+  public RequestScope(
+      Consumer<String> warnings, BiConsumer<String, String> auditAnnotations, Deadline deadline) {
+    this(warnings, auditAnnotations, deadline, PatchScope.NONE);
+  }
+}

@@ -43,6 +43,12 @@ public interface StorageConversion {
     return false;
   }
 
+  /// Returns whether the served version cannot represent every stored object, so that a write must
+  /// keep the parts that it does not address as they are stored.
+  default boolean isLossy() {
+    return false;
+  }
+
   /// Returns whether conversions to the served version may fail or take long, as those by a webhook
   /// do. Such conversions run on a thread of their own.
   default boolean mayFail() {

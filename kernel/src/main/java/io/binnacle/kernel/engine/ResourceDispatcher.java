@@ -1,5 +1,6 @@
 package io.binnacle.kernel.engine;
 
+import java.time.Duration;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -31,6 +32,9 @@ import java.util.Optional;
 /// 405 for unsupported methods. Custom resources have no such routes upstream, and other errors.
 /// Thread-safe.
 final class ResourceDispatcher implements OperationDispatcher {
+  /// The time that kube-apiserver allows for a write of one object, including all its webhooks.
+  private static final Duration LONGEST_WRITE = Duration.ofSeconds(34);
+
   private final LiveCatalog catalog;
   private final Map<Verb, Operation> verbs;
   private final Map<GroupVersionResource, ResourceHandlers> handlers;
@@ -48,7 +52,14 @@ final class ResourceDispatcher implements OperationDispatcher {
 
   @Override
   public Response dispatch(OperationRequest request) {
-    return ReadBarrier.during(() -> findAndExecute(request));
+    return ReadBarrier.during(() -> findAndExecute(withTimeLimit(request)));
+  }
+
+  private static OperationRequest withTimeLimit(OperationRequest request) {
+    return switch (request.verb()) {
+      case CREATE, UPDATE, PATCH, DELETE -> request.limitedTo(LONGEST_WRITE);
+      case GET, LIST, WATCH, DELETE_COLLECTION, OPTIONS, NONE -> request;
+    };
   }
 
   private Response findAndExecute(OperationRequest request) {

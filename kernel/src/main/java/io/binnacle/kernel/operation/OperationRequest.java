@@ -1,5 +1,6 @@
 package io.binnacle.kernel.operation;
 
+import java.time.Duration;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -69,6 +70,30 @@ public record OperationRequest(
         headers,
         newBody,
         deadline,
+        warnings,
+        audit,
+        raw);
+  }
+
+  /// The same request with at most this much time left.
+  public OperationRequest limitedTo(Duration time) {
+    if (deadline.remaining().compareTo(time) <= 0) {
+      return this;
+    }
+    return new OperationRequest(
+        verb,
+        resource,
+        subresource,
+        subpath,
+        inNamespace,
+        namespace,
+        name,
+        user,
+        requester,
+        query,
+        headers,
+        body,
+        Deadline.after(time),
         warnings,
         audit,
         raw);

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import java.util.function.UnaryOperator;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
@@ -73,8 +74,19 @@ final class ObjectCommitter {
 
   EncodedWrite encode(
       ResourceDefinition resource, ObjectKey key, ObjectValue object, List<RelatedWrite> related) {
+    return encode(resource, key, object, related, UnaryOperator.identity());
+  }
+
+  /// @param complete changes the object after its conversion to the storage version
+  EncodedWrite encode(
+      ResourceDefinition resource,
+      ObjectKey key,
+      ObjectValue object,
+      List<RelatedWrite> related,
+      UnaryOperator<ObjectValue> complete) {
     ResourceCache cache = caches.apply(resource);
-    ObjectValue stored = cache.conversion().toStorage(ObjectVersion.withoutResourceVersion(object));
+    ObjectValue stored =
+        complete.apply(cache.conversion().toStorage(ObjectVersion.withoutResourceVersion(object)));
     PendingWrites.Write write = newWrite(cache, key, stored);
     if (write.stored().length() > LARGEST_WITH_MANAGERS && !wasApplied(stored)) {
       write = newWrite(cache, key, stored.withoutAt("metadata", "managedFields"));

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -166,8 +167,18 @@ public final class ObjectStore implements AutoCloseable {
     ///
     /// @param related what is written in the same commit
     /// @param onStored gets the new version if this action is committed
-    record Put(ObjectValue object, List<RelatedWrite> related, Consumer<ObjectVersion> onStored)
+    /// @param keptFields the top-level fields that stay as they are stored if the conversion of the
+    ///   resource [is lossy][StorageConversion#isLossy]
+    record Put(
+        ObjectValue object,
+        List<RelatedWrite> related,
+        Consumer<ObjectVersion> onStored,
+        List<String> keptFields)
         implements UpdateAction {
+      public Put(ObjectValue object, List<RelatedWrite> related, Consumer<ObjectVersion> onStored) {
+        this(object, related, onStored, List.of());
+      }
+
       public Put(ObjectValue object) {
         this(object, List.of(), _ -> {});
       }
@@ -354,6 +365,11 @@ public final class ObjectStore implements AutoCloseable {
   /// how clients migrate objects to another storage version, and make defaults permanent.
   public boolean isOutdated(ResourceDefinition resource, ObjectVersion object, Deadline deadline) {
     return writer.isOutdated(resource, object, deadline);
+  }
+
+  /// Returns whether an object has not been written since its creation.
+  public boolean isAsCreated(ResourceDefinition resource, ObjectKey key, Deadline deadline) {
+    return writer.isAsCreated(resource, key, deadline);
   }
 
   /// Deletes an object that cannot be decrypted, whatever finalizers it may have.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.value.ObjectValues;
 import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -192,6 +193,12 @@ final class ObjectStoreWriter {
         .equals(JsonReader.readStored(stored.get().value().unsafeArray()));
   }
 
+  boolean isAsCreated(ResourceDefinition resource, ObjectKey key, Deadline deadline) {
+    return readNewestEntry(resource, key, deadline)
+        .filter(entry -> entry.createRevision() == entry.modRevision())
+        .isPresent();
+  }
+
   Readability deleteUnreadable(
       ResourceDefinition resource, ObjectKey key, boolean dryRun, Deadline deadline) {
     Optional<Entry> current = readNewestEntry(resource, key, deadline);
@@ -233,7 +240,20 @@ final class ObjectStoreWriter {
     return switch (action) {
       case UpdateAction.None _ -> new UpdateOutcome.Done(current);
       case UpdateAction.Put put -> {
-        EncodedWrite encoded = committer.encode(resource, key, put.object(), put.related());
+        Optional<ObjectValue> before = storedIfLossy(resource, key, expected, deadline);
+        EncodedWrite encoded =
+            committer.encode(
+                resource,
+                key,
+                put.object(),
+                put.related(),
+                converted ->
+                    before.map(old -> keep(put.keptFields(), converted, old)).orElse(converted));
+        if (before.isPresent()
+            && before.get().equals(JsonReader.readStored(encoded.write().stored().unsafeArray()))
+            && !isOutdated(resource, current.orElseThrow(), deadline)) {
+          yield new UpdateOutcome.Done(current);
+        }
         yield switch (committer.commit(encoded, expected, deadline)) {
           case CommitResult.Committed committed -> {
             reportWrite(resource.address(), committed.revision());
@@ -261,6 +281,26 @@ final class ObjectStoreWriter {
         };
       }
     };
+  }
+
+  /// Returns an object in its storage version if the cache has only a lossy conversion of it. If
+  /// the object has changed meanwhile, the result is empty, and the commit conflicts.
+  private Optional<ObjectValue> storedIfLossy(
+      ResourceDefinition resource, ObjectKey key, long revision, Deadline deadline) {
+    return revision != ABSENT && conversion(resource).isLossy()
+        ? readNewestEntry(resource, key, deadline)
+            .filter(entry -> entry.modRevision() == revision)
+            .filter(entry -> UnreadableValue.reasonOf(entry.value()).isEmpty())
+            .map(entry -> JsonReader.readStored(entry.value().unsafeArray()))
+        : Optional.empty();
+  }
+
+  private static ObjectValue keep(List<String> fields, ObjectValue object, ObjectValue old) {
+    ObjectValue result = object;
+    for (String field : fields) {
+      result = ObjectValues.copyMember(result, old, field);
+    }
+    return result;
   }
 
   private UpdateOutcome handleConflict(

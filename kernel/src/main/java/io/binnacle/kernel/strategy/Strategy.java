@@ -1,5 +1,7 @@
 package io.binnacle.kernel.strategy;
 
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import java.util.function.Consumer;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
@@ -35,9 +37,40 @@ public interface Strategy {
     return object;
   }
 
+  /// Returns the object that an admission plugin has changed, before [#normalize]. Upstream
+  /// converts it into the earlier internal object, which keeps the values that the conversion does
+  /// not set.
+  ///
+  /// @param warnings receives warnings where upstream's result would be invalid
+  default ObjectValue afterMutation(
+      ObjectValue mutated, ObjectValue before, Consumer<String> warnings) {
+    return mutated;
+  }
+
+  /// Takes back the defaults that upstream sets only when it decodes an object, and not for the
+  /// changes of an admission plugin.
+  ///
+  /// @param defaulted `admitted` with all defaults
+  default ObjectValue withoutLateDefaults(ObjectValue defaulted, ObjectValue admitted) {
+    return defaulted;
+  }
+
+  /// Returns a prepared object as validating admission sees it.
+  ///
+  /// @param emptyFields the empty fields of a new object; none for an update
+  default ObjectValue forValidatingAdmission(ObjectValue object, OmittedEmptyFields emptyFields) {
+    return object;
+  }
+
   /// Prepares a new object: drops the status and sets the first generation.
   default ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
     return traits().beginGeneration(traits().dropStatus(object));
+  }
+
+  /// Returns whether upstream creates such an object without a default that it sets on reading. It
+  /// then stores the first update even if that changes nothing.
+  default boolean lacksDefaultWhenCreated(ObjectValue object) {
+    return false;
   }
 
   /// Prepares an update: restores the fields that it may not change, and raises the generation when

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 ///
 /// @param user the user who writes
 /// @param verb the verb for authorization, e.g. `patch`
+/// @param contentType the `Content-Type` of the request; empty if it has none
 /// @param key the object's namespace and name
 /// @param now the time of the request, to the second
 /// @param dryRun whether nothing will be stored
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 public record WriteContext(
     UserInfo user,
     String verb,
+    String contentType,
     ObjectKey key,
     Instant now,
     boolean dryRun,

@@ -141,6 +141,17 @@ public final class ObjectDeleter {
       if (options.dryRun()) {
         return new UpdateAction.None();
       }
+      if (options.resourceVersion().isPresent()
+          && plan instanceof DeletionPlan.Remove
+          && !Metadata.finalizers(object).isEmpty()) {
+        // Upstream first stores the object without the finalizer, and then checks the version
+        // again.
+        target
+            .warnings()
+            .add(
+                "Kubernetes would return 409 Conflict: a deletion that removes the last finalizer"
+                    + " cannot have a resourceVersion precondition");
+      }
       return switch (plan) {
         case DeletionPlan.Remove(ObjectValue last) -> removal(current, last);
         case DeletionPlan.Mark(ObjectValue marked) ->

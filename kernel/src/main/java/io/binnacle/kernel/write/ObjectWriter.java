@@ -54,12 +54,13 @@ public final class ObjectWriter {
     WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty(), known);
     ObjectValue object = steps.withDefaults(write);
     object = steps.withFieldManagers(write, object);
-    ObjectValue admitted = steps.afterMutatingAdmission(write, object);
+    WriteSteps.Admitted mutated = steps.afterMutatingAdmission(write, object);
+    ObjectValue admitted = mutated.object();
     return retryWhileTaken(
         target,
         Metadata.usesGenerateName(admitted),
         () -> {
-          WriteRequest attempt = write.withTime(steps.now());
+          WriteRequest attempt = mutated.write().withTime(steps.now());
           ObjectValue identified = steps.withIdentity(attempt, admitted);
           ObjectValue prepared =
               steps.prepareForCreate(attempt.withName(Metadata.name(identified)), identified);
@@ -71,6 +72,7 @@ public final class ObjectWriter {
               commit(named, steps.afterStorageRoundTrip(named, prepared));
           if (result.orElse(null) instanceof WriteResult.Stored(ObjectVersion version, boolean _)) {
             knownGood.recordCreated(target.resource(), version, named.result(prepared));
+            EtcdSizeWarning.check(named, version);
           }
           return result;
         });
@@ -158,7 +160,9 @@ public final class ObjectWriter {
   /// Converts the object of a dry run as the store would: the conversion may refuse or change it.
   private static ObjectValue afterConversion(RequestTarget target, ObjectValue object) {
     StorageConversion conversion = target.resource().storageConversion();
-    return conversion.mayFail() ? conversion.toServed(conversion.toStorage(object)) : object;
+    return conversion.mayFail() || conversion.isLossy()
+        ? conversion.toServed(conversion.toStorage(object))
+        : object;
   }
 
   private ApiException alreadyExists(RequestTarget target, ObjectValue object) {
@@ -261,8 +265,9 @@ public final class ObjectWriter {
       WriteRequest write = steps.writeRequest(target, options, submitted, old, known);
       ObjectValue shown = steps.withDefaults(write);
       shown = steps.withFieldManagers(write, shown);
-      shown = steps.afterMutatingAdmission(write, shown);
-      ObjectValue object = target.view().merge(shown, old);
+      WriteSteps.Admitted admitted = steps.afterMutatingAdmission(write, shown);
+      write = admitted.write();
+      ObjectValue object = target.view().merge(admitted.object(), old);
       object = withStoredVersion(write, object);
       write = write.withTime(steps.now());
       if (write.creates()) {
@@ -299,14 +304,37 @@ public final class ObjectWriter {
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
               : Optional.of(object).filter(_ -> deletes);
-      if (options.dryRun() || (!deletes && object.equals(stored) && !isOutdated(current))) {
+      if (options.dryRun()
+          || (!deletes
+              && object.equals(stored)
+              && !mayChangeAnyway(stored)
+              && !isOutdated(current))) {
         return new UpdateAction.None();
       }
       List<RelatedWrite> related =
           target.relatedWrites(current, deletes ? Optional.empty() : Optional.of(object));
       return deletes
           ? new UpdateAction.Delete(object, related)
-          : new UpdateAction.Put(object, related, _ -> {});
+          : new UpdateAction.Put(
+              object,
+              related,
+              version -> EtcdSizeWarning.check(write, version),
+              keptFields(object, stored));
+    }
+
+    /// A request rewrites either the status or all other fields, even if it does not change them.
+    private List<String> keptFields(ObjectValue object, ObjectValue stored) {
+      boolean writesStatus = target.request().subresource().equals("status");
+      return ServerUpdate.keptFields(target.resource(), object, stored).stream()
+          .filter(name -> name.equals("status") != writesStatus)
+          .toList();
+    }
+
+    /// Whether upstream may store an object although it equals the one that it has read.
+    private boolean mayChangeAnyway(ObjectValue stored) {
+      return target.resource().storageConversion().isLossy()
+          || (target.strategy().lacksDefaultWhenCreated(stored)
+              && store.isAsCreated(target.definition(), target.key(), target.request().deadline()));
     }
 
     private boolean isOutdated(Optional<ObjectVersion> current) {

@@ -33,7 +33,17 @@ public final class ServerUpdate {
     return new UpdateAction.Put(
         normalized(resource, changed, known),
         List.of(),
-        stored -> stored.forms().recordWrite(resource, known));
+        stored -> stored.forms().recordWrite(resource, known),
+        keptFields(resource, changed, value));
+  }
+
+  /// Returns the top-level fields that a change leaves alone, if the store needs to know them.
+  static List<String> keptFields(ServedResource resource, ObjectValue changed, ObjectValue old) {
+    return resource.storageConversion().isLossy()
+        ? old.names().stream()
+            .filter(name -> !name.equals("metadata") && changed.get(name).equals(old.get(name)))
+            .toList()
+        : List.of();
   }
 
   /// Keeps the fields that a server with another schema has written.

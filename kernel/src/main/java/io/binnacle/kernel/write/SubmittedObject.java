@@ -46,4 +46,8 @@ public record SubmittedObject(
     return new SubmittedObject(
         object, original, decoded, emptyFields, /* hasNewManagedFields= */ true);
   }
+
+  SubmittedObject withEmptyFields(OmittedEmptyFields others) {
+    return new SubmittedObject(object, original, decoded, others, hasNewManagedFields);
+  }
 }

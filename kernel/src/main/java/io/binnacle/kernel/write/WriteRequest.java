@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -41,6 +42,12 @@ record WriteRequest(
     return new WriteRequest(target, options, submitted, old, time, passes);
   }
 
+  /// Returns the same write after a patch, whose result has other empty fields than the request.
+  WriteRequest withEmptyFields(OmittedEmptyFields emptyFields) {
+    return new WriteRequest(
+        target, options, submitted.withEmptyFields(emptyFields), old, now, passes);
+  }
+
   ServedResource resource() {
     return target.resource();
   }
@@ -59,6 +66,7 @@ record WriteRequest(
     return new WriteContext(
         target.request().user(),
         target.request().verb().word(),
+        target.request().headers().first("content-type").orElse(""),
         target.key(),
         now,
         options.dryRun(),

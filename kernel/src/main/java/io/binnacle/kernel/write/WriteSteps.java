@@ -1,5 +1,9 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.schema.SentQuantities;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
+import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -138,8 +142,18 @@ public final class WriteSteps {
     List<Value> afterFailure =
         has(EngineOption.KEEPS_MANAGERS_AFTER_FAILURE) ? ManagedFields.entries(live) : List.of();
     return manager
-        .tryUpdate(live, shown, write.submitted().emptyFields(), name, write.now())
+        .tryUpdate(live, shown, object -> asSent(write, object), name, write.now())
         .orElseGet(() -> ManagedFields.withEntries(shown, new ListValue(afterFailure)));
+  }
+
+  /// Restores what normalizing has changed inside atomic lists, where upstream sees a difference.
+  private static ObjectValue asSent(WriteRequest write, ObjectValue object) {
+    SubmittedObject submitted = write.submitted();
+    ObjectValue withEmptyFields = submitted.emptyFields().restoreInAtomicLists(object);
+    return write.creates() || write.resource().hasOneNotation()
+        ? withEmptyFields
+        : SentQuantities.restoreInAtomicLists(
+            withEmptyFields, submitted.original(), write.target().view().schema());
   }
 
   /// Performs a server-side apply: merges the applied configuration into the object as the path
@@ -150,45 +164,101 @@ public final class WriteSteps {
       RequestTarget target, WriteOptions options, ObjectValue old, ObjectValue configuration) {
     FieldManager manager =
         target.view().fieldManager(target.resource(), target.request().subresource());
-    return manager.apply(
-        old.isEmpty() ? manager.zero() : target.view().showWithFieldManagers(old),
-        configuration,
-        options.fieldManager(),
-        options.force(),
-        now());
+    ObjectValue live = old.isEmpty() ? manager.zero() : target.view().showWithFieldManagers(old);
+    ObjectValue applied =
+        manager.apply(live, configuration, options.fieldManager(), options.force(), now());
+    if (target.resource().goType().isEmpty()
+        && !target.view().isWholeObject()
+        && !ManagedFields.withoutEntries(applied).equals(ManagedFields.withoutEntries(live))) {
+      target
+          .warnings()
+          .add(
+              "Kubernetes would reject this request: server-side apply cannot change the scale of a"
+                  + " custom resource; use a merge patch or an update");
+    }
+    return applied;
   }
+
+  /// An object after mutating admission, with the write that continues from it.
+  record Admitted(WriteRequest write, ObjectValue object) {}
 
   /// Lets the mutating admission plugins change the object. Sets the defaults of fields that they
   /// added, and removes duplicate owners.
   ///
   /// @param written the new object in the type of the path, such as Scale
-  ObjectValue afterMutatingAdmission(WriteRequest write, ObjectValue written) {
+  Admitted afterMutatingAdmission(WriteRequest write, ObjectValue written) {
     RequestTarget target = write.target();
     ObjectValue object =
         Metadata.inNamespace(Metadata.withoutSelfLink(written), target.key().namespace());
     if (!write.creates() && target.view().isWholeObject()) {
       Metadata.checkName(object, target.key().name());
     }
+    AtomicReference<WriteRequest> patched = new AtomicReference<>(write);
+    PatchScope patches =
+        new PatchScope(
+            write.now(),
+            (kind, emptyFields) ->
+                patched.set(
+                    write.withEmptyFields(
+                        kind.equals(target.view().kind())
+                            ? emptyFields
+                            : OmittedEmptyFields.none())),
+            () -> !target.view().isUnstructured() && setsManagerTime(write, written));
     ObjectValue mutated =
         runMutatingAdmission(
             write.admissionRequest(object, target.view()::showWithFieldManagers),
             object,
-            target.request());
+            target.request(),
+            patches);
     RequestTrace.completed("mutating admission");
     ClientThreadLimit.awaitTurn();
     // A plugin must not move the object: it is stored where the request was authorized.
     ObjectValue admitted = Metadata.inNamespace(mutated, target.key().namespace());
     boolean hasDefaults =
         !target.view().isWholeObject() || (isCustomResource(write) && admitted.equals(object));
-    return Metadata.withDistinctOwnersAfterAdmission(
-        hasDefaults ? admitted : applyDefaults(write, admitted), target.warnings());
+    WriteRequest next = Objects.requireNonNull(patched.get());
+    ObjectValue complete =
+        hasDefaults
+            ? admitted
+            : target.strategy().withoutLateDefaults(applyDefaults(next, admitted), admitted);
+    return new Admitted(
+        next, Metadata.withDistinctOwnersAfterAdmission(complete, target.warnings()));
+  }
+
+  /// Returns whether a write has set the time of its field manager. The time itself does not show
+  /// that, because an earlier write can have been in the same second.
+  ///
+  /// @param written the object with its new field managers
+  private boolean setsManagerTime(WriteRequest write, ObjectValue written) {
+    SubmittedObject submitted = write.submitted();
+    if (ManagedFields.entries(written).isEmpty()) {
+      return false;
+    }
+    if (!submitted.hasNewManagedFields()) {
+      Instant later = write.now().plus(1, ChronoUnit.DAYS);
+      return withFieldManagers(write.withTime(later), written)
+          .objects("metadata", "managedFields")
+          .stream()
+          .anyMatch(entry -> entry.hasTextAt(later.toString(), "time"));
+    }
+    ObjectValue applied =
+        submitted.original().isEmpty() ? submitted.object() : submitted.original();
+    ObjectValue live = write.creates() ? write.old() : write.target().view().show(write.old());
+    String subresource = write.target().request().subresource();
+    return !ManagedFields.withoutEntries(applied).equals(ManagedFields.withoutEntries(live))
+        && written.objects("metadata", "managedFields").stream()
+            .anyMatch(
+                entry ->
+                    entry.hasTextAt("Apply", "operation")
+                        && entry.hasTextAt(write.options().fieldManager(), "manager")
+                        && entry.text("subresource").orElse("").equals(subresource));
   }
 
   /// Returns the object as the mutating plugins change it. Restores its field managers if a plugin
   /// made them invalid.
   private ObjectValue runMutatingAdmission(
-      AdmissionRequest request, ObjectValue object, OperationRequest origin) {
-    ObjectValue mutated = admission.mutate(request, origin).orElse(object);
+      AdmissionRequest request, ObjectValue object, OperationRequest origin, PatchScope patches) {
+    ObjectValue mutated = admission.mutate(request, origin, patches).orElse(object);
     if (Subtrees.isSame(mutated, object)) {
       return object;
     }
@@ -326,8 +396,11 @@ public final class WriteSteps {
     RequestTarget target = write.target();
     RequestTrace.completed("preparation and validation");
     ObjectView view = target.view();
+    OmittedEmptyFields emptyFields =
+        write.creates() ? write.submitted().emptyFields() : OmittedEmptyFields.none();
+    ObjectValue seen = target.strategy().forValidatingAdmission(object, emptyFields);
     admission.validate(
-        write.admissionRequest(view.show(object), view::showForValidation), target.request());
+        write.admissionRequest(view.show(seen), view::showForValidation), target.request());
     RequestTrace.completed("validating admission");
   }
 
@@ -381,8 +454,10 @@ public final class WriteSteps {
                 KnownGoodObject.NONE),
             object);
     AdmissionRequest request = creationOfUnstored(target, create.options(), object);
+    boolean hasManagers = !ManagedFields.entries(object).isEmpty();
+    PatchScope patches = new PatchScope(now(), (_, _) -> {}, () -> hasManagers);
     return Metadata.withDistinctOwnersAfterAdmission(
-        runMutatingAdmission(request, object, target.request()), target.warnings());
+        runMutatingAdmission(request, object, target.request(), patches), target.warnings());
   }
 
   /// Runs the validating admission plugins for a new object that is not stored.
@@ -408,7 +483,7 @@ public final class WriteSteps {
             .withName(target.request().name())
             .admissionRequest(
                 Operation.DELETE, Optional.empty(), old, options.toValue(), options.dryRun());
-    admission.mutate(request, target.request());
+    admission.mutate(request, target.request(), PatchScope.NONE);
     admission.validate(request, target.request());
   }
 

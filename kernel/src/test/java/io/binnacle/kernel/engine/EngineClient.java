@@ -1,5 +1,7 @@
 package io.binnacle.kernel.engine;
 
+import java.time.Duration;
+import io.binnacle.kernel.admission.PatchScope;
 import java.net.InetAddress;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.RequestBody;
@@ -163,7 +165,7 @@ public abstract class EngineClient {
         query,
         raw.headers(),
         raw.body(),
-        Deadline.usual(),
+        Deadline.after(Duration.ofMinutes(1)),
         warnings,
         AuditTrail.NONE,
         raw);
@@ -182,7 +184,8 @@ public abstract class EngineClient {
   /// Admits everything.
   public static class OpenAdmission implements AdmissionControl {
     @Override
-    public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
+    public Optional<ObjectValue> mutate(
+        AdmissionRequest request, OperationRequest origin, PatchScope patches) {
       return request.object();
     }
 

@@ -42,9 +42,11 @@ class ApplySchemaTest {
        "spec":{"group":"example.com","scope":"Namespaced",
         "names":{"plural":"gadgets","kind":"Gadget"},
         "versions":[{"name":"v1","served":true,"storage":true,
+         "subresources":{"scale":{"specReplicasPath":".spec.size","statusReplicasPath":".status.size"}},
          "schema":{"openAPIV3Schema":{"type":"object","properties":{
           "spec":{"type":"object","properties":{
            "name":{"type":"string"},
+           "size":{"type":"integer"},
            "automated":{"type":"object","properties":{"selfHeal":{"type":"boolean"}}},
            "numbers":{"type":"array","x-kubernetes-list-type":"set","items":{"type":"number"}},
            "selector":{"type":"object","x-kubernetes-map-type":"atomic",
@@ -157,6 +159,25 @@ class ApplySchemaTest {
       assertThat(chain.mutate(request, scope).orElseThrow().object("spec").orElseThrow().names())
           .containsExactlyInAnyOrder("automated", "name");
     }
+  }
+
+  @Test
+  void anApplyThatChangesTheScaleWarnsThatKubernetesRejectsIt() {
+    assertThat(apply("scaled", "me", "{size: 1}").code()).isEqualTo(201);
+
+    assertThat(warningsAfterApplyingScale(1)).isEmpty();
+    assertThat(warningsAfterApplyingScale(2)).hasSize(1);
+    assertThat(storedSpec("scaled").integer("size")).contains(2L);
+  }
+
+  private List<String> warningsAfterApplyingScale(int replicas) {
+    definitions.engine.send(
+        "PATCH " + GADGETS + "/scaled/scale?fieldManager=scaler&force=true",
+        "{apiVersion: autoscaling/v1, kind: Scale, spec: {replicas: " + replicas + "}}",
+        "application/apply-patch+yaml");
+    return definitions.engine.warnings.texts().stream()
+        .filter(warning -> warning.startsWith("Kubernetes would reject this request"))
+        .toList();
   }
 
   @Test

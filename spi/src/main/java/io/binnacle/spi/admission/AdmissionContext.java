@@ -57,6 +57,24 @@ public interface AdmissionContext {
   ///   makes the object invalid for its kind
   AdmissionRequest patch(AdmissionRequest request, byte[] patch) throws SpiException;
 
+  /// Returns whether Kubernetes treats the latest [#patch] as a change, for which it reinvokes
+  /// other webhooks. This can be true even if the object has the same JSON as before.
+  ///
+  /// @since 1.5
+  default boolean countsAsChange(AdmissionRequest request, AdmissionRequest patched) {
+    return !patched.object().equals(request.object());
+  }
+
+  /// Returns a changed object in the form in which the server passes it to the next plugin, such as
+  /// a Secret with its `stringData` merged into `data`. A plugin can compare the result with the
+  /// object of the second round to detect changes by other plugins.
+  ///
+  /// @param request the request as the plugin received it
+  /// @since 1.5
+  default ObjectValue normalize(AdmissionRequest request, ObjectValue changed) {
+    return changed;
+  }
+
   /// Returns the resource whose objects have a kind, such as `deployments` for `apps/v1,
   /// Kind=Deployment`; empty if this kind is not served in this version. The kinds of an aggregated
   /// API are found once the server has read its discovery document.

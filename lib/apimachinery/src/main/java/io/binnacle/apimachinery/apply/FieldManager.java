@@ -1,10 +1,10 @@
 package io.binnacle.apimachinery.apply;
 
+import java.util.function.UnaryOperator;
 import io.binnacle.apimachinery.apply.Ownership.Write;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -62,18 +62,19 @@ public final class FieldManager {
   /// @param updated the object after the update, in which the client may have set `managedFields`
   /// @param manager the field manager
   public ObjectValue update(ObjectValue live, ObjectValue updated, String manager, Instant now) {
-    return tryUpdate(live, updated, OmittedEmptyFields.none(), manager, now)
+    return tryUpdate(live, updated, UnaryOperator.identity(), manager, now)
         .orElseGet(() -> ManagedFields.withoutEntries(updated));
   }
 
-  /// Like [#update], for an object from which decoding has dropped empty lists or maps. Inside an
-  /// atomic list, upstream takes one of them for a change of that list.
+  /// Like [#update], for an object that decoding has normalized. Inside an atomic list, upstream
+  /// takes an empty list or another notation for a change of that list.
   ///
+  /// @param asSent restores these differences in the object
   /// @return empty if the managers cannot be computed
   public Optional<ObjectValue> tryUpdate(
       ObjectValue live,
       ObjectValue updated,
-      OmittedEmptyFields emptyFields,
+      UnaryOperator<ObjectValue> asSent,
       String manager,
       Instant now) {
     List<Value> entries = ManagedFields.entries(live);
@@ -93,10 +94,7 @@ public final class FieldManager {
     try {
       TypedObject before = toTyped(ManagedFields.withoutEntries(live));
       TypedObject after = toTyped(content);
-      FieldChanges changes =
-          ownership.changes(
-              before,
-              emptyFields.isEmpty() ? after : toTyped(emptyFields.restoreInAtomicLists(content)));
+      FieldChanges changes = ownership.changes(before, after.with(asSent.apply(content)));
       boolean areStored = entries.equals(ManagedFields.entries(live));
       // If nothing changed, the entries stay. But entries that a client or `scale` wrote may have
       // to be normalized first.

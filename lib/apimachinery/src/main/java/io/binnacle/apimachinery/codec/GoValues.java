@@ -29,7 +29,8 @@ public final class GoValues {
     return JsonWriter.text(withSortedNames(value));
   }
 
-  private static Value withSortedNames(Value value) {
+  /// Sorts the members of all objects in a value, as `json.Marshal` does.
+  public static Value withSortedNames(Value value) {
     return switch (value) {
       case ObjectValue object -> {
         ObjectValue.Builder members = ObjectValue.builder(object.size());

@@ -70,8 +70,10 @@ public final class OmittedEmptyFields {
 
   /// Adds the empty fields inside of atomic lists, which Go compares without regard to `omitempty`.
   public ObjectValue restoreInAtomicLists(ObjectValue object) {
-    return new Restorer(/* includesBytes= */ false)
-        .restoreStruct(object, onlyInAtomicLists(tree, schema), schema);
+    return tree.isEmpty()
+        ? object
+        : new Restorer(/* includesBytes= */ false)
+            .restoreStruct(object, onlyInAtomicLists(tree, schema), schema);
   }
 
   private static ObjectValue onlyInAtomicLists(ObjectValue tree, Schema schema) {

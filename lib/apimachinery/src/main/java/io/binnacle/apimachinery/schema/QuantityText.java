@@ -63,6 +63,20 @@ public final class QuantityText {
     return new ParsedQuantity(quantity.orElse(Quantity.ZERO), parts.isSmall);
   }
 
+  /// Returns whether upstream parses two texts of one amount to equal structs. It keeps a short
+  /// text unless a factor could move, and has one form for the other amounts with a binary suffix.
+  static boolean isHeldAlike(String one, String other) {
+    return one.equals(other) || (isHeldAsBinaryAmount(one) && isHeldAsBinaryAmount(other));
+  }
+
+  private static boolean isHeldAsBinaryAmount(String text) {
+    try {
+      return text.endsWith("i") && split(text).canMoveFactor;
+    } catch (IllTypedException _) {
+      return false;
+    }
+  }
+
   private static Parts split(String text) throws IllTypedException {
     Matcher parts = PARTS.matcher(text);
     if (text.isEmpty() || !parts.matches()) {

@@ -31,10 +31,15 @@ public final class StorageRoundTrip {
   /// @param group the API group of the kind
   public StorageRoundTrip(String group, StructSchema schema) {
     this.schema = schema;
-    this.asJson = AS_JSON.contains(group);
+    this.asJson = isStoredAsJson(group);
     if (!asJson) {
       findAffectedFields(schema);
     }
+  }
+
+  /// Returns whether upstream stores the built-in kinds of a group as JSON instead of protobuf.
+  public static boolean isStoredAsJson(String group) {
+    return AS_JSON.contains(group);
   }
 
   /// Returns the object as it comes back from the store.

@@ -1,5 +1,6 @@
 package io.binnacle.apis.apiextensions;
 
+import java.util.function.Consumer;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
@@ -13,6 +14,9 @@ import java.util.Optional;
 /// The strategy for CustomResourceDefinitions: `status.storedVersions` lists every version that was
 /// ever the storage version.
 record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
+  /// The fields of a version that upstream holds only once if all versions have the same value.
+  private static final List<String> SHARED_FIELDS =
+      List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields");
 
   /// Drops a conversion webhook without any settings, which upstream's internal version cannot
   /// hold.
@@ -23,6 +27,32 @@ record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
     return webhook.has("clientConfig") || !webhook.items("conversionReviewVersions").isEmpty()
         ? object
         : object.withoutAt("spec", "conversion", "webhook");
+  }
+
+  @Override
+  public ObjectValue afterMutation(
+      ObjectValue mutated, ObjectValue before, Consumer<String> warnings) {
+    for (String field : SHARED_FIELDS) {
+      List<Optional<Value>> earlier = valuesInVersions(before, field);
+      if (earlier.size() == 1
+          && earlier.getFirst().isPresent()
+          && valuesInVersions(mutated, field).size() > 1) {
+        warnings.accept(
+            "Kubernetes would reject this request: all versions had the same "
+                + field
+                + " before mutating admission, and now differ");
+      }
+    }
+    return mutated;
+  }
+
+  /// Returns up to two different values that the versions have for a field.
+  private static List<Optional<Value>> valuesInVersions(ObjectValue crd, String field) {
+    return crd.objects("spec", "versions").stream()
+        .map(version -> version.get(field))
+        .distinct()
+        .limit(2)
+        .toList();
   }
 
   @Override

@@ -20,6 +20,7 @@ public final class ControllerRevisionKind {
   public static KindBuilder definition() {
     return KindDefinition.namespaced("apps/v1", "ControllerRevision", "controllerrevisions")
         .metadataChecks("", AS_CHANGED, AS_NEW)
+        .strategy(ControllerRevisionStrategy::new)
         .rules(new ControllerRevisionRules())
         .table(ControllerRevisionKind.class, ControllerRevisionKind::cells);
   }

@@ -1,5 +1,6 @@
 package io.binnacle.apis.apps;
 
+import java.util.function.Consumer;
 import io.binnacle.apimachinery.error.GoInteger;
 import io.binnacle.apimachinery.value.DeepEquality;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -24,6 +25,16 @@ record DaemonSetStrategy(KindTraits traits) implements Strategy {
   public ObjectValue normalize(ObjectValue object) {
     return object.withAt(
         Value.of(Long.toString(templateGeneration(object).orElse(0L))), TEMPLATE_GENERATION);
+  }
+
+  @Override
+  public ObjectValue afterMutation(
+      ObjectValue mutated, ObjectValue before, Consumer<String> warnings) {
+    return mutated
+        .at(TEMPLATE_GENERATION)
+        .or(() -> before.at(TEMPLATE_GENERATION))
+        .map(generation -> mutated.withAt(generation, TEMPLATE_GENERATION))
+        .orElse(mutated);
   }
 
   @Override

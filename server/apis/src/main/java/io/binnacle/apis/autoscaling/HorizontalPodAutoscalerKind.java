@@ -17,7 +17,7 @@ import io.binnacle.spi.value.Value;
 
 /// The kind HorizontalPodAutoscaler of `autoscaling/v2` and `autoscaling/v1`.
 public final class HorizontalPodAutoscalerKind {
-  private static final String CPU_TARGET = "targetCPUUtilizationPercentage";
+  static final String CPU_TARGET = "targetCPUUtilizationPercentage";
 
   private static final long DEFAULT_CPU_TARGET = 80;
 

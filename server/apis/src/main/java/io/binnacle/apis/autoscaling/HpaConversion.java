@@ -25,10 +25,10 @@ final class HpaConversion implements Conversion {
 
   // The paths of the annotations.
   private static final String[] METRICS = annotation("metrics");
-  private static final String[] CURRENT_METRICS = annotation("current-metrics");
+  static final String[] CURRENT_METRICS = annotation("current-metrics");
   private static final String[] CONDITIONS = annotation("conditions");
   static final String[] BEHAVIOUR = annotation("behavior");
-  private static final List<String[]> ANNOTATIONS =
+  static final List<String[]> ANNOTATIONS =
       List.of(METRICS, CURRENT_METRICS, CONDITIONS, BEHAVIOUR);
 
   static final List<String[]> SPEC_ANNOTATIONS = List.of(METRICS, BEHAVIOUR);
@@ -54,6 +54,12 @@ final class HpaConversion implements Conversion {
     return true;
   }
 
+  /// Version 1 has only one CPU target, which it puts last, and requires some optional quantities.
+  @Override
+  public boolean isLossy() {
+    return true;
+  }
+
   @Override
   public ObjectValue toStorage(ObjectValue served) {
     ObjectValue result =
@@ -72,7 +78,7 @@ final class HpaConversion implements Conversion {
     List<Value> currentMetrics =
         annotationItems(served, CURRENT_METRICS, MetricConversion.CURRENT::toNewer);
     Optional<Long> percent = served.integer("status", CURRENT_PERCENT);
-    if (currentMetrics.isEmpty() && percent.isPresent()) {
+    if (!hasAnnotatedCurrentMetrics(served) && percent.isPresent()) {
       currentMetrics.add(cpuMetric("current", percent.get()));
     }
     result = withItems(result, currentMetrics, "status", "currentMetrics");
@@ -82,8 +88,9 @@ final class HpaConversion implements Conversion {
             annotationItems(served, CONDITIONS, UnaryOperator.identity()),
             "status",
             "conditions");
-    return read(served, BEHAVIOUR) instanceof ObjectValue behaviour
-        ? result.withAt(fromInternalFields(behaviour), "spec", "behavior")
+    return fromInternalFields(read(served, BEHAVIOUR)) instanceof ObjectValue behaviour
+            && (behaviour.has("scaleUp") || behaviour.has("scaleDown"))
+        ? result.withAt(behaviour, "spec", "behavior")
         : result;
   }
 
@@ -117,7 +124,9 @@ final class HpaConversion implements Conversion {
     for (Value value : stored.items("spec", "metrics")) {
       Optional<Long> percent = utilization(value, "target");
       if (percent.isPresent()) {
-        result = result.withAt(NumberValue.of(percent.get()), "spec", PERCENT);
+        if (result.at("spec", PERCENT).isEmpty()) {
+          result = result.withAt(NumberValue.of(percent.get()), "spec", PERCENT);
+        }
       } else if (value instanceof ObjectValue metric) {
         otherMetrics.add(MetricConversion.TARGETS.toOlder(metric));
       }
@@ -186,6 +195,10 @@ final class HpaConversion implements Conversion {
     return read(served, METRICS) instanceof ListValue metrics && !metrics.isEmpty();
   }
 
+  static boolean hasAnnotatedCurrentMetrics(ObjectValue served) {
+    return read(served, CURRENT_METRICS) instanceof ListValue;
+  }
+
   /// Reads the JSON of an annotation. Returns a JSON null if it is malformed or missing.
   private static Value read(ObjectValue object, String[] path) {
     try {
@@ -244,7 +257,7 @@ final class HpaConversion implements Conversion {
         ObjectValue.Builder renamed = ObjectValue.builder(object.size());
         for (int i = 0; i < object.size(); i++) {
           String name = object.nameAt(i);
-          if (object.valueAt(i) != NullValue.NULL) {
+          if (object.valueAt(i) != NullValue.NULL && !name.isEmpty()) {
             renamed.put(
                 name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1),
                 fromInternalFields(object.valueAt(i)));

@@ -1,5 +1,9 @@
 package io.binnacle.apis.autoscaling;
 
+import static io.binnacle.apis.autoscaling.HpaConversion.CURRENT_METRICS;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import java.util.function.Consumer;
+import io.binnacle.apimachinery.value.ObjectValues;
 import static io.binnacle.apis.autoscaling.HpaConversion.SPEC_ANNOTATIONS;
 import static io.binnacle.apis.autoscaling.HpaConversion.STATUS_ANNOTATIONS;
 
@@ -20,8 +24,40 @@ import java.util.Optional;
 /// the spec and of the status. A write that may not change one of these may not change its
 /// annotations either.
 record HpaV1Strategy(KindTraits traits, KubernetesFeatures features) implements Strategy {
+  private static final GroupVersionKind V1 =
+      new GroupVersionKind("autoscaling", "v1", "HorizontalPodAutoscaler");
   private static final GroupVersionKind V2 =
       new GroupVersionKind("autoscaling", "v2", "HorizontalPodAutoscaler");
+
+  /// Derives the annotations and the CPU fields from each other, and drops malformed annotations.
+  @Override
+  public ObjectValue normalize(ObjectValue object) {
+    ObjectValue wellFormed = object;
+    for (String[] path : HpaConversion.ANNOTATIONS) {
+      if (object.at(path).isPresent()
+          && tryInV2(keep(List.<String[]>of(path), ObjectValue.empty(), object)).isEmpty()) {
+        wellFormed = wellFormed.withoutAt(path);
+      }
+    }
+    ObjectValue converted = new HpaConversion().fromStorage(inV2(wellFormed));
+    ObjectValue derived = normalized(converted, V1).orElse(converted);
+    // The rest of `metadata` stays, because an empty `managedFields` resets the field managers.
+    ObjectValue result = keep(HpaConversion.ANNOTATIONS, wellFormed, derived);
+    return ObjectValues.copyMember(
+        ObjectValues.copyMember(result, derived, "spec"), derived, "status");
+  }
+
+  @Override
+  public ObjectValue afterMutation(
+      ObjectValue mutated, ObjectValue before, Consumer<String> warnings) {
+    if (HpaConversion.hasAnnotatedMetrics(mutated)
+        && mutated.at("spec", HorizontalPodAutoscalerKind.CPU_TARGET).isEmpty()) {
+      warnings.accept(
+          "Kubernetes duplicates a metric or rejects the request if a webhook for autoscaling/v1"
+              + " patches an HPA without a CPU target; use autoscaling/v2");
+    }
+    return mutated;
+  }
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
@@ -62,19 +98,38 @@ record HpaV1Strategy(KindTraits traits, KubernetesFeatures features) implements 
   }
 
   private ObjectValue inV2(ObjectValue autoscaler) {
-    ObjectValue converted = new HpaConversion().toStorage(autoscaler);
+    return tryInV2(autoscaler).orElseGet(() -> new HpaConversion().toStorage(autoscaler));
+  }
+
+  /// Returns empty if an annotation has a value of a wrong type.
+  private Optional<ObjectValue> tryInV2(ObjectValue autoscaler) {
+    return normalized(new HpaConversion().toStorage(autoscaler), V2);
+  }
+
+  private Optional<ObjectValue> normalized(ObjectValue autoscaler, GroupVersionKind kind) {
     try {
-      return ObjectNormalizer.normalize(converted, BuiltInSchemas.of(features.version(), V2))
-          .object();
-    } catch (IllTypedException inAnnotation) {
-      // The write fails later.
-      return converted;
+      return Optional.of(
+          ObjectNormalizer.normalize(autoscaler, BuiltInSchemas.of(features.version(), kind))
+              .object());
+    } catch (IllTypedException _) {
+      return Optional.empty();
     }
   }
 
   @Override
   public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
-    return Strategy.super.prepareForStatus(keep(SPEC_ANNOTATIONS, object, old), old, context);
+    // An annotation that the server has derived would add the quantities that version 1 requires.
+    ObjectValue plain = object.withoutAt(CURRENT_METRICS);
+    boolean isDerived =
+        !HpaConversion.hasAnnotatedCurrentMetrics(context.submitted())
+            && normalize(plain).at(CURRENT_METRICS).equals(object.at(CURRENT_METRICS));
+    ObjectValue asSent = isDerived ? plain : object;
+    return Strategy.super.prepareForStatus(keep(SPEC_ANNOTATIONS, asSent, old), old, context);
+  }
+
+  @Override
+  public ObjectValue forValidatingAdmission(ObjectValue object, OmittedEmptyFields emptyFields) {
+    return normalize(object);
   }
 
   private static ObjectValue keep(List<String[]> annotations, ObjectValue object, ObjectValue old) {

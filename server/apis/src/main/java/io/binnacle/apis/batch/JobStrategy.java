@@ -16,6 +16,7 @@ record JobStrategy(KindTraits traits) implements Strategy {
           + " propagationPolicy=Background to remove them or set propagationPolicy=Orphan to"
           + " suppress this warning";
   private static final String CONTROLLER_UID = "batch.kubernetes.io/controller-uid";
+  private static final int GENERATED_LABELS = 4;
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
@@ -35,6 +36,15 @@ record JobStrategy(KindTraits traits) implements Strategy {
       }
     }
     return traits.beginGeneration(traits.dropStatus(job));
+  }
+
+  /// A Job without any labels gets the generated ones of its template only when it is read.
+  @Override
+  public boolean lacksDefaultWhenCreated(ObjectValue job) {
+    ObjectValue labels = templateLabels(job);
+    return labels.size() == GENERATED_LABELS
+        && labels.has(CONTROLLER_UID)
+        && job.object("metadata", "labels").filter(labels::equals).isPresent();
   }
 
   /// Whether the Job got the labels of its template by default. In Go both then share one map, so

@@ -18,6 +18,11 @@ public interface Conversion {
     return false;
   }
 
+  /// Returns whether a stored object can change if it is converted to the served version and back.
+  default boolean isLossy() {
+    return false;
+  }
+
   /// Converts a stored object to the served version.
   ObjectValue fromStorage(ObjectValue stored);
 

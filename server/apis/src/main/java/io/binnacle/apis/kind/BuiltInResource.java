@@ -352,6 +352,11 @@ public final class BuiltInResource implements ServedResource {
     }
 
     @Override
+    public boolean isLossy() {
+      return conversion.isLossy();
+    }
+
+    @Override
     public ObjectValue toServed(ObjectValue stored) {
       return normalize(conversion.fromStorage(stored), served, ObjectValue.empty());
     }

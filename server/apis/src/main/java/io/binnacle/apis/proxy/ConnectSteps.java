@@ -1,5 +1,6 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -95,7 +96,7 @@ public record ConnectSteps(
             Optional.empty(),
             ObjectValue.empty(),
             /* dryRun= */ false);
-    admission.mutate(connection, request);
+    admission.mutate(connection, request, PatchScope.NONE);
     admission.validate(connection, request);
   }
 

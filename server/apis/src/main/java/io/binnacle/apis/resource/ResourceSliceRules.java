@@ -53,7 +53,7 @@ final class ResourceSliceRules implements KindRules {
     checkNodeSelection(spec);
     boolean hasCounterSlices = spec.has(VersionChange.DRA_SEPARATE_COUNTER_SLICES);
     ValidatedField devices = spec.field("devices");
-    if (hasCounterSlices && spec.field("sharedCounters").isPresent() && devices.isPresent()) {
+    if (hasCounterSlices && spec.field("sharedCounters").isNotNil() && devices.isNotNil()) {
       spec.reportInvalid(
           "only one of `sharedCounters` or `devices` is allowed", ValidatedField.NO_VALUE);
     }

@@ -1,5 +1,8 @@
 package io.binnacle.apis.engine;
 
+import io.binnacle.kernel.write.AdmissionControl;
+import java.time.Duration;
+import io.binnacle.kernel.admission.PatchScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -29,7 +32,8 @@ class AdmissionStepsTest {
 
   private final class RecordingAdmission extends EngineClient.OpenAdmission {
     @Override
-    public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
+    public Optional<ObjectValue> mutate(
+        AdmissionRequest request, OperationRequest origin, PatchScope patches) {
       return newName.isEmpty()
           ? request.object()
           : request.object().map(o -> o.withAt(Value.of(newName), "metadata", "name"));
@@ -137,5 +141,22 @@ class AdmissionStepsTest {
     assertThat(answer.code()).isEqualTo(400);
     assertThat(answer.text("message"))
         .isEqualTo("cannot convert to []int32: strconv.ParseUint: parsing " + error);
+  }
+
+  @Test
+  void admissionOfAWriteHasAtMost34Seconds() throws Exception {
+    List<Duration> times = new ArrayList<>();
+    AdmissionControl timing =
+        new EngineClient.OpenAdmission() {
+          @Override
+          public void validate(AdmissionRequest request, OperationRequest origin) {
+            times.add(origin.deadline().remaining());
+          }
+        };
+    try (EngineFixture timed = new EngineFixture(timing)) {
+      timed.send("POST /api/v1/namespaces/default/configmaps", "{\"metadata\":{\"name\":\"a\"}}");
+    }
+
+    assertThat(times).isNotEmpty().allMatch(time -> time.toSeconds() <= 34);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.apis.engine;
 
+import io.binnacle.kernel.admission.PatchScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -112,7 +113,8 @@ public final class EnginePair implements AutoCloseable {
   private static final class HostNetworkAdmission extends EngineClient.OpenAdmission {
 
     @Override
-    public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
+    public Optional<ObjectValue> mutate(
+        AdmissionRequest request, OperationRequest origin, PatchScope patches) {
       return request
           .object()
           .map(

@@ -68,8 +68,11 @@ class UnchangedWritesTest {
       Answer created = engine.send("POST " + collection, JsonWriter.text(object));
       assertThat(created.code()).as("%s", created.body()).isEqualTo(201);
       String path = collection + "/" + created.text("metadata", "name");
-      ObjectValue stored = engine.send("GET " + path).body();
-      assertThat(stored).as("read").isEqualTo(created.body());
+      ObjectValue read = engine.send("GET " + path).body();
+      assertThat(read).as("read").isEqualTo(created.body());
+      // See `first-updates.yaml`.
+      boolean storesFirstUpdate = List.of("Job", "PersistentVolumeClaim").contains(kind.kind());
+      ObjectValue stored = storesFirstUpdate ? engine.patch(path, "{}").body() : read;
 
       same("JSON", stored, engine.send("PUT " + path, JsonWriter.text(stored)));
       same("YAML", stored, engine.send("PUT " + path, YamlWriter.text(stored), "application/yaml"));

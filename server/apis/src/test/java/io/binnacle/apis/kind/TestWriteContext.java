@@ -11,6 +11,6 @@ public final class TestWriteContext {
   private TestWriteContext() {}
 
   public static WriteContext of(UserInfo user, ObjectKey key, Instant now, boolean dryRun) {
-    return new WriteContext(user, "update", key, now, dryRun, _ -> {}, ObjectValue.empty());
+    return new WriteContext(user, "update", "", key, now, dryRun, _ -> {}, ObjectValue.empty());
   }
 }

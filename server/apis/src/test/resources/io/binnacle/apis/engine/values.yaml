@@ -21,6 +21,7 @@ bytes of other kinds are kept in one way too:
 
 a claim that asks for the same amount in other words has not changed:
 - &claim {send: POST /api/v1/namespaces/default/persistentvolumeclaims, body: {metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: "2Gi "}}}}, code: 201, has: {spec/resources/requests/storage: 2Gi}}
+- {send: PATCH /api/v1/namespaces/default/persistentvolumeclaims/a, type: merge, body: {}, code: 200, again: false}
 - {send: PATCH /api/v1/namespaces/default/persistentvolumeclaims/a, type: merge, body: {spec: {resources: {requests: {storage: 2048Mi}}}}, code: 200, again: true}
 - {send: PATCH /api/v1/namespaces/default/persistentvolumeclaims/a, type: merge, body: {spec: {resources: {requests: {storage: 2147483648}}}}, code: 200, again: false, has: {spec/resources/requests/storage: "2147483648"}}
 - {send: PATCH /api/v1/namespaces/default/persistentvolumeclaims/a, type: merge, body: {spec: {resources: {requests: {storage: 1Gi}}}}, code: 422}

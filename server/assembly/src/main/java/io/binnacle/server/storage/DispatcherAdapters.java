@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.apis.rbac.EscalationCheck;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.admission.AdmissionChain;
@@ -26,8 +27,9 @@ final class DispatcherAdapters {
       AdmissionChain chain, EscalationCheck escalation, List<Consumer<AdmissionRequest>> checks) {
     return new AdmissionControl() {
       @Override
-      public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
-        Optional<ObjectValue> object = chain.mutate(request, scope(origin));
+      public Optional<ObjectValue> mutate(
+          AdmissionRequest request, OperationRequest origin, PatchScope patches) {
+        Optional<ObjectValue> object = chain.mutate(request, scope(origin, patches));
         object.ifPresent(mutated -> escalation.check(request, mutated));
         return object;
       }
@@ -35,13 +37,14 @@ final class DispatcherAdapters {
       @Override
       public void validate(AdmissionRequest request, OperationRequest origin) {
         checks.forEach(check -> check.accept(request));
-        chain.validate(request, scope(origin));
+        chain.validate(request, scope(origin, PatchScope.NONE));
       }
     };
   }
 
-  private static RequestScope scope(OperationRequest request) {
-    return new RequestScope(request.warnings()::add, request.audit()::annotate, request.deadline());
+  private static RequestScope scope(OperationRequest request, PatchScope patches) {
+    return new RequestScope(
+        request.warnings()::add, request.audit()::annotate, request.deadline(), patches);
   }
 
   /// Requires the permission to `create`, which an update needs if it creates the object.

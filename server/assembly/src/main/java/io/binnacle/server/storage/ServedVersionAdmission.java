@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -16,14 +17,15 @@ record ServedVersionAdmission(AdmissionControl next, Supplier<ResourceCatalog> c
     implements AdmissionControl {
 
   @Override
-  public Optional<ObjectValue> mutate(AdmissionRequest request, OperationRequest origin) {
+  public Optional<ObjectValue> mutate(
+      AdmissionRequest request, OperationRequest origin, PatchScope patches) {
     Optional<Hidden> hidden = hidden(request);
     if (hidden.isEmpty()) {
-      return next.mutate(request, origin);
+      return next.mutate(request, origin, patches);
     }
     return hidden.get().beta().isEmpty()
         ? request.object()
-        : next.mutate(hidden.get().inBeta(request), origin).map(hidden.get()::fromBeta);
+        : next.mutate(hidden.get().inBeta(request), origin, patches).map(hidden.get()::fromBeta);
   }
 
   @Override

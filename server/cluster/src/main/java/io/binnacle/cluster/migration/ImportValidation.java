@@ -81,6 +81,7 @@ public final class ImportValidation {
     return new WriteContext(
         new UserInfo("", "", List.of(), Map.of()),
         "create",
+        "",
         new ObjectKey(
             object.text("metadata", "namespace").orElse(""),
             object.text("metadata", "name").orElse("")),

@@ -15,53 +15,20 @@ final class ExcludedSteps {
           // kube-apiserver returns 500.
           "PATCH \\S*/widgets/\\S*/scale\\S* application/apply.*",
           // kube-apiserver merges these parts of a webhook's result with the earlier ones.
-          ".*/daemonsets.* mutated: .*\"annotations\".*",
+          "\\S+ /apis/autoscaling/v1/.* mutated: .*",
           ".*/customresourcedefinitions.* mutated: .*\"versions\".*",
           // Binnacle's type check then writes the status, which no webhook can prevent.
           ".*/validatingadmissionpolicies.*observedGeneration.*",
           // kube-apiserver stores it empty, and sets the default when it reads the Node.
-          ".*/nodes\\b.*\"allocatable\":\\{}.*",
-          // Only kube-apiserver's validation tells an empty list from none.
-          ".*/resourceslices.*\"(devices|sharedCounters)\":\\[].*");
-
-  private static final String ONLY_CPU_UTILIZATION =
-      """
-      \\[\\{"type":"Resource","resource":\\{"name":"cpu",\
-      "target":\\{"type":"Utilization","averageUtilization":\\d+}}}]\
-      """;
+          ".*/nodes\\b.*\"allocatable\":\\{}.*");
 
   private ExcludedSteps() {}
 
   /// @param object the object before the step, in the version of the sequence
   static boolean contain(Step step, JsonElement object) {
     return REQUESTS.stream().anyMatch(step.toString()::matches)
-        || convertsHpaWithLoss(step, object)
         || hasItemsWithoutUniqueKeys(step, object)
-        || checksRemovalOfLastFinalizer(step, object)
-        || respellsQuantity(step, object)
-        || addsEmptyDataToImmutableObject(step, object);
-  }
-
-  private static boolean addsEmptyDataToImmutableObject(Step step, JsonElement object) {
-    return Json.at(object, "immutable").toString().equals("true")
-        && step.toString().matches(".*\"(data|binaryData)\":\\{}.*");
-  }
-
-  /// In an atomic list, kube-apiserver takes the other notation for a change.
-  private static boolean respellsQuantity(Step step, JsonElement object) {
-    return step.body().toString().contains("\"1024Mi\"") && object.toString().contains("\"1Gi\"");
-  }
-
-  private static boolean convertsHpaWithLoss(Step step, JsonElement object) {
-    return step.path().startsWith("/apis/autoscaling/v1/")
-        && (!step.mutations().isEmpty()
-            || step.toString().contains("autoscaling.alpha.kubernetes.io/")
-            || step.toString().contains("currentCPUUtilizationPercentage")
-            || !Json.items(object, "status", "currentMetrics").isEmpty()
-            || !Json.at(object, "spec", "metrics")
-                .toString()
-                .matches("null|" + ONLY_CPU_UTILIZATION)
-            || Json.at(object, "metadata", "annotations").toString().contains("metrics\":"));
+        || checksRemovalOfLastFinalizer(step, object);
   }
 
   /// Validation allows these in built-in kinds, but kube-apiserver's field manager does not.

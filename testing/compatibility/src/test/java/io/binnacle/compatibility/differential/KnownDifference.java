@@ -10,16 +10,13 @@ import java.util.stream.Stream;
 /// The entries of `docs/reference/differences.md` that sequences can reach. Each explains single
 /// values; all other values of the step are still compared.
 enum KnownDifference {
-  /// kube-apiserver sets a default, replaces a null or drops an unknown field when it reads an
-  /// object, and stores the result with the next update.
+  /// kube-apiserver replaces a null or drops an unknown field when it reads an object, and stores
+  /// the result with the next update.
   STORED_WITH_NEXT_UPDATE {
     @Override
     boolean explains(Difference difference, Sequence sequence) {
       Predicate<JsonElement> changesOnReading =
           switch (sequence.target().resource()) {
-            case "jobs" -> object -> Json.at(object, "metadata", "labels").isJsonNull();
-            case "persistentvolumeclaims" ->
-                object -> Json.at(object, "status", "phase").isJsonNull();
             case "secrets" -> object -> hasNullValue(Json.at(object, "data"));
             case "configmaps" -> object -> hasNullValue(Json.at(object, "binaryData"));
             case "widgets" -> object -> object.toString().matches(".*(:null|\"unknown\":).*");
@@ -45,20 +42,6 @@ enum KnownDifference {
           && (difference.isBetweenEmptyValues()
               || difference.kubernetes().equals("0")
               || difference.path().endsWith(".unknown"));
-    }
-  },
-
-  /// Binnacle does not set this default of a device's taint between two mutating webhooks: it needs
-  /// the server's clock, and the defaults that run there depend only on the object.
-  TAINT_TIME {
-    @Override
-    boolean explains(Difference difference, Sequence sequence) {
-      return sequence.target().resource().matches("resourceslices|devicetaintrules")
-          && difference
-              .path()
-              .matches(
-                  "reviews.[1-9]\\d*.request.object.spec.(devices.*taints.\\d+|taint).timeAdded")
-          && difference.binnacle().equals(Difference.ABSENT);
     }
   },
 

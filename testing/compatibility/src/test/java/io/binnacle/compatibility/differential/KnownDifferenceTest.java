@@ -15,19 +15,6 @@ class KnownDifferenceTest {
       new Difference("stored.metadata.resourceVersion", "\"$version1\"", "\"$version2\"");
 
   @Test
-  void idleWriteIsExplainedOnlyAfterAWriteWithoutTheDefault() {
-    String without = "{metadata: {}}";
-    String with = "{metadata: {labels: {a: b}}}";
-
-    assertThat(explain(NEW_VERSION, "jobs", without, with))
-        .contains(KnownDifference.STORED_WITH_NEXT_UPDATE);
-    assertThat(explain(NEW_VERSION, "jobs", with, with)).isEmpty();
-    assertThat(explain(NEW_VERSION, "deployments", without, with)).isEmpty();
-    assertThat(explain(new Difference("stored.spec.parallelism", "1", "2"), "jobs", without, with))
-        .isEmpty();
-  }
-
-  @Test
   void idleWriteIsExplainedOnlyAfterAWriteOfNullInsteadOfBytes() {
     String empty = "{data: {a: ''}, binaryData: {b: ''}}";
 
@@ -38,6 +25,8 @@ class KnownDifferenceTest {
     assertThat(explain(NEW_VERSION, "secrets", empty, empty)).isEmpty();
     assertThat(explain(NEW_VERSION, "secrets", "{}", "{}")).isEmpty();
     assertThat(explain(NEW_VERSION, "configmaps", "{data: {a: null}}", empty)).isEmpty();
+    Difference content = new Difference("stored.data.a", "\"\"", "\"YQ==\"");
+    assertThat(explain(content, "secrets", "{data: {a: null}}", empty)).isEmpty();
   }
 
   @Test
@@ -50,19 +39,6 @@ class KnownDifferenceTest {
     assertThat(explain(new Difference(finalizers, ABSENT, "[]"), "pods")).isEmpty();
     assertThat(explain(new Difference("stored.metadata.finalizers", ABSENT, "[]"), "widgets"))
         .isEmpty();
-  }
-
-  @Test
-  void timeOfATaintMayBeMissingOnlyAfterAnotherWebhook() {
-    String time = ".request.object.spec.devices.0.taints.0.timeAdded";
-
-    assertThat(explain(new Difference("reviews.2" + time, ABSENT, "1"), "resourceslices"))
-        .contains(KnownDifference.TAINT_TIME);
-    assertThat(explain(new Difference("reviews.0" + time, ABSENT, "1"), "resourceslices"))
-        .isEmpty();
-    Difference ofRule =
-        new Difference("reviews.2.request.object.spec.taint.timeAdded", ABSENT, "1");
-    assertThat(explain(ofRule, "devicetaintrules")).contains(KnownDifference.TAINT_TIME);
   }
 
   @Test

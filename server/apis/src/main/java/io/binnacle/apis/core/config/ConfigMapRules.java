@@ -36,7 +36,7 @@ final class ConfigMapRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    checkImmutable(object, old, List.of("data", "binaryData"));
+    checkImmutable(object, old, List.of("data", "binaryData"), "binaryData");
     validateCreate(object);
   }
 
@@ -51,7 +51,10 @@ final class ConfigMapRules implements KindRules {
   }
 
   /// Reports changed fields of an immutable object.
-  static void checkImmutable(ValidatedField object, ObjectValue old, List<String> members) {
+  ///
+  /// @param bytes the one of `members` that has binary values
+  static void checkImmutable(
+      ValidatedField object, ObjectValue old, List<String> members, String bytes) {
     ValidatedField before = object.other(old);
     if (!before.field("immutable").isTrue()) {
       return;
@@ -61,8 +64,12 @@ final class ConfigMapRules implements KindRules {
       object.field("immutable").reportForbidden(detail);
     }
     for (String member : members) {
-      if (!object.field(member).object().equals(before.field(member).object())) {
-        object.field(member).reportForbidden(detail);
+      ValidatedField map = object.field(member);
+      // An empty map is stored as none, and then differs from the empty map of an update. Only for
+      // the `data` of a ConfigMap, a default turns none into an empty map again.
+      boolean addsEmptyMap = member.equals(bytes) && map.isEmpty() && map.isNotNil();
+      if (addsEmptyMap || !map.object().equals(before.field(member).object())) {
+        map.reportForbidden(detail);
       }
     }
   }

@@ -44,7 +44,7 @@ final class SecretRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     object.field("type").requireUnchangedEnum(object.other(old).field("type"));
-    ConfigMapRules.checkImmutable(object, old, List.of("data"));
+    ConfigMapRules.checkImmutable(object, old, List.of("data"), "data");
     validateCreate(object);
   }
 

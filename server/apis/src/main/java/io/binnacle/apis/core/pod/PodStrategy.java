@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.pod;
 
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import static io.binnacle.apimachinery.value.ObjectValues.copyMember;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
@@ -30,6 +31,21 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
           "resourceClaimStatuses",
           "extendedResourceClaimStatus",
           "nodeAllocatableResourceClaimStatuses");
+
+  /// The pod-level resources do not follow those that a LimitRange gives to the containers.
+  @Override
+  public ObjectValue withoutLateDefaults(ObjectValue defaulted, ObjectValue admitted) {
+    return admitted
+        .at("spec", "resources")
+        .map(resources -> defaulted.withAt(resources, "spec", "resources"))
+        .orElse(defaulted);
+  }
+
+  /// The RuntimeClass plugin rejects even an empty `overhead`.
+  @Override
+  public ObjectValue forValidatingAdmission(ObjectValue object, OmittedEmptyFields emptyFields) {
+    return keepOmitted(object, emptyFields.restoreIn(object), "spec", "overhead");
+  }
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {

@@ -17,6 +17,12 @@ record PersistentVolumeClaimStrategy(KindTraits traits) implements Strategy {
         .with("status", ObjectValue.empty());
   }
 
+  /// The default is the phase.
+  @Override
+  public boolean lacksDefaultWhenCreated(ObjectValue claim) {
+    return claim.hasTextAt("Pending", "status", "phase");
+  }
+
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
     return traits.raiseGeneration(traits.keepStatus(withMatchingSources(object, old), old), old);

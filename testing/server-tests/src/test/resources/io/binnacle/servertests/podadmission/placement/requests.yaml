@@ -110,3 +110,18 @@
   body: [{op: add, path: /spec/tolerations/-, value: {key: team, operator: Exists, effect: NoExecute}}]
   see: [/spec/tolerations]
   answer: {"code": 200, "values": {"/spec/tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "team", "operator": "Equal", "value": "a", "effect": "NoSchedule"}, {"key": "team", "operator": "Exists", "effect": "NoExecute"}]}}
+
+- what: an empty overhead needs a RuntimeClass too
+  send: POST /api/v1/namespaces/plain/pods
+  body: {metadata: {name: overhead}, spec: {overhead: {}, containers: [{name: c, image: i}]}}
+  answer: {"code": 403, "message": "pods \"overhead\" is forbidden: pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead", "details": {"name": "overhead", "kind": "pods"}}
+
+- what: a LimitRange that gives containers CPU
+  send: POST /api/v1/namespaces/plain/limitranges
+  body: {metadata: {name: cpu}, spec: {limits: [{type: Container, defaultRequest: {cpu: "1"}}]}}
+  answer: {"code": 201}
+
+- what: the pod-level resources do not get that CPU
+  send: POST /api/v1/namespaces/plain/pods
+  body: {metadata: {name: huge}, spec: {resources: {limits: {hugepages-2Mi: 2Mi}}, containers: [{name: c, image: i}]}}
+  answer: {"code": 422, "message": "Pod \"huge\" is invalid: spec.resources: Forbidden: HugePages require cpu or memory", "details": {"name": "huge", "kind": "Pod", "causes": [{"reason": "FieldValueForbidden", "message": "Forbidden: HugePages require cpu or memory", "field": "spec.resources"}]}}
