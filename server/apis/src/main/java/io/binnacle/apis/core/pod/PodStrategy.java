@@ -104,7 +104,8 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
 
   @Override
   public ObjectValue prepareForStatus(ObjectValue object, ObjectValue old, WriteContext context) {
-    ObjectValue changed = traits.keepAllButStatus(object, old);
+    ObjectValue changed =
+        ObservedGenerations.keepOmitted(traits.keepAllButStatus(object, old), old);
     if (VersionChange.OMITTED_CLAIM_STATUSES_KEPT.isIn(features)) {
       for (String field : CLAIM_STATUSES) {
         // An empty list clears the field, but normalization has removed it from the object.

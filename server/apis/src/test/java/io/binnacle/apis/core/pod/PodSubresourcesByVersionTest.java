@@ -46,6 +46,32 @@ class PodSubresourcesByVersionTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"1.34", "1.37"})
+  void omittedObservedGenerationsAreKept(String version) throws Exception {
+    try (EngineFixture engine = withPod(version)) {
+      engine.patch(
+          POD + "/status",
+          """
+          {"status":{"observedGeneration":1,"conditions":[{"type":"A","observedGeneration":2},
+           {"type":"B","observedGeneration":3},{"type":"A","observedGeneration":4}]}}
+          """);
+
+      Answer answer =
+          engine.send(
+              "PUT " + POD + "/status",
+              """
+              {"metadata":{"name":"p"},"status":{"conditions":[{"type":"B"},
+               {"type":"A","observedGeneration":5},{"type":"A"},{"type":"A"},{"type":"C"}]}}
+              """);
+
+      assertThat(answer.body().integer("status", "observedGeneration")).contains(1L);
+      assertThat(answer.body().objects("status", "conditions"))
+          .map(condition -> condition.integer("observedGeneration").orElse(0L))
+          .containsExactly(3L, 5L, 4L, 0L, 0L);
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"1.36, 422", "1.37, 200"})
   void aResizeMayOmitPodLevelResourcesSince137(String version, int code) throws Exception {
     try (EngineFixture engine = withPod(version)) {
