@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.codec.JsonAsYaml;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -172,10 +173,10 @@ public final class ApplyOperation {
       };
     }
 
-    /// Most clients send JSON, which the JSON parser reads faster. Errors are those of the YAML
-    /// parser.
+    /// Most clients send JSON, which the JSON parser reads faster. The result and the errors are
+    /// those of the YAML parser.
     private ParsedDocument parse() {
-      if (body.length > 0 && body[0] == '{') {
+      if (body.length > 0 && body[0] == '{' && JsonAsYaml.readsAlike(body)) {
         try {
           ParsedDocument json = BodyParser.json(body);
           if (json.strictErrors().isEmpty()) {

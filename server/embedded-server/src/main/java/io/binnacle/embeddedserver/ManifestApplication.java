@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.codec.JsonAsYaml;
 import io.binnacle.apimachinery.client.ApiPath;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -174,7 +175,7 @@ final class ManifestApplication {
             method,
             target,
             Map.of("Content-Type", List.of(contentType), "Accept", List.of("application/json")),
-            ByteBuffer.wrap(JsonWriter.write(object))));
+            ByteBuffer.wrap(JsonAsYaml.write(object))));
   }
 
   private Answer send(HttpCall call) {

@@ -71,6 +71,18 @@ class ApplyOperationTest {
   }
 
   @Test
+  void readsJsonAsYaml() {
+    String path = MAPS + "/m?fieldManager=one";
+
+    assertThat(apply(path, SETTINGS.replace("blue", "\\ud83d\\ude80")).text("message"))
+        .endsWith("found invalid Unicode character escape code");
+    assertThat(apply(path, SETTINGS.replace("blue", "a" + (char) 0x9f)).text("message"))
+        .endsWith("control characters are not allowed");
+    assertThat(apply(path, SETTINGS.replace("blue", "a" + (char) 0x85 + "b")).text("data", "color"))
+        .isEqualTo("a b");
+  }
+
+  @Test
   void takesYaml() {
     Answer made =
         apply(

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager.client;
 
+import io.binnacle.apimachinery.codec.JsonAsYaml;
 import io.binnacle.apimachinery.client.ApiPath;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -112,7 +113,8 @@ public final class LoopbackClient implements ControllerClient {
       throws ApiFailure {
     Query query =
         new Query(Map.of("fieldManager", List.of(fieldManager), "force", List.of("true")));
-    return send("PATCH", path(resource, subresource, object), query, APPLY, object);
+    RequestBody body = () -> JsonAsYaml.write(object);
+    return send("PATCH", path(resource, subresource, object), query, APPLY, body);
   }
 
   @Override
