@@ -1,6 +1,7 @@
 package io.binnacle.kernel.admission;
 
 import java.util.function.Consumer;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -205,7 +206,8 @@ public final class AdmissionObjectConverter {
                         ErrorKind.CALLER, "PATCH_FAILED", "the request has no object to patch"));
     Value patched;
     try {
-      patched = operations.apply(object);
+      // The patch is for the object's JSON, in which a whole float looks like an integer.
+      patched = operations.apply((ObjectValue) NumberNormalizer.normalizeKeepingText(object));
     } catch (ApiException e) {
       throw failure("PATCH_FAILED", e.getCause() == null ? e : e.getCause());
     }

@@ -49,6 +49,15 @@ public interface ServedResource extends ObjectCompleter {
     return stored;
   }
 
+  /// Returns the object that a write stores. If that is not `readBack`, the [storage
+  /// conversion][#storageConversion] must turn it into `readBack`.
+  ///
+  /// @param validated the object that validation has accepted
+  /// @param readBack the same object as clients read it
+  default ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
+    return readBack;
+  }
+
   /// Returns the object without the fields of disabled features.
   ///
   /// @param old the stored object; empty on creation

@@ -364,7 +364,15 @@ public final class ObjectStore implements AutoCloseable {
   /// Returns whether writing an object back as it is served would change what is stored. This is
   /// how clients migrate objects to another storage version, and make defaults permanent.
   public boolean isOutdated(ResourceDefinition resource, ObjectVersion object, Deadline deadline) {
-    return writer.isOutdated(resource, object, deadline);
+    return !isStoredAs(resource, object, object.value(), deadline);
+  }
+
+  /// Returns whether a write would leave the stored bytes of an object as they are.
+  ///
+  /// @param written the value of `object`, perhaps with fields that reading drops
+  public boolean isStoredAs(
+      ResourceDefinition resource, ObjectVersion object, ObjectValue written, Deadline deadline) {
+    return !writer.wouldChange(resource, object, written, deadline);
   }
 
   /// Returns whether an object has not been written since its creation.

@@ -169,7 +169,8 @@ final class ObjectStoreWriter {
     }
   }
 
-  boolean isOutdated(ResourceDefinition resource, ObjectVersion object, Deadline deadline) {
+  boolean wouldChange(
+      ResourceDefinition resource, ObjectVersion object, ObjectValue written, Deadline deadline) {
     try {
       if (outdatedValues.contains(StorageKeys.key(resource, object.key()), newest(deadline))) {
         return true;
@@ -178,7 +179,7 @@ final class ObjectStoreWriter {
       throw StorageErrors.translate(e);
     }
     if (!object.mayBeOutdated()) {
-      return false;
+      return !written.equals(object.value());
     }
     // The cache has only the served form. If the object has changed since, the write conflicts.
     Optional<Entry> stored =
@@ -187,8 +188,7 @@ final class ObjectStoreWriter {
     if (stored.isEmpty() || UnreadableValue.reasonOf(stored.get().value()).isPresent()) {
       return true;
     }
-    Bytes rewritten =
-        committer.encode(resource, object.key(), object.value(), List.of()).write().stored();
+    Bytes rewritten = committer.encode(resource, object.key(), written, List.of()).write().stored();
     return !JsonReader.readStored(rewritten.unsafeArray())
         .equals(JsonReader.readStored(stored.get().value().unsafeArray()));
   }
@@ -251,7 +251,8 @@ final class ObjectStoreWriter {
                     before.map(old -> keep(put.keptFields(), converted, old)).orElse(converted));
         if (before.isPresent()
             && before.get().equals(JsonReader.readStored(encoded.write().stored().unsafeArray()))
-            && !isOutdated(resource, current.orElseThrow(), deadline)) {
+            && !wouldChange(
+                resource, current.orElseThrow(), current.orElseThrow().value(), deadline)) {
           yield new UpdateOutcome.Done(current);
         }
         yield switch (committer.commit(encoded, expected, deadline)) {

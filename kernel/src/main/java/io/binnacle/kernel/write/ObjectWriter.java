@@ -68,8 +68,7 @@ public final class ObjectWriter {
           WriteRequest named = attempt.withName(Metadata.name(prepared));
           steps.validateCreate(named, prepared);
           steps.runValidatingAdmission(named, prepared);
-          Optional<WriteResult> result =
-              commit(named, steps.afterStorageRoundTrip(named, prepared));
+          Optional<WriteResult> result = commit(named, prepared);
           if (result.orElse(null) instanceof WriteResult.Stored(ObjectVersion version, boolean _)) {
             knownGood.recordCreated(target.resource(), version, named.result(prepared));
             EtcdSizeWarning.check(named, version);
@@ -94,7 +93,7 @@ public final class ObjectWriter {
                   .resource()
                   .normalize(target.strategy().allocate(object, Optional.empty(), write.context()));
           steps.validateRestored(write, allocated);
-          return commit(write, steps.afterStorageRoundTrip(write, allocated));
+          return commit(write, allocated);
         });
   }
 
@@ -125,8 +124,9 @@ public final class ObjectWriter {
   }
 
   /// @return empty when another object got an allocation first
-  private Optional<WriteResult> commit(WriteRequest write, ObjectValue object) {
+  private Optional<WriteResult> commit(WriteRequest write, ObjectValue validated) {
     RequestTarget target = write.target();
+    ObjectValue object = steps.afterStorageRoundTrip(write, validated);
     try {
       if (write.options().dryRun()) {
         // Upstream's store rejects a resourceVersion; a dry run does not reach the store.
@@ -139,7 +139,7 @@ public final class ObjectWriter {
           .create(
               target.definition(),
               target.key(),
-              object,
+              target.resource().storedForm(validated, object),
               target.relatedWrites(Optional.empty(), Optional.of(object)),
               target.request().deadline())
           .map(version -> new WriteResult.Stored(version, /* created= */ true));
@@ -304,11 +304,12 @@ public final class ObjectWriter {
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
               : Optional.of(object).filter(_ -> deletes);
+      ObjectValue storedForm = deletes ? object : target.resource().storedForm(admitted, object);
       if (options.dryRun()
           || (!deletes
               && object.equals(stored)
               && !mayChangeAnyway(stored)
-              && !isOutdated(current))) {
+              && isStoredAs(current, storedForm))) {
         return new UpdateAction.None();
       }
       List<RelatedWrite> related =
@@ -316,7 +317,7 @@ public final class ObjectWriter {
       return deletes
           ? new UpdateAction.Delete(object, related)
           : new UpdateAction.Put(
-              object,
+              storedForm,
               related,
               version -> EtcdSizeWarning.check(write, version),
               keptFields(object, stored));
@@ -337,10 +338,12 @@ public final class ObjectWriter {
               && store.isAsCreated(target.definition(), target.key(), target.request().deadline()));
     }
 
-    private boolean isOutdated(Optional<ObjectVersion> current) {
+    private boolean isStoredAs(Optional<ObjectVersion> current, ObjectValue storedForm) {
       return current
           .filter(
-              object -> store.isOutdated(target.definition(), object, target.request().deadline()))
+              object ->
+                  store.isStoredAs(
+                      target.definition(), object, storedForm, target.request().deadline()))
           .isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.binnacle.structural;
 
+import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -64,7 +65,10 @@ final class Correlation {
       }
       values.add(value);
     }
-    return HashKeys.of(values.size() == 1 ? values.getFirst() : new ListValue(values));
+    return values.size() == 1
+        ? HashKeys.of(values.getFirst())
+        : HashKeys.of(new ListValue(values))
+            + values.stream().map(GoValues::type).toList().toString();
   }
 
   /// Returns the old value of a member; null if there is none, or if the schema does not specify

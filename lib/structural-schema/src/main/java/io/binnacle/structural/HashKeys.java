@@ -1,5 +1,6 @@
 package io.binnacle.structural;
 
+import io.binnacle.spi.value.NumberValue.FloatNumber;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -10,8 +11,13 @@ import io.binnacle.spi.value.Value;
 final class HashKeys {
   private HashKeys() {}
 
-  /// Returns the key for a value. Equal values have equal keys.
+  /// Returns the key for a value. Equal values have equal keys. Like upstream, this tells the float
+  /// `1.0` from the integer `1`, except within an object or a list.
   static Object of(Value value) {
-    return value instanceof TextValue ? value : GoValues.json(value);
+    return switch (value) {
+      case TextValue _ -> value;
+      case FloatNumber number -> "float " + number.text();
+      default -> GoValues.json(value);
+    };
   }
 }

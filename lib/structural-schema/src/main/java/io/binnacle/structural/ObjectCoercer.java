@@ -30,6 +30,9 @@ final class ObjectCoercer {
     DROP_NULLS,
     /// Decodes metadata, and refuses what has the wrong type.
     DECODE_METADATA,
+    /// Refuses metadata of the object itself that has the wrong type, but keeps its empty and
+    /// unknown fields. Leaves the metadata of embedded objects to validation.
+    CHECK_METADATA,
     /// Decodes metadata, and drops fields of the wrong type. Stored objects can have such fields:
     /// early versions of upstream did not validate metadata.
     DROP_MALFORMED_METADATA
@@ -41,6 +44,7 @@ final class ObjectCoercer {
   private final boolean prunes;
   private final boolean dropsNulls;
   private final boolean decodesMetadata;
+  private final boolean onlyChecksMetadata;
   private final boolean dropsMalformed;
   private final ValuePath path = new ValuePath();
   private final List<String> unknown = new ArrayList<>();
@@ -51,6 +55,7 @@ final class ObjectCoercer {
     this.prunes = steps.contains(Step.PRUNE);
     this.dropsNulls = steps.contains(Step.DROP_NULLS);
     this.decodesMetadata = steps.contains(Step.DECODE_METADATA);
+    this.onlyChecksMetadata = steps.contains(Step.CHECK_METADATA);
     this.dropsMalformed = steps.contains(Step.DROP_MALFORMED_METADATA);
   }
 
@@ -202,7 +207,9 @@ final class ObjectCoercer {
     }
     NormalizedObject metadata = ObjectMeta.decode(value, known);
     metadata.unknownFields().forEach(field -> paths.add("metadata." + field));
-    return metadata.object();
+    return onlyChecksMetadata
+        ? (ObjectValue) ObjectMeta.withDroppedFields(metadata.object(), value)
+        : metadata.object();
   }
 
   /// Appends `apiVersion`, `kind` or `metadata` of an embedded object.

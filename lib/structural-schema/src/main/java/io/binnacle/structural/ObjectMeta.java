@@ -1,5 +1,9 @@
 package io.binnacle.structural;
 
+import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.apimachinery.value.Subtrees;
+import java.util.stream.IntStream;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.JsonTypeName;
@@ -34,7 +38,8 @@ final class ObjectMeta {
     return switch (metadata) {
       case ObjectValue object ->
           ObjectNormalizer.normalize(
-              object,
+              // Upstream encodes the metadata first, so its integers may be whole floats.
+              Subtrees.share((ObjectValue) NumberNormalizer.normalize(object, known), object),
               schema(),
               known instanceof ObjectValue decoded ? decoded : ObjectValue.empty());
       case NullValue _ -> ObjectNormalizer.normalize(ObjectValue.empty(), schema());
@@ -44,6 +49,36 @@ final class ObjectMeta {
                   + JsonTypeName.of(metadata)
                   + " into Go value of type v1.ObjectMeta");
     };
+  }
+
+  /// Returns decoded metadata, or a part of it, with the empty and unknown fields that decoding has
+  /// dropped. Returns the same instance if there are none.
+  static Value withDroppedFields(Value decoded, Value sent) {
+    if (decoded.equals(sent)) {
+      return decoded;
+    }
+    if (decoded instanceof ObjectValue kept && sent instanceof ObjectValue all) {
+      ObjectValue.Builder members = ObjectValue.builder(all.size());
+      for (int i = 0; i < kept.size(); i++) {
+        Value original = Subtrees.memberCounterpart(kept, i, all);
+        members.append(kept.nameAt(i), withDroppedFields(kept.valueAt(i), original));
+      }
+      for (int i = 0; i < all.size(); i++) {
+        if (!kept.has(all.nameAt(i))) {
+          members.append(all.nameAt(i), all.valueAt(i));
+        }
+      }
+      return members.build();
+    }
+    if (decoded instanceof ListValue kept
+        && sent instanceof ListValue all
+        && kept.size() == all.size()) {
+      return new ListValue(
+          IntStream.range(0, kept.size())
+              .mapToObj(i -> withDroppedFields(kept.get(i), all.get(i)))
+              .toList());
+    }
+    return decoded;
   }
 
   /// Decodes the fields that have the right types, and drops the others.

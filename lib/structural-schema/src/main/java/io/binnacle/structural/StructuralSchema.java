@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// A request body passes through [#decode] and [#withDefaults], and after admission through
 /// [#decodeWithoutPruning] and [#withDefaults]. Then [CustomResourceStrategy] validates it, by this
 /// schema and by the rules that do not depend on a schema. An object from the store passes through
-/// [#decodeStored], the result of a conversion through [#decode]. A step skips the subtrees that
-/// its input shares with a `known` object.
+/// [#decodeStored], the result of a conversion through [#afterEncoding]. A step skips the subtrees
+/// that its input shares with a `known` object.
 ///
 /// Making an instance compiles the schema, which takes long: make it on first use and keep it.
 /// Immutable and thread-safe.
@@ -101,32 +101,46 @@ public final class StructuralSchema {
   }
 
   /// Decodes an object that a client or a conversion webhook sent. Decodes `metadata` as Go's
-  /// `ObjectMeta`. Drops and reports unknown fields, unless the schema preserves them.
+  /// `ObjectMeta`. Drops and reports unknown fields, unless the schema preserves them. A whole
+  /// float such as `1.0` stays a float, so it differs from the stored `1`.
   ///
   /// @param document an object of the kind
   /// @param known an object that decoding leaves unchanged; may be empty
   /// @throws IllTypedException if the metadata of the object, or of one embedded in it, has the
   ///   wrong type
   public NormalizedObject decode(ObjectValue document, ObjectValue known) throws IllTypedException {
-    return decode(document, steps, known);
+    Value numbers = NumberNormalizer.normalizeKeepingTypes(document, known);
+    return decode(
+        Subtrees.share((ObjectValue) numbers, document), steps, Step.DECODE_METADATA, known);
   }
 
-  /// Decodes the result of server-side apply or of an admission plugin. Unknown fields and nulls
-  /// stay until the object is stored, so validation rejects a null: it also stands for an object or
-  /// list that lost its last member, and dropping it would remove a field that a manager still
-  /// owns.
+  /// Returns an object as it is read after it was written as JSON, without setting defaults.
+  ///
+  /// @param known an object that this leaves unchanged; may be empty
+  public ObjectValue afterEncoding(ObjectValue object, ObjectValue known) throws IllTypedException {
+    Value numbers = NumberNormalizer.normalize(object, known);
+    return decode(Subtrees.share((ObjectValue) numbers, object), steps, Step.DECODE_METADATA, known)
+        .object();
+  }
+
+  /// Decodes the result of server-side apply or of an admission plugin. Unknown fields, nulls and
+  /// empty metadata stay until the object is read from the store, so they count as changes.
+  /// Validation rejects a null: it also stands for an object or list that lost its last member, and
+  /// dropping it would remove a field that a manager still owns.
   ///
   /// @param known an object that decoding leaves unchanged; may be empty
   public NormalizedObject decodeWithoutPruning(ObjectValue document, ObjectValue known)
       throws IllTypedException {
-    return decode(document, Set.of(), known);
+    Value numbers = NumberNormalizer.normalizeKeepingTypes(document, known);
+    return decode(
+        Subtrees.share((ObjectValue) numbers, document), Set.of(), Step.CHECK_METADATA, known);
   }
 
-  private NormalizedObject decode(ObjectValue document, Set<Step> chosen, ObjectValue known)
+  private NormalizedObject decode(
+      ObjectValue document, Set<Step> chosen, Step metadata, ObjectValue known)
       throws IllTypedException {
     try {
-      return coerce(
-          SetNumbers.normalize(document, root, known), chosen, Step.DECODE_METADATA, known);
+      return coerce(document, chosen, metadata, known);
     } catch (MalformedMetadataException malformed) {
       throw new IllTypedException(String.valueOf(malformed.getMessage()));
     }

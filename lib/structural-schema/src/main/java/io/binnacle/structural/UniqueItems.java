@@ -1,5 +1,7 @@
 package io.binnacle.structural;
 
+import io.binnacle.spi.value.NumberValue;
+import java.util.function.UnaryOperator;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldErrorList;
@@ -56,7 +58,7 @@ final class UniqueItems {
       }
     } else if (value instanceof ListValue list) {
       if (schema.has(SchemaNode.SET)) {
-        reportDuplicates(list.items());
+        reportDuplicates(list.items(), UnaryOperator.identity());
       } else if (schema.has(SchemaNode.LIST_MAP)) {
         checkKeys(list, schema.mapKeys());
       }
@@ -86,17 +88,29 @@ final class UniqueItems {
       }
       keys.add(key.build());
     }
-    reportDuplicates(keys);
+    reportDuplicates(keys, key -> names.size() == 1 ? numberOrWhole(key) : key);
+  }
+
+  /// Upstream compares a single key by its type too, so that `1` differs from `1.0`.
+  private static Value numberOrWhole(Value key) {
+    return key instanceof ObjectValue object
+            && !object.isEmpty()
+            && object.valueAt(0) instanceof NumberValue number
+        ? number
+        : key;
   }
 
   /// Reports each value that occurs more than once, where it occurs for the second time.
-  private void reportDuplicates(List<Value> values) {
+  ///
+  /// @param compared returns the part of a value that is compared
+  private void reportDuplicates(List<Value> values, UnaryOperator<Value> compared) {
     if (values.size() < 2) {
       return;
     }
     Map<Object, Integer> counts = HashMap.newHashMap(values.size());
     for (int i = 0; i < values.size(); i++) {
-      if (counts.merge(HashKeys.of(values.get(i)), 1, Integer::sum) == 2 && errors.hasRoom()) {
+      if (counts.merge(HashKeys.of(compared.apply(values.get(i))), 1, Integer::sum) == 2
+          && errors.hasRoom()) {
         errors.add(FieldError.duplicate(at(i), GoValues.errorText(values.get(i))));
       }
     }

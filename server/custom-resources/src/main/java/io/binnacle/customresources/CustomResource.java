@@ -1,5 +1,6 @@
 package io.binnacle.customresources;
 
+import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
@@ -206,21 +207,33 @@ final class CustomResource implements ServedResource {
     return object;
   }
 
-  /// Drops the unknown fields that server-side apply or admission plugins have left.
+  /// Drops the unknown and empty fields that server-side apply or admission plugins have left, and
+  /// turns whole floats into integers.
   @Override
   public ObjectValue afterStorage(ObjectValue object, ObjectValue known) {
     try {
-      return decode(object, known).object();
+      return schema.get().afterEncoding(object, known);
     } catch (IllTypedException illTyped) {
       throw ApiErrors.internal(String.valueOf(illTyped.getMessage()), illTyped);
     }
+  }
+
+  /// Keeps the fields that reading drops, as upstream does. An update that adds them is stored, and
+  /// so is the next one without them.
+  @Override
+  public ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
+    if (validated.equals(readBack)) {
+      return readBack;
+    }
+    ObjectValue encoded = (ObjectValue) NumberNormalizer.normalize(validated);
+    return encoded.equals(readBack) ? readBack : encoded;
   }
 
   @Override
   public boolean isComplete(ObjectValue object, ObjectValue known) {
     try {
       return Subtrees.isSame(withDefaults(object, known), object)
-          && Subtrees.isSame(decode(object, known).object(), object);
+          && Subtrees.isSame(schema.get().afterEncoding(object, known), object);
     } catch (IllTypedException illTyped) {
       return false;
     }

@@ -76,7 +76,7 @@ final class CustomStorageConversion implements StorageConversion {
   /// Decodes the result of a conversion, which a webhook may have made.
   private ObjectValue decodeConverted(ObjectValue converted, String apiVersion) {
     try {
-      return versions.schemaOf(apiVersion).decode(converted, ObjectValue.empty()).object();
+      return versions.schemaOf(apiVersion).afterEncoding(converted, ObjectValue.empty());
     } catch (IllTypedException illTyped) {
       throw new ApiException(Status.failure(500, "", String.valueOf(illTyped.getMessage())));
     }

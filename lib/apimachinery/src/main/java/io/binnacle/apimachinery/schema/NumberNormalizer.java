@@ -34,6 +34,16 @@ public final class NumberNormalizer {
     return hasFloats(value, known) ? mapFloats(value, NumberNormalizer::withGoText) : value;
   }
 
+  /// Normalizes a value that Go has decoded but not yet encoded again: `1.0` is written as `1`, but
+  /// stays a float, which does not equal the integer.
+  ///
+  /// @param known the [counterpart][Subtrees] of the value in a normalized object
+  public static Value normalizeKeepingTypes(Value value, Value known) {
+    return hasFloats(value, known)
+        ? mapFloats(value, sent -> new FloatNumber(sent.number()))
+        : value;
+  }
+
   /// Normalizes a value whose text Go keeps, as in `runtime.RawExtension`: numbers stay written as
   /// they were sent.
   public static Value normalizeKeepingText(Value value) {
