@@ -66,6 +66,7 @@ record ApiClient(HttpClient http, String address, String user) {
   private <T> HttpResponse<T> exchange(Step step, BodyHandler<T> handler, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(address + step.path()))
+            .version(step.client().http)
             .timeout(RESPONDS_WITHIN)
             .header("Authorization", "Bearer " + user)
             .header("User-Agent", "client")
@@ -74,7 +75,7 @@ record ApiClient(HttpClient http, String address, String user) {
                 step.method(),
                 step.body().isJsonNull()
                     ? BodyPublishers.noBody()
-                    : BodyPublishers.ofString(step.body().toString()));
+                    : BodyPublishers.ofString(step.client().write(step.body())));
     for (int i = 0; i < headers.length; i += 2) {
       request.header(headers[i], headers[i + 1]);
     }

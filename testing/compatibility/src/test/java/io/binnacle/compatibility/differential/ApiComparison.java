@@ -44,24 +44,28 @@ public final class ApiComparison {
 
   public ApiComparison(ObservedServer binnacle, ObservedServer kubernetes) {
     this.binnacle = binnacle;
-    this.recorder = new SequenceRecorder(kubernetes);
+    this.recorder = new SequenceRecorder(kubernetes, new ExclusionBudget());
   }
 
-  /// Returns the verdicts that exceed their budgets.
+  /// Returns the verdicts and the exclusions that exceed their budgets.
   ///
   /// @param rounds the number of sequences of each kind
   /// @param kinds selects by names such as `apps/v1/deployments` and `custom-resources`
   public List<String> run(long seed, int rounds, Predicate<String> kinds)
       throws InterruptedException, ExecutionException {
-    List<Task> tasks = tasks(seed, rounds).stream().filter(t -> kinds.test(t.kind())).toList();
+    List<Task> all = tasks(seed, rounds);
+    List<Task> tasks = all.stream().filter(t -> kinds.test(t.kind())).toList();
     Schedule.run(tasks, Task::lane, task -> judge(task.kind(), task.recording().get()));
     verdicts.forEach((verdict, count) -> System.out.println(verdict + ": " + count));
+    System.out.println(recorder.exclusions());
     long budget = (long) Math.ceil(BUDGET * tasks.size());
-    return verdicts.entrySet().stream()
-        .filter(count -> !count.getKey().equals(SAME))
-        .filter(count -> count.getValue() > (count.getKey().equals(DIFFERENT) ? 0 : budget))
-        .map(Map.Entry::getKey)
-        .toList();
+    Stream<String> exceeded =
+        verdicts.entrySet().stream()
+            .filter(count -> !count.getKey().equals(SAME))
+            .filter(count -> count.getValue() > (count.getKey().equals(DIFFERENT) ? 0 : budget))
+            .map(Map.Entry::getKey);
+    boolean hasAllKinds = tasks.size() == all.size();
+    return Stream.concat(exceeded, recorder.exclusions().exceeded(hasAllKinds).stream()).toList();
   }
 
   private List<Task> tasks(long seed, int rounds) {

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /// The entries of `docs/reference/differences.md` that sequences can reach. Each explains single
 /// values; all other values of the step are still compared.
 enum KnownDifference {
-  /// kube-apiserver replaces a null or drops an unknown field when it reads an object, and stores
-  /// the result with the next update.
+  /// kube-apiserver replaces a null when it reads an object, and stores the result with the next
+  /// update.
   STORED_WITH_NEXT_UPDATE {
     @Override
     boolean explains(Difference difference, Sequence sequence) {
@@ -19,7 +19,6 @@ enum KnownDifference {
           switch (sequence.target().resource()) {
             case "secrets" -> object -> hasNullValue(Json.at(object, "data"));
             case "configmaps" -> object -> hasNullValue(Json.at(object, "binaryData"));
-            case "widgets" -> object -> object.toString().matches(".*(:null|\"unknown\":).*");
             default -> _ -> false;
           };
       return isOfAnIdleWrite(difference) && lastWrites(sequence).anyMatch(changesOnReading);
@@ -27,21 +26,6 @@ enum KnownDifference {
 
     private static boolean hasNullValue(JsonElement map) {
       return Json.names(map).stream().anyMatch(key -> Json.at(map, key).isJsonNull());
-    }
-  },
-
-  /// Binnacle drops empty and unknown metadata of a custom resource before admission, not after it.
-  NORMALIZED_METADATA {
-    @Override
-    boolean explains(Difference difference, Sequence sequence) {
-      return sequence.target().isCustomResource()
-          && difference
-              .signature()
-              .matches("(reviews.request.object|response|audit.responseObject).metadata..+")
-          && difference.binnacle().equals(Difference.ABSENT)
-          && (difference.isBetweenEmptyValues()
-              || difference.kubernetes().equals("0")
-              || difference.path().endsWith(".unknown"));
     }
   },
 

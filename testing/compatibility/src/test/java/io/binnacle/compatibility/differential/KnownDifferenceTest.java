@@ -30,18 +30,6 @@ class KnownDifferenceTest {
   }
 
   @Test
-  void onlyEmptyMetadataOfCustomResourcesMayBeMissing() {
-    String finalizers = "reviews.0.request.object.metadata.finalizers";
-
-    assertThat(explain(new Difference(finalizers, ABSENT, "[]"), "widgets"))
-        .contains(KnownDifference.NORMALIZED_METADATA);
-    assertThat(explain(new Difference(finalizers, ABSENT, "[\"a\"]"), "widgets")).isEmpty();
-    assertThat(explain(new Difference(finalizers, ABSENT, "[]"), "pods")).isEmpty();
-    assertThat(explain(new Difference("stored.metadata.finalizers", ABSENT, "[]"), "widgets"))
-        .isEmpty();
-  }
-
-  @Test
   void trafficPolicyMayBeMissingOnlyFromAnExternalNameService() {
     Difference missing =
         new Difference("events.0.object.spec.internalTrafficPolicy", ABSENT, "\"Cluster\"");
@@ -89,7 +77,6 @@ class KnownDifferenceTest {
   /// @param writes the objects that kube-apiserver admitted and stored, one for each step
   private static Optional<KnownDifference> explain(
       Difference difference, String resource, String... writes) {
-    String group = resource.equals("widgets") ? "/apis/$name.example.com/v1/" : "/api/v1/";
     List<JsonElement> observed =
         Stream.of(writes)
             .map(
@@ -98,6 +85,6 @@ class KnownDifferenceTest {
             .toList();
     return KnownDifference.explaining(
         difference,
-        new Sequence("", new Sequence.Target(group + resource, "web"), List.of(), observed));
+        new Sequence("", new Sequence.Target("/api/v1/" + resource, "web"), List.of(), observed));
   }
 }

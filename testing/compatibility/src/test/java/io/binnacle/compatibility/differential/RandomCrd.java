@@ -119,6 +119,10 @@ final class RandomCrd {
     }
   }
 
+  boolean isDefined() {
+    return revision > 0;
+  }
+
   /// Returns the step that puts the current state into effect.
   Step definition() {
     JsonElement column =

@@ -1,14 +1,14 @@
 package io.binnacle.compatibility.differential;
 
+import static java.net.HttpURLConnection.HTTP_OK;
+import java.util.function.BiFunction;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 
 /// Generates sequences while it plays them on kube-apiserver. Thread-safe.
-record SequenceRecorder(ObservedServer reference) {
+record SequenceRecorder(ObservedServer reference, ExclusionBudget exclusions) {
   private static final int STEPS = 12;
 
   /// CRD changes count as steps, and matter only if requests follow them.
@@ -19,59 +19,79 @@ record SequenceRecorder(ObservedServer reference) {
     Kind kind = versions.getFirst();
     Dice dice = new Dice(seed * 31 + kind.name().hashCode());
     return record(
-        kind.name() + " " + seed,
+        kind.name(),
+        seed,
         kind,
         STEPS,
-        session -> {
-          StepGenerator generator = new StepGenerator(dice, session);
-          return _ -> generator.next(dice.percent(50) ? kind : dice.oneOf(versions));
-        });
+        dice,
+        (generator, _) -> generator.next(dice.percent(50) ? kind : dice.oneOf(versions)));
   }
 
   Sequence customResource(long seed) {
     Dice dice = new Dice(seed);
     RandomCrd crd = new RandomCrd(dice);
     return record(
-        RandomCrd.NAME + " " + seed,
+        RandomCrd.NAME,
+        seed,
         crd.kinds().getFirst(),
         CUSTOM_RESOURCE_STEPS,
-        session -> {
-          StepGenerator generator = new StepGenerator(dice, session);
-          return number -> {
-            if (number == 0) {
-              return crd.definition();
-            }
-            if (session.exists() && dice.percent(25)) {
-              crd.change();
-              return crd.definition();
-            }
-            return generator.next(dice.oneOf(crd.kinds()));
-          };
+        dice,
+        (generator, session) -> {
+          if (!crd.isDefined()) {
+            return crd.definition();
+          }
+          if (session.exists() && dice.percent(25)) {
+            crd.change();
+            return crd.definition();
+          }
+          return generator.next(dice.oneOf(crd.kinds()));
         });
   }
 
+  /// @param length the number of steps, without the repetition that follows each accepted write
   private Sequence record(
-      String name, Kind kind, int length, Function<Session, IntFunction<Step>> generator) {
+      String name,
+      long seed,
+      Kind kind,
+      int length,
+      Dice dice,
+      BiFunction<StepGenerator, Session, Step> next) {
     Sequence.Target target =
         new Sequence.Target(kind.collection(), kind.stored() ? kind.objectName() : "");
+    Sequence sequence =
+        new Sequence(name + " " + seed, target, new ArrayList<>(), new ArrayList<>());
     return reference.withSession(
         target,
         session -> {
-          IntFunction<Step> next = generator.apply(session);
-          List<Step> steps = new ArrayList<>();
-          List<JsonElement> observed = new ArrayList<>();
-          while (steps.size() < length) {
-            Step step = next.apply(steps.size());
-            JsonElement result = play(session, step);
-            if (Json.at(result, "code").getAsInt() == ApiClient.NO_RESPONSE) {
-              // Some requests make kube-apiserver panic, which leaves nothing to compare with.
-              break;
+          StepGenerator generator =
+              new StepGenerator(
+                  dice, session, step -> exclusions.allows(name, step, session.stored()));
+          int code = HTTP_OK;
+          for (int i = 0; i < length && code != ApiClient.NO_RESPONSE; i++) {
+            Step step = next.apply(generator, session);
+            code = append(sequence, session, step);
+            if (step.isWrite() && code / 100 == 2 && kind.stored()) {
+              code =
+                  generator
+                      .repetition(step)
+                      .map(again -> append(sequence, session, again))
+                      .orElse(code);
             }
-            steps.add(step);
-            observed.add(result);
           }
-          return new Sequence(name, target, steps, observed);
+          return sequence;
         });
+  }
+
+  /// Plays a step, adds it to a sequence, and returns its status code.
+  private static int append(Sequence sequence, Session session, Step step) {
+    JsonElement result = play(session, step);
+    int code = Json.at(result, "code").getAsInt();
+    // Some requests make kube-apiserver panic, which leaves nothing to compare with.
+    if (code != ApiClient.NO_RESPONSE) {
+      sequence.steps().add(step);
+      sequence.expected().add(result);
+    }
+    return code;
   }
 
   /// Returns a new recording of other steps on the same kind of object.

@@ -1,5 +1,7 @@
 package io.binnacle.compatibility.differential;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
@@ -26,6 +28,7 @@ final class Session implements AutoCloseable {
   private Optional<String> crdPath = Optional.empty();
   private JsonElement stored = JsonNull.INSTANCE;
   private int steps;
+  private Optional<Step> previous = Optional.empty();
 
   /// @param name unique on the server; the namespace, or the name of a cluster-scoped object
   /// @param user sends the steps
@@ -117,7 +120,8 @@ final class Session implements AutoCloseable {
             step.mutations().stream()
                 .map(edit -> new Edit(edit.path(), placeholders.fill(edit.value()), edit.removes()))
                 .toList(),
-            step.denied());
+            step.denied(),
+            step.client());
     return webhooks.during(user.user(), filled, () -> user.send(filled, "Audit-ID", auditId));
   }
 
@@ -131,6 +135,10 @@ final class Session implements AutoCloseable {
       observed.add("stored", placeholders.mask(stored));
       return observed;
     }
+    if (mayOnlyChangeTime(step)) {
+      awaitLaterSecond();
+    }
+    previous = Optional.of(step.withoutMutation());
     String auditId = AuditLog.ID_PREFIX + name + "-" + steps++;
     Reviewed<Response> sent = send(step, placeholders, auditId);
     JsonElement before = stored;
@@ -149,6 +157,24 @@ final class Session implements AutoCloseable {
     observed.add("reviews", placeholders.mask(Json.of(sent.reviews())));
     observed.add("audit", placeholders.mask(Json.of(auditLog.eventsOf(auditId))));
     return observed;
+  }
+
+  /// Whether a step may change a value that the store does not keep. All that remains of such a
+  /// write is its time in `managedFields`, so it is stored only if that is a later second.
+  private boolean mayOnlyChangeTime(Step step) {
+    return (step.isApply() || !step.mutations().isEmpty())
+        && step.isWrite()
+        && (target.isCustomResource() || previous.equals(Optional.of(step.withoutMutation())));
+  }
+
+  private void awaitLaterSecond() {
+    List<String> times =
+        Json.items(stored, "metadata", "managedFields").stream()
+            .map(entry -> Json.text(entry, "time"))
+            .toList();
+    Polling.eventually(
+        "a later second than " + times,
+        () -> !times.contains(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()));
   }
 
   /// Whether a request without effect was stored because its manager's new time changed the order

@@ -1,5 +1,7 @@
 package io.binnacle.compatibility.differential;
 
+import java.util.function.Predicate;
+import java.util.Optional;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
@@ -18,6 +20,7 @@ final class StepGenerator {
   private final Dice dice;
   private final RandomValues values;
   private final Session session;
+  private final Predicate<Step> isAllowed;
 
   /// What was last drawn for each manager and path. It need not have been accepted.
   private final Map<String, JsonElement> configurations = new HashMap<>();
@@ -28,7 +31,9 @@ final class StepGenerator {
   /// @param focus the field that most edits should be in, or an empty string
   private record View(String path, Schema schema, JsonElement object, String focus) {}
 
-  StepGenerator(Dice dice, Session session) {
+  /// @param isAllowed whether a step may be played on the current object
+  StepGenerator(Dice dice, Session session, Predicate<Step> isAllowed) {
+    this.isAllowed = isAllowed;
     this.dice = dice;
     this.values = new RandomValues(dice);
     this.session = session;
@@ -38,16 +43,23 @@ final class StepGenerator {
     // In some states, every write in this version is excluded.
     return Stream.generate(() -> draw(kind))
         .limit(TRIES)
-        .filter(step -> !ExcludedSteps.contain(step, session.stored()))
+        .filter(isAllowed)
         .findFirst()
         .orElse(Step.of("GET", kind.objectPath()));
+  }
+
+  /// Returns the step that sends the last one again, as a controller does.
+  Optional<Step> repetition(Step last) {
+    boolean isIdle = !last.mutations().isEmpty() && session.hasIdleMutation(last);
+    return Optional.of(isIdle ? last.withoutMutation() : last).filter(isAllowed);
   }
 
   private Step draw(Kind kind) {
     boolean wantsValid = dice.percent(75);
     int choice = dice.below(100);
     if (kind.stored() && choice < (session.exists() ? 14 : 3)) {
-      return withOptions(delete(kind));
+      Step delete = delete(kind);
+      return withOptions(delete.sentBy(client(), delete.body()));
     }
     String subresource =
         kind.subresources().isEmpty() || choice >= 45
@@ -120,32 +132,32 @@ final class StepGenerator {
     if (choice < 25) {
       String manager = dice.oneOf(MANAGERS);
       configurations.put(manager + view.path(), object);
-      return mutated(view, apply(view, manager, object));
+      return sent(view, apply(view, manager, object));
     }
     if (choice < 30) {
-      return mutated(view, withWriteOptions(Step.of("PUT", view.path(), object)));
+      return sent(view, withWriteOptions(Step.of("PUT", view.path(), object)));
     }
     if (choice < 34) {
       JsonObject metadata = object.getAsJsonObject().getAsJsonObject("metadata");
       metadata.remove("name");
       metadata.addProperty("generateName", "generated-");
       // The sequence would not see the object.
-      return mutated(view, Step.of("POST", kind.collection() + "?dryRun=All", object));
+      return sent(view, Step.of("POST", kind.collection() + "?dryRun=All", object));
     }
-    return mutated(view, withWriteOptions(Step.of("POST", kind.collection(), object)));
+    return sent(view, withWriteOptions(Step.of("POST", kind.collection(), object)));
   }
 
   private Step post(String path, Schema schema, String apiVersion, String kind) {
     JsonElement object =
         edited(schema, dice.oneOf(Kinds.samples(apiVersion, kind)), "", dice.below(2));
-    return mutated(new View(path, schema, object, ""), Step.of("POST", path, object));
+    return sent(new View(path, schema, object, ""), Step.of("POST", path, object));
   }
 
   private Step update(Kind kind, View view) {
     Edit edit = edit(kind, view);
     int choice = dice.below(100);
     if (choice < 30) {
-      return mutated(view, apply(kind, view, edit));
+      return sent(view, apply(kind, view, edit));
     }
     Step step;
     if (choice < 55) {
@@ -160,7 +172,7 @@ final class StepGenerator {
           PartialObjects.STRATEGIC_MERGE_PATCH.of(view.schema(), view.object(), edit);
       step = Step.patch(view.path(), "strategic-merge-patch+json", patch);
     }
-    return mutated(view, withWriteOptions(step));
+    return sent(view, withWriteOptions(step));
   }
 
   private Edit edit(Kind kind, View view) {
@@ -237,7 +249,15 @@ final class StepGenerator {
         : named;
   }
 
-  private Step mutated(View view, Step step) {
+  private Client client() {
+    return dice.percent(40) ? Client.GO : dice.oneOf(List.of(Client.values()));
+  }
+
+  /// Draws the client that sends a step, and what the mutating webhook does with it.
+  private Step sent(View view, Step drawn) {
+    Client client = client();
+    Step step =
+        drawn.sentBy(client, ClientTypes.rewrite(dice, client, view.schema(), drawn.body()));
     if (!dice.percent(25)) {
       return step;
     }

@@ -9,11 +9,16 @@ types:
   MicroTime: ["2001-02-03T04:05:06.000007Z", "2001-02-03T04:05:06.000000+01:00"]
   date-time: ["2001-02-03T04:05:06Z", "2001-02-03T04:05:06+01:00"]
   byte: [YQ==, YWJj, e30=]
-  string: [a, a, a, b, b, web, data, example.com, example.com/a, A, a b]
+  string: [a, a, a, b, b, web, data, example.com, example.com/a, A, a b, "é \U0001F680 <a>\u2028"]
   integer: [0, 1, 1, 1, 2, 2, 3, 10, 60, 100, 3600, -1, 2147483647]
   number: [0, 1, 1.5, -2]
   boolean: [true, true, false]
-  object: [{}, {a: 1}, {a: {b: [c]}}, {apiVersion: v1, kind: Thing, metadata: {name: a}}]
+  object:
+  - {}
+  - {a: 1}
+  - {a: {b: [c]}}
+  - {apiVersion: v1, kind: Thing, metadata: {name: a}}
+  - {apiVersion: v1, kind: Thing, metadata: {creationTimestamp: null, labels: {}}}
   any: [1, a, 25%, true]
   key: [a, a, b, app, example.com/a, a b]
 
@@ -111,6 +116,9 @@ crdFields:
 - {type: integer, minimum: 1, maximum: 10}
 - {type: integer, x-kubernetes-validations: [{rule: self >= oldSelf}, {rule: self < 100}]}
 - {type: number}
+- {type: number, default: 1, maximum: 1, x-kubernetes-validations: [{rule: self == oldSelf}]}
+- {type: array, items: {type: number}, x-kubernetes-list-type: set}
+- {type: object, x-kubernetes-preserve-unknown-fields: true, x-kubernetes-validations: [{rule: self == oldSelf}]}
 - {type: boolean, default: true}
 - {x-kubernetes-int-or-string: true}
 - {x-kubernetes-preserve-unknown-fields: true}
