@@ -28,7 +28,15 @@ final class ObjectWatch implements AutoCloseable {
     String selected = collection + "?fieldSelector=metadata.name%3D" + name;
     AtomicReference<JsonElement> list = new AtomicReference<>();
     AtomicReference<InputStream> opened = new AtomicReference<>();
-    // kube-apiserver rejects both requests while it fills the watch cache of a CRD.
+    // kube-apiserver rejects requests while it fills the watch cache of a CRD. A watch from an
+    // earlier list would then end with 410.
+    Polling.eventually(
+        "the watch cache of " + collection,
+        () -> {
+          HttpResponse<InputStream> probe = client.stream(selected + "&watch=true");
+          close(probe.body());
+          return probe.statusCode() == 200;
+        });
     Polling.eventually(
         "a watch of " + selected,
         () -> {
