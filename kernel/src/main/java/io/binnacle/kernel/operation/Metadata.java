@@ -183,7 +183,8 @@ public final class Metadata {
     if (before.has("deletionTimestamp")) {
       metadata = ObjectValues.copyMember(metadata, before, "deletionTimestamp");
     }
-    if (before.has("deletionGracePeriodSeconds") && !metadata.has("deletionGracePeriodSeconds")) {
+    if (before.has("deletionGracePeriodSeconds")
+        && metadata.integer("deletionGracePeriodSeconds").isEmpty()) {
       metadata = ObjectValues.copyMember(metadata, before, "deletionGracePeriodSeconds");
     }
     return object.with("metadata", metadata);

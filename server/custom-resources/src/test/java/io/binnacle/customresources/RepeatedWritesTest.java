@@ -132,6 +132,17 @@ class RepeatedWritesTest {
   }
 
   @Test
+  void anAppliedNullDoesNotChangeWhatOnlyTheServerSets() {
+    String finalizer = ",\"finalizers\":[\"example.com/a\"]";
+    apply("deleted", finalizer, "{}");
+    definitions.engine.send("DELETE " + GADGETS + "/deleted");
+
+    Answer answer = apply("deleted", finalizer + ",\"deletionGracePeriodSeconds\":null", "{}");
+
+    assertThat(answer.body().integer("metadata", "deletionGracePeriodSeconds")).contains(0L);
+  }
+
+  @Test
   void anUpdateRemovesEmptyMetadataFromTheStoreOnce() {
     Answer applied = apply("owners", ",\"ownerReferences\":[]", "{\"size\":1}");
     assertThat(applied.body().at("metadata", "ownerReferences")).isEmpty();

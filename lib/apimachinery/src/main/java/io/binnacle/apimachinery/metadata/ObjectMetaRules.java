@@ -165,7 +165,8 @@ public final class ObjectMetaRules {
       ObjectValue before,
       String name,
       Value valueIfAbsent) {
-    Value value = now.get(name).orElse(valueIfAbsent);
+    // Server-side apply and admission plugins can leave a null in a custom resource.
+    Value value = now.get(name).filter(found -> found != NullValue.NULL).orElse(valueIfAbsent);
     if (!value.equals(before.get(name).orElse(valueIfAbsent))) {
       errors.add(FieldError.invalid(path(name), JsonWriter.text(value), "field is immutable"));
     }
