@@ -54,7 +54,7 @@ def _reset_kr8s(patch: pytest.MonkeyPatch) -> None:
         api = import_module("kr8s._api").Api
     except ImportError:
         return
-    patch.setattr(api, "_instances", {})
+    patch.setattr(api, "_instances", {}, raising=False)
 
 
 def _check_kopf() -> None:
