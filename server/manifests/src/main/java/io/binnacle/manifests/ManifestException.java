@@ -5,20 +5,12 @@ import io.binnacle.spi.SpiException;
 
 /// Reports a manifest that cannot be read or applied. The message begins with `FILE:LINE:`.
 public final class ManifestException extends SpiException {
-  private final String problem;
-
   /// @param place the file, and the line if it is known
   ManifestException(ErrorKind kind, String place, String problem) {
     super(kind, "MANIFEST", place + ": " + problem);
-    this.problem = problem;
   }
 
   ManifestException(String place, String problem) {
     this(ErrorKind.CALLER, place, problem);
-  }
-
-  /// The message without the file and the line.
-  public String problem() {
-    return problem;
   }
 }

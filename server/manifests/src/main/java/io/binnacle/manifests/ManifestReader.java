@@ -36,8 +36,7 @@ public final class ManifestReader {
     /// As kube-apiserver reads its own files.
     STRICT,
     /// As kubectl reads them, except that no object may be lost.
-    CHECKED,
-    LENIENT
+    CHECKED
   }
 
   private final String file;
@@ -64,15 +63,6 @@ public final class ManifestReader {
   /// Like [#read], but rejects all duplicate keys, and documents that are `null`.
   static List<ManifestObject> readStrictly(String file, String text) throws ManifestException {
     return new ManifestReader(file, Mode.STRICT, _ -> {}).readAll(text);
-  }
-
-  /// Returns the objects in the order of the text. Of duplicate keys, the last one counts.
-  ///
-  /// @param file the name for error messages
-  /// @throws ManifestException if the text is malformed or has a document that is not an object
-  public static List<ManifestObject> readLeniently(String file, String text)
-      throws ManifestException {
-    return new ManifestReader(file, Mode.LENIENT, _ -> {}).readAll(text);
   }
 
   private List<ManifestObject> readAll(String text) throws ManifestException {
@@ -134,9 +124,6 @@ public final class ManifestReader {
   }
 
   private ParsedDocument parseYaml(String document) throws MalformedException {
-    if (mode == Mode.LENIENT) {
-      return YamlReader.parse(document);
-    }
     ParsedDocument parsed = YamlReader.parseFile(document.getBytes(StandardCharsets.UTF_8));
     Optional<String> path = rejectedDuplicate(parsed);
     if (path.isEmpty()) {
@@ -158,7 +145,6 @@ public final class ManifestReader {
     return switch (mode) {
       case STRICT -> topLevel.or(() -> parsed.duplicates().stream().findFirst());
       case CHECKED -> topLevel;
-      case LENIENT -> Optional.empty();
     };
   }
 
@@ -212,7 +198,7 @@ public final class ManifestReader {
       addItems(object, location);
     } else if (!object.text("apiVersion").orElse("").startsWith("kustomize.config.k8s.io/")) {
       objects.add(new ManifestObject(object, location));
-    } else if (mode != Mode.LENIENT) {
+    } else {
       throw new ManifestException(
           location.of(""),
           "a kustomization must be in a file of its own that is named kustomization.yaml");
@@ -221,7 +207,7 @@ public final class ManifestReader {
 
   private void addItems(ObjectValue list, SourceLocation location) throws ManifestException {
     Value content = list.get("items").orElseThrow();
-    if (mode != Mode.LENIENT && !(content instanceof ListValue) && content != NullValue.NULL) {
+    if (!(content instanceof ListValue) && content != NullValue.NULL) {
       throw new ManifestException(location.of("items"), "the items of a List must be a list");
     }
     String kind = list.text("kind").orElseThrow().replaceFirst("List$", "");
