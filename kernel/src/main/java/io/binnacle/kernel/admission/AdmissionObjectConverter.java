@@ -186,7 +186,13 @@ public final class AdmissionObjectConverter {
   }
 
   /// Applies a JSON patch to the object of a request and decodes the result.
-  AdmissionRequest patch(AdmissionRequest request, byte[] patch, PatchScope scope)
+  ///
+  /// @param beforeDefaults gets the decoded object before its defaults are set
+  AdmissionRequest patch(
+      AdmissionRequest request,
+      byte[] patch,
+      PatchScope scope,
+      Consumer<ObjectValue> beforeDefaults)
       throws SpiException {
     JsonPatch operations;
     try {
@@ -214,15 +220,19 @@ public final class AdmissionObjectConverter {
     if (!(patched instanceof ObjectValue document)) {
       throw new SpiException(ErrorKind.CALLER, "PATCH_FAILED", TypeMetaErrors.notAnObject(patched));
     }
-    return request.withObject(decodePatched(request, document, scope));
+    return request.withObject(decodePatched(request, document, scope, beforeDefaults));
   }
 
-  private ObjectValue decodePatched(AdmissionRequest request, ObjectValue patched, PatchScope scope)
+  private ObjectValue decodePatched(
+      AdmissionRequest request,
+      ObjectValue patched,
+      PatchScope scope,
+      Consumer<ObjectValue> beforeDefaults)
       throws SpiException {
     ObjectValue document =
         new PatchedTypeCheck(catalog.get().enabled(), request.kind()).checkAndRestore(patched);
     try {
-      return decode(request, document, scope).object();
+      return decode(request, document, scope, beforeDefaults).object();
     } catch (IllTypedException e) {
       throw failure("PATCH_FAILED", e);
     }
@@ -232,7 +242,11 @@ public final class AdmissionObjectConverter {
   /// have, and sets defaults.
   ///
   /// @return the object and the dropped fields
-  NormalizedObject decode(AdmissionRequest request, ObjectValue document, PatchScope scope)
+  NormalizedObject decode(
+      AdmissionRequest request,
+      ObjectValue document,
+      PatchScope scope,
+      Consumer<ObjectValue> beforeDefaults)
       throws IllTypedException {
     ResourceCatalog served = catalog.get();
     Optional<ServedResource> resource = resourceOfObject(served, request);
@@ -247,6 +261,7 @@ public final class AdmissionObjectConverter {
       return new NormalizedObject(complete, decoded.unknownFields());
     }
     NormalizedObject decoded = resource.get().decodeWithoutPruning(document, ObjectValue.empty());
+    beforeDefaults.accept(decoded.object());
     scope
         .onDecoded()
         .accept(request.kind(), resource.get().omittedEmptyFields(document, decoded.object()));

@@ -91,6 +91,9 @@ final class RequestAdmission {
   private final class PluginView implements KernelAdmissionContext {
     private final String plugin;
 
+    /// Whether the latest patch changed the object, even if a default then restored it.
+    private volatile boolean differedBeforeDefaults;
+
     PluginView(String plugin) {
       this.plugin = plugin;
     }
@@ -125,7 +128,7 @@ final class RequestAdmission {
     public NormalizedObject decode(AdmissionRequest request, ObjectValue document)
         throws IllTypedException {
       wasPatched.set(true);
-      return objects.decode(request, document, scope.patches());
+      return objects.decode(request, document, scope.patches(), _ -> {});
     }
 
     @Override
@@ -146,13 +149,19 @@ final class RequestAdmission {
 
     @Override
     public AdmissionRequest patch(AdmissionRequest request, byte[] patch) throws SpiException {
-      return objects.patch(request, patch, scope.patches());
+      differedBeforeDefaults = false;
+      return objects.patch(
+          request,
+          patch,
+          scope.patches(),
+          decoded -> differedBeforeDefaults = !request.object().equals(Optional.of(decoded)));
     }
 
     @Override
     public boolean countsAsChange(AdmissionRequest request, AdmissionRequest patched) {
       boolean isFirst = !wasPatched.getAndSet(true);
       return !patched.object().equals(request.object())
+          || differedBeforeDefaults
           || (isFirst && scope.patches().hasPreciseTime().getAsBoolean());
     }
 

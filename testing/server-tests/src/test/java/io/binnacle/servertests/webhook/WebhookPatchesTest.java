@@ -78,6 +78,18 @@ class WebhookPatchesTest {
   }
 
   @Test
+  void aPatchThatOnlyRemovesADefaultReinvokesOthers() throws Exception {
+    String secrets = "/api/v1/namespaces/default/secrets";
+    patchAfterAnother("default", "{'op': 'remove', 'path': '/type'}");
+    create(secrets, "default", "'type': 'Opaque'");
+    int before = webhooks.received("default-first").size();
+
+    server.merge(secrets + "/default", "{}");
+
+    assertThat(webhooks.received("default-first")).hasSize(before + 2);
+  }
+
+  @Test
   void aWebhookIsNotReinvokedForItsOwnStringData() throws Exception {
     TestWebhooks.Answer fill = patch("{'op': 'add', 'path': '/stringData', 'value': {'a': 'b'}}");
     server.configure("mutating", webhooks.webhook("own", fill, RULES.formatted("own", "IfNeeded")));
