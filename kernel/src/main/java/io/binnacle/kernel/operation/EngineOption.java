@@ -11,6 +11,9 @@ public enum EngineOption {
   /// An update whose field managers cannot be computed keeps the stored ones.
   KEEPS_MANAGERS_AFTER_FAILURE,
 
+  /// A malformed body of a deletion is an internal error instead of a bad request.
+  FAILS_ON_MALFORMED_DELETE_OPTIONS,
+
   /// A deletion ignores [DeleteOptions#IGNORE_READ_ERROR].
   IGNORES_UNSAFE_DELETION,
 

@@ -490,7 +490,7 @@ public final class ObjectDecoder {
       if (parsed.value() instanceof ObjectValue object) {
         String kind = object.text("kind").orElse("DeleteOptions");
         if (!kind.equals("DeleteOptions")) {
-          throw ApiErrors.badRequest(notDeleteOptions(kind, object));
+          throw malformedDeleteOptions(notDeleteOptions(kind, object));
         }
         ObjectValue options =
             ObjectNormalizer.normalize(object, catalog.get().schemas().get(DELETE_OPTIONS))
@@ -501,12 +501,18 @@ public final class ObjectDecoder {
       if (parsed.value() == NullValue.NULL) {
         return DeleteOptions.of(ObjectValue.empty());
       }
-      throw ApiErrors.badRequest(TypeMetaErrors.notAnObject(parsed.value()));
+      throw malformedDeleteOptions(TypeMetaErrors.notAnObject(parsed.value()));
     } catch (IllTypedException illTyped) {
-      throw ApiErrors.badRequest(String.valueOf(illTyped.getMessage()));
+      throw malformedDeleteOptions(String.valueOf(illTyped.getMessage()));
     } catch (MalformedException malformed) {
-      throw ApiErrors.badRequest(
+      throw malformedDeleteOptions(
           "couldn't get version/kind; json parse error: " + malformed.getMessage());
     }
+  }
+
+  private ApiException malformedDeleteOptions(String message) {
+    return engineOptions.contains(EngineOption.FAILS_ON_MALFORMED_DELETE_OPTIONS)
+        ? ApiErrors.withoutReason(message)
+        : ApiErrors.badRequest(message);
   }
 }

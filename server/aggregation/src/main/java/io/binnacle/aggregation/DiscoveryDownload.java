@@ -27,7 +27,7 @@ import java.util.Optional;
 /// and to one APIService.
 final class DiscoveryDownload {
   private static final String LIST = "io.k8s.api.apidiscovery.v2.APIGroupDiscoveryList";
-  private static final String TYPE = "application/json;g=apidiscovery.k8s.io;v=%s";
+  private static final String TYPE = "application/json;g=apidiscovery.k8s.io;v=";
   private static final String AGGREGATED = ";as=APIGroupDiscoveryList";
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final long MAX_RESPONSE_BYTES = 16 << 20;
@@ -60,7 +60,7 @@ final class DiscoveryDownload {
         new Header(
             "Accept",
             formats.stream()
-                .map(format -> TYPE.formatted(format) + AGGREGATED)
+                .map(format -> TYPE + format + AGGREGATED)
                 .collect(Collectors.joining(","))));
     cached.ifPresent(last -> headers.add(new Header("If-None-Match", last.hash())));
     CompleteResponse response = get(apiService, "/apis", headers);

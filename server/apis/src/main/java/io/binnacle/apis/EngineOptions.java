@@ -31,6 +31,9 @@ public final class EngineOptions {
     if (VersionChange.MANAGERS_KEPT_AFTER_FAILURE.isIn(features)) {
       options.add(EngineOption.KEEPS_MANAGERS_AFTER_FAILURE);
     }
+    if (!VersionChange.DELETE_OPTIONS_BAD_REQUEST.isIn(features)) {
+      options.add(EngineOption.FAILS_ON_MALFORMED_DELETE_OPTIONS);
+    }
     if (VersionChange.UNSAFE_DELETION_FOLLOWS_GATE.isIn(features)) {
       options.add(
           allowsUnsafeDeletion

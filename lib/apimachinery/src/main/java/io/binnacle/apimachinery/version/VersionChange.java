@@ -38,6 +38,9 @@ public enum VersionChange {
   /// `Impersonate-*` headers without a user get 400 instead of 500.
   IMPERSONATION_BAD_REQUEST(1, 35),
 
+  /// A malformed body of a deletion gets 400 instead of 500.
+  DELETE_OPTIONS_BAD_REQUEST(1, 35),
+
   /// The errors of declarative validation are reported too, and repeated errors only once.
   DECLARED_ERRORS(1, 37),
 
@@ -249,6 +252,10 @@ public enum VersionChange {
 
   /// An HPA's `maxReplicas` of 0 is reported as required.
   MAX_REPLICAS_REQUIRED(1, 36),
+
+  /// In `autoscaling/v1`, a zero `targetValue` of an object metric with an average counts as
+  /// absent. Before, it is a value, which validation rejects.
+  HPA_ZERO_TARGET_VALUE_ABSENT(1, 36),
 
   /// A changed `startTime` of a Job is reported as immutable instead of required.
   JOB_START_TIME_IMMUTABLE(1, 36),

@@ -1,5 +1,7 @@
 package io.binnacle.apis.autoscaling;
 
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
@@ -40,6 +42,21 @@ final class HpaConversion implements Conversion {
   /// The target CPU utilization if no metric is given.
   private static final long DEFAULT_PERCENT = 80;
 
+  private final MetricConversion targets;
+
+  /// Creates a conversion for comparing and printing objects, which no version rejects.
+  HpaConversion() {
+    this.targets = MetricConversion.TARGETS;
+  }
+
+  /// Creates the conversion of the objects that are validated and stored.
+  HpaConversion(KubernetesFeatures features) {
+    this.targets =
+        VersionChange.HPA_ZERO_TARGET_VALUE_ABSENT.isIn(features)
+            ? MetricConversion.TARGETS
+            : MetricConversion.TARGETS_WITH_ZERO_VALUES;
+  }
+
   private static String[] annotation(String name) {
     return new String[] {"metadata", "annotations", PREFIX + name};
   }
@@ -67,7 +84,7 @@ final class HpaConversion implements Conversion {
             .with("apiVersion", Value.of("autoscaling/v2"))
             .withoutAt("spec", PERCENT)
             .withoutAt("status", CURRENT_PERCENT);
-    List<Value> metrics = annotationItems(served, METRICS, MetricConversion.TARGETS::toNewer);
+    List<Value> metrics = annotationItems(served, METRICS, targets::toNewer);
     served.integer("spec", PERCENT).ifPresent(percent -> metrics.add(cpuMetric("target", percent)));
     if (metrics.isEmpty()) {
       // Upstream sets this default in the conversion, not with the others, so that server-side
@@ -128,7 +145,7 @@ final class HpaConversion implements Conversion {
           result = result.withAt(NumberValue.of(percent.get()), "spec", PERCENT);
         }
       } else if (value instanceof ObjectValue metric) {
-        otherMetrics.add(MetricConversion.TARGETS.toOlder(metric));
+        otherMetrics.add(targets.toOlder(metric));
       }
     }
     result = withAnnotation(result, otherMetrics, METRICS);

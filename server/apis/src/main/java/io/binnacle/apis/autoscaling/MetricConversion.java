@@ -14,7 +14,12 @@ final class MetricConversion {
   private static final Value ZERO = Value.of("0");
 
   /// Converts the metrics of the specification.
-  static final MetricConversion TARGETS = new MetricConversion(targets());
+  static final MetricConversion TARGETS =
+      new MetricConversion(targets(MetricConversion::withObjectTargetType));
+
+  /// Like [#TARGETS], but an object metric always keeps its value.
+  static final MetricConversion TARGETS_WITH_ZERO_VALUES =
+      new MetricConversion(targets(MetricConversion::withTypeByAverage));
 
   /// Converts the current metrics of the status.
   static final MetricConversion CURRENT = new MetricConversion(current());
@@ -53,7 +58,7 @@ final class MetricConversion {
     this.sources = sources;
   }
 
-  private static Map<String, Source> targets() {
+  private static Map<String, Source> targets(UnaryOperator<ObjectValue> completeObjectMetric) {
     Map<String, Source> targets = new LinkedHashMap<>();
     targets.put(
         "object",
@@ -65,7 +70,7 @@ final class MetricConversion {
                 "selector metric.selector",
                 "averageValue target.averageValue"),
             Optional.of(new String[] {"target", "value"}),
-            MetricConversion::withObjectTargetType));
+            completeObjectMetric));
     targets.put(
         "pods",
         new Source(
@@ -188,16 +193,20 @@ final class MetricConversion {
     return result;
   }
 
-  /// Sets the type of an object metric's target: AverageValue if it has an average, else Value. If
-  /// there is an average, a value of 0 stands for a missing value and is removed.
+  /// Sets the type of an object metric's target: AverageValue if it has an average, else Value.
+  private static ObjectValue withTypeByAverage(ObjectValue source) {
+    return withTargetType(
+        source, source.at("target", "averageValue").isEmpty() ? "Value" : "AverageValue");
+  }
+
+  /// Sets the type too. If there is an average, a value of 0 stands for a missing value and is
+  /// removed.
   private static ObjectValue withObjectTargetType(ObjectValue source) {
-    if (source.at("target", "averageValue").isEmpty()) {
-      return withTargetType(source, "Value");
-    }
-    ObjectValue average = withTargetType(source, "AverageValue");
-    return source.text("target", "value").orElse("").equals("0")
-        ? average.withoutAt("target", "value")
-        : average;
+    ObjectValue typed = withTypeByAverage(source);
+    return source.at("target", "averageValue").isPresent()
+            && source.hasTextAt("0", "target", "value")
+        ? typed.withoutAt("target", "value")
+        : typed;
   }
 
   /// Sets the type of a target, which version 2 requires: `type` if the target has `member`, else

@@ -28,6 +28,18 @@ class EngineOptionsTest {
     return engine;
   }
 
+  @ParameterizedTest
+  @CsvSource({"1.34, 500", "1.35, 400"})
+  void malformedDeleteOptionsAreABadRequestSince135(String version, int code) throws Exception {
+    try (EngineFixture engine = withConfigMap(version)) {
+      assertThat(engine.send("DELETE " + MAPS + "/a", "{").code()).isEqualTo(code);
+      assertThat(engine.send("DELETE " + MAPS, "{\"gracePeriodSeconds\":\"a\"}").code())
+          .isEqualTo(code);
+      assertThat(engine.send("DELETE " + MAPS + "/a", "{\"propagationPolicy\":\"a\"}").code())
+          .isEqualTo(422);
+    }
+  }
+
   private static void corrupt(EngineFixture engine, String name) throws Exception {
     Bytes key = Bytes.utf8("/registry/configmaps/default/" + name);
     var _ = engine.backend.store().commit(Commit.create(key, UnreadableValue.of("no key")));

@@ -313,3 +313,9 @@ rows:
     "1.34": "422 NotSupported:spec.accessModes NotSupported:spec.accessModes Forbidden:spec"
     "1.35": "422 NotSupported:spec.accessModes Forbidden:spec"
     "1.36": "422 NotSupported:spec.accessModes Forbidden:spec"
+- name: an object metric with only an average in autoscaling/v1
+  path: /apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers
+  create: {metadata: {annotations: {autoscaling.alpha.kubernetes.io/metrics: '[{"type":"Object","object":{"target":{"kind":"Service","name":"s"},"metricName":"m","averageValue":"1"}}]'}}, spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: d}}}
+  outcomes:
+    "1.34": "422 Invalid:spec.metrics[0].object.target.value"
+    "1.36": "201"
