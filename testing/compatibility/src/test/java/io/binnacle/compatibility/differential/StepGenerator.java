@@ -262,7 +262,7 @@ final class StepGenerator {
       return step;
     }
     Step mutated = step.withMutation(values.edit(view.schema(), view.object(), view.focus()));
-    // kube-apiserver mostly takes a patch without effect for a change, as documented.
+    // Patches without effect are left to `WebhookPatchesTest`.
     return session.hasIdleMutation(mutated) ? step : mutated;
   }
 
