@@ -354,6 +354,7 @@ final class ObjectStoreWriter {
   }
 
   private void reportWrite(GroupVersionResource resource, long revision) {
+    cache.expectEvent(resource, revision);
     listeners.forEach(listener -> listener.written(resource, revision));
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -64,6 +65,9 @@ final class ResourceCache {
   private final Deque<ObjectChange> recent = new ArrayDeque<>();
 
   private final WatcherIndex watchers;
+
+  /// The open watchers that are not the server's own. Read without the lock.
+  private final Set<Watcher> clientWatchers = ConcurrentHashMap.newKeySet();
 
   /// Changes up to this revision are no longer in `recent`.
   private long forgottenRevision;
@@ -483,13 +487,28 @@ final class ResourceCache {
 
   private Watcher addWatcher(String namespace, ObjectFilter filter) {
     snapshot(0).requireReadable(namespace, filter);
-    Watcher[] self = new Watcher[1];
     Watcher watcher =
-        new Watcher(
-            namespace, filter, completeRevision, timer, meter, () -> removeWatcher(self[0]));
-    self[0] = watcher;
+        new Watcher(namespace, filter, completeRevision, timer, meter, new Registrations());
     watchers.add(watcher);
+    clientWatchers.add(watcher);
     return watcher;
+  }
+
+  private final class Registrations implements Watcher.Owner {
+    @Override
+    public void becameInternal(Watcher watcher) {
+      clientWatchers.remove(watcher);
+    }
+
+    @Override
+    public void closed(Watcher watcher) {
+      clientWatchers.remove(watcher);
+      removeWatcher(watcher);
+    }
+  }
+
+  boolean isWatchedByClients() {
+    return !clientWatchers.isEmpty();
   }
 
   private void removeWatcher(Watcher watcher) {

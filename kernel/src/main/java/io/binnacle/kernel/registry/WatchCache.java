@@ -7,6 +7,7 @@ import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
 import io.binnacle.kernel.registry.ResourceCache.Update;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime.StoreProgress;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.Consistency;
@@ -297,6 +298,13 @@ final class WatchCache implements AutoCloseable, StoreProgress, StoreFollower.Ta
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StorageException(StorageException.Code.TIMEOUT, "interrupted", e);
+    }
+  }
+
+  /// Lets the current request wait for the event of its write, if clients watch the resource.
+  void expectEvent(GroupVersionResource resource, long revision) {
+    if (resources.cacheOf(resource).filter(ResourceCache::isWatchedByClients).isPresent()) {
+      WatchEventBarrier.expect(applied, revision);
     }
   }
 

@@ -47,7 +47,7 @@ public final class Watcher implements AutoCloseable {
 
   private final WatchTimer timer;
   private final ResourceMeter meter;
-  private final Runnable deregister;
+  private final Owner owner;
 
   /// Everything up to this revision is in the queue or was taken from it.
   private long queuedRevision;
@@ -68,20 +68,28 @@ public final class Watcher implements AutoCloseable {
   private @Nullable Future<?> scheduled;
   private @Nullable ApiException failure;
 
+  /// The cache that offers changes to a watcher. Called without the watcher's lock.
+  interface Owner {
+    void becameInternal(Watcher watcher);
+
+    /// May be called more than once.
+    void closed(Watcher watcher);
+  }
+
   Watcher(
       String namespace,
       ObjectFilter filter,
       LongSupplier deliveredRevision,
       WatchTimer timer,
       ResourceMeter meter,
-      Runnable deregister) {
+      Owner owner) {
     this.namespace = namespace;
     this.filter = filter;
     this.deliveredRevision = deliveredRevision;
     this.timer = timer;
     this.changed = timer.readerCondition(lock);
     this.meter = meter;
-    this.deregister = deregister;
+    this.owner = owner;
   }
 
   String namespace() {
@@ -101,6 +109,7 @@ public final class Watcher implements AutoCloseable {
   void markInternal(ObservedFields observed) {
     this.isInternal = true;
     this.observed = observed;
+    owner.becameInternal(this);
   }
 
   void closeUnlessInternal() {
@@ -320,7 +329,7 @@ public final class Watcher implements AutoCloseable {
       lock.unlock();
     }
     // Only now, or the reader could get the revision of a change that this watch has missed.
-    deregister.run();
+    owner.closed(this);
     listener.run();
   }
 }

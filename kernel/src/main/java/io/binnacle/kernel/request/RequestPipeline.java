@@ -21,6 +21,7 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.operation.Warnings;
+import io.binnacle.kernel.registry.WatchEventBarrier;
 import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
 import io.binnacle.kernel.request.RequestInfo.PathInfo;
@@ -143,18 +144,18 @@ public final class RequestPipeline {
   /// cannot keep HTTP/2 connections, which cost a server more than they cost a client.
   public Response handle(RawRequest raw) {
     AtomicBoolean authenticated = new AtomicBoolean();
+    Function<RequestNotes, UserInfo> authenticator =
+        notes -> {
+          UserInfo user = authenticate(raw, notes);
+          if (!user.inGroup(UserInfo.ALL_UNAUTHENTICATED)) {
+            authenticated.set(true);
+            raw.client().markAuthenticated();
+          }
+          return user;
+        };
     Response response =
-        handle(
-            raw,
-            network,
-            notes -> {
-              UserInfo user = authenticate(raw, notes);
-              if (!user.inGroup(UserInfo.ALL_UNAUTHENTICATED)) {
-                authenticated.set(true);
-                raw.client().markAuthenticated();
-              }
-              return user;
-            });
+        WatchEventBarrier.during(
+            WatchEventBarrier.USUAL_LIMIT, () -> handle(raw, network, authenticator));
     return authenticated.get()
         ? response
         : response.withHeaders(List.of(Response.END_HTTP2_CONNECTION));

@@ -78,6 +78,15 @@ final class ConnectionWriter {
     }
   }
 
+  /// Starts the writes of the watches that wait on a request's connection, so that the event of a
+  /// write does not wait for another thread while its response is sent.
+  static void writeQueuedOf(Request request) {
+    if (request.getConnectionMetaData().getAttribute(ATTRIBUTE)
+        instanceof ConnectionWriter writer) {
+      writer.writeQueued();
+    }
+  }
+
   /// Queues a watch, to be written soon by another thread. Does not block.
   void add(WatchWriter watch) {
     queue.add(watch);

@@ -107,6 +107,7 @@ final class ResponseWriter {
       HttpServletResponse response,
       Response.Content content,
       Deadline deadline) {
+    ConnectionWriter.writeQueuedOf(getServletContextRequest(request));
     try (ClientWait wait = timeouts.track(getServletContextRequest(request))) {
       wait.start(Collections.max(List.of(deadline.remaining(), leastWriteTimeout)));
       if (content.status() == HttpServletResponse.SC_NOT_MODIFIED) {
