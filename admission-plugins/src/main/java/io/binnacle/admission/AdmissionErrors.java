@@ -2,6 +2,7 @@ package io.binnacle.admission;
 
 import static io.binnacle.admission.AdmissionRequests.object;
 
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Verdict;
@@ -27,7 +28,8 @@ public final class AdmissionErrors {
   /// Returns a 403 that names only the resource if `name` is empty.
   public static Status forbidden(
       GroupVersionResource resource, String name, String reason, Status.Cause... causes) {
-    String object = resource.qualifiedResource() + (name.isEmpty() ? "" : " \"" + name + "\"");
+    String object =
+        resource.qualifiedResource() + (name.isEmpty() ? "" : " " + FieldError.quote(name));
     Status.Details details =
         new Status.Details(name, resource.group(), resource.resource(), "", List.of(causes), 0);
     return new Status(403, "Forbidden", object + " is forbidden: " + reason, Optional.of(details));
@@ -46,7 +48,7 @@ public final class AdmissionErrors {
     return new Status(
         404,
         "NotFound",
-        resource + " \"" + name + "\" not found",
+        resource + " " + FieldError.quote(name) + " not found",
         Optional.of(Status.Details.of(name, "", resource)));
   }
 
