@@ -49,7 +49,7 @@ record ReplicaSets(Optional<ReplicaSet> current, List<ReplicaSet> old) {
   /// hashes: other versions of Kubernetes compute other hashes.
   static boolean hasTemplateOf(
       Deployment deployment, ReplicaSet replicaSet, KubernetesVersion version) {
-    return TemplateComparison.isSame(
+    return TemplateComparison.SEMANTIC.isSame(
         version,
         withoutHash(replicaSet.spec().template()).json(),
         withoutHash(deployment.spec().template()).json());

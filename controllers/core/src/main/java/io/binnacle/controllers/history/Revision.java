@@ -48,6 +48,6 @@ public record Revision(ControllerRevision object) {
   }
 
   boolean hasTemplate(PodTemplateSpec other, KubernetesVersion version) {
-    return TemplateComparison.isSame(version, template().json(), other.json());
+    return TemplateComparison.SERIALIZED.isSame(version, template().json(), other.json());
   }
 }

@@ -70,14 +70,14 @@ class RevisionTest {
   }
 
   @Test
-  void ignoresTheNotationOfQuantities() {
+  void differsInTheNotationOfAQuantity() {
     String workload = "spec: {template: {spec: {overhead: {memory: '%s'}}}}";
     Revision revision = revisionOf(TestCluster.parse(workload.formatted("1Ki")));
 
     assertThat(
             revision.hasTemplate(
                 templateOf(TestCluster.parse(workload.formatted("1024"))), VERSION))
-        .isTrue();
+        .isFalse();
   }
 
   private static PodTemplateSpec templateOf(ObjectValue workload) {

@@ -17,10 +17,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Compares pod templates by meaning, like `Semantic.DeepEqual` in Kubernetes, so that a change of
-/// notation replaces no pods. Neither does an upgrade or rollback that removes a field: the
+/// Compares pod templates. An upgrade or rollback that removes a field replaces no pods: the
 /// workload loses such a field with its next write, while its ReplicaSets or revisions can keep it.
-public final class TemplateComparison {
+public enum TemplateComparison {
+  /// For ReplicaSets: `1Gi` and `1073741824` are the same, as for `Semantic.DeepEqual`.
+  SEMANTIC,
+
+  /// For ControllerRevisions, which Kubernetes compares as JSON: the notation of quantities counts.
+  SERIALIZED;
   private static final GroupVersionKind POD_TEMPLATE = GroupVersionKind.of("v1", "PodTemplate");
 
   /// The maps whose values are quantities.
@@ -33,10 +37,8 @@ public final class TemplateComparison {
   /// The objects that mean nothing when they are empty, unlike `emptyDir: {}`.
   private static final Set<String> METADATA = Set.of("metadata", "labels", "annotations");
 
-  private TemplateComparison() {}
-
   /// Whether two `PodTemplateSpec`s describe the same pods in a Kubernetes version.
-  public static boolean isSame(KubernetesVersion version, ObjectValue template, ObjectValue other) {
+  public boolean isSame(KubernetesVersion version, ObjectValue template, ObjectValue other) {
     if (template.equals(other)) {
       return true;
     }
@@ -64,7 +66,7 @@ public final class TemplateComparison {
     };
   }
 
-  private static boolean isSame(String parent, String name, Value one, Value other) {
+  private boolean isSame(String parent, String name, Value one, Value other) {
     if (one.equals(other)) {
       return true;
     }
@@ -87,10 +89,17 @@ public final class TemplateComparison {
     return object.get(name).orElse(NullValue.NULL);
   }
 
-  private static boolean isSameQuantity(String one, String other) {
+  private boolean isSameQuantity(String one, String other) {
     return Quantity.parse(one)
-        .flatMap(first -> Quantity.parse(other).map(second -> first.compareTo(second) == 0))
+        .flatMap(first -> Quantity.parse(other).map(second -> isSameQuantity(first, second)))
         .orElse(false);
+  }
+
+  private boolean isSameQuantity(Quantity one, Quantity other) {
+    return switch (this) {
+      case SEMANTIC -> one.compareTo(other) == 0;
+      case SERIALIZED -> one.toString().equals(other.toString());
+    };
   }
 
   /// Null counts as unset: Kubernetes before 1.34 wrote `creationTimestamp: null` into revisions.

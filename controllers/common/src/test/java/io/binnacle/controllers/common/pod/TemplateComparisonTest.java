@@ -34,9 +34,11 @@ class TemplateComparisonTest {
     ObjectValue first = TestCluster.parse(template.formatted(one));
     ObjectValue second = TestCluster.parse(template.formatted(other));
 
-    assertThat(TemplateComparison.isSame(KubernetesRelease.DEFAULT.version(), first, second))
+    assertThat(
+            TemplateComparison.SEMANTIC.isSame(KubernetesRelease.DEFAULT.version(), first, second))
         .isEqualTo(isSame);
-    assertThat(TemplateComparison.isSame(KubernetesRelease.DEFAULT.version(), second, first))
+    assertThat(
+            TemplateComparison.SEMANTIC.isSame(KubernetesRelease.DEFAULT.version(), second, first))
         .isEqualTo(isSame);
   }
 }
