@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 ///
 /// @param ordinal the number at the end of the name
 record PodIdentity(StatefulSetRules rules, int ordinal) {
-  private static final Pattern NAME = Pattern.compile("(.*)-(0|[1-9][0-9]*)");
+  private static final Pattern NAME = Pattern.compile("(.*)-([0-9]+)");
 
   /// The label with the name of the revision whose template a pod has.
   private static final String REVISION_LABEL = "controller-revision-hash";
@@ -70,13 +70,16 @@ record PodIdentity(StatefulSetRules rules, int ordinal) {
             .withSpec(spec -> spec.withHostname(podName()).withSubdomain(service)));
   }
 
-  /// Returns a pod with the labels and volumes of this identity; the pod itself if it has them.
+  /// Returns a pod with the name, labels and volumes of this identity; the pod itself if it has
+  /// them. As in Kubernetes, the update of an adopted pod such as `db-01` therefore fails.
   Pod applyTo(Pod pod) {
     Pod named =
-        podName().equals(pod.label(NAME_LABEL).orElse(""))
+        pod.name().equals(podName()) && podName().equals(pod.label(NAME_LABEL).orElse(""))
             ? pod
-            : pod.withLabel(NAME_LABEL, podName())
+            : pod.withName(podName())
+                .withLabel(NAME_LABEL, podName())
                 .withLabel(INDEX_LABEL, Integer.toString(ordinal));
+
     return withVolumes(named);
   }
 

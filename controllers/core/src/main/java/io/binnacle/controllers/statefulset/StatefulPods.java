@@ -55,7 +55,7 @@ record StatefulPods(TypedClient client, StatefulSetRules rules, VolumeClaims cla
         recordSuccess("Update", pod);
       }
     } catch (SpiException e) {
-      recordFailure("Update", pod, e);
+      recordFailure("Update", updated, e);
       throw e;
     }
   }

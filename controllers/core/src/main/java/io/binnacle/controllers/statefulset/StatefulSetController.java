@@ -25,12 +25,14 @@ import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /// Creates, replaces and deletes the pods of StatefulSets, each of which has an ordinal and volumes
@@ -115,7 +117,8 @@ public final class StatefulSetController extends WorkloadController {
   private Result reconcile(StatefulSet set, TypedClient client)
       throws SpiException, InterruptedException {
     StatefulSetRules rules = new StatefulSetRules(set);
-    Map<Integer, Pod> pods = podsOf(set, client);
+    List<Pod> members = claimPods(set, client);
+    Map<Integer, Pod> pods = byOrdinal(set, members);
     List<Revision> revisions = history.claim(set, selectorOf(set), client);
     // Garbage collection deletes the revisions of such a StatefulSet; do not create them again.
     RevisionHistory.Current update =
@@ -130,7 +133,7 @@ public final class StatefulSetController extends WorkloadController {
             .orElse(update.revision());
 
     Instant now = clock.instant();
-    PodCounts counts = new PodCounts(rules, pods.values(), features.version(), now);
+    PodCounts counts = new PodCounts(rules, members, features.version(), now);
     StatefulSet updated = counts.update(current, update);
     StatefulSet written = updated.equals(set) ? set : client.updateStatus(updated);
     deleteUnused(rules, revisions, List.of(current, update.revision()), pods, client);
@@ -155,16 +158,21 @@ public final class StatefulSetController extends WorkloadController {
     return delay.<Result>map(Result.Again::new).orElseGet(Result.Done::new);
   }
 
-  /// Returns the pods by their ordinals.
-  private Map<Integer, Pod> podsOf(StatefulSet set, TypedClient client) throws SpiException {
+  private List<Pod> claimPods(StatefulSet set, TypedClient client) throws SpiException {
     LabelSelector selector = selectorOf(set);
+    return refManager.claim(
+        set,
+        pod -> selector.selects(pod.json()) && PodIdentity.ordinalOf(pod, set).isPresent(),
+        client);
+  }
+
+  /// If `db-1` and `db-01` both exist, the ordinal is that of `db-1`.
+  private static Map<Integer, Pod> byOrdinal(StatefulSet set, List<Pod> members) {
+    BinaryOperator<Pod> shorterName =
+        BinaryOperator.minBy(Comparator.comparingInt(pod -> pod.name().length()));
     Map<Integer, Pod> pods = new TreeMap<>();
-    for (Pod pod :
-        refManager.claim(
-            set,
-            pod -> selector.selects(pod.json()) && PodIdentity.ordinalOf(pod, set).isPresent(),
-            client)) {
-      PodIdentity.ordinalOf(pod, set).ifPresent(ordinal -> pods.put(ordinal, pod));
+    for (Pod pod : members) {
+      PodIdentity.ordinalOf(pod, set).ifPresent(ordinal -> pods.merge(ordinal, pod, shorterName));
     }
     return pods;
   }

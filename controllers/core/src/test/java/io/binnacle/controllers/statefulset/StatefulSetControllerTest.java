@@ -354,7 +354,7 @@ class StatefulSetControllerTest {
 
   @Test
   void adoptsOnlyPodsWithItsName() {
-    for (String name : List.of("db-0", "db-00", "other-1")) {
+    for (String name : List.of("db-0", "db-x", "other-1")) {
       var _ =
           cluster.create(
               PODS,
@@ -373,7 +373,7 @@ class StatefulSetControllerTest {
             Pod.of(cluster.get(PODS, "db-0"))
                 .labels()
                 .containsKey("statefulset.kubernetes.io/pod-name"));
-    assertThat(Pod.of(cluster.get(PODS, "db-00")).controllerRef()).isEmpty();
+    assertThat(Pod.of(cluster.get(PODS, "db-x")).controllerRef()).isEmpty();
     assertThat(Pod.of(cluster.get(PODS, "other-1")).controllerRef()).isEmpty();
   }
 
@@ -521,5 +521,36 @@ class StatefulSetControllerTest {
     cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
 
     assertThat(pods()).containsExactly("db-0 v1");
+  }
+
+  @Test
+  void replacesPodsWhenTheNotationOfAQuantityChanges() {
+    String limit = "v1, resources: {limits: {memory: '%s'}}";
+    var _ = create(limit.formatted("1Gi"), 1, "");
+    awaitRunning("db-0 v1");
+    String uid = Pod.of(cluster.get(PODS, "db-0")).uid();
+
+    setImage(limit.formatted("1024Mi"));
+    assertThat(cluster.list(REVISIONS)).as("the API server writes 1024Mi as 1Gi").hasSize(1);
+
+    setImage(limit.formatted("1073741824"));
+    assertThat(cluster.list(REVISIONS)).hasSize(2);
+    assertThat(Pod.of(cluster.get(PODS, "db-0")).uid()).isNotEqualTo(uid);
+  }
+
+  @Test
+  void aPodWithLeadingZerosTakesAnOrdinalAndBlocksTheNextOnes() {
+    var _ =
+        cluster.create(
+            PODS,
+            "{metadata: {name: db-00, labels: {app: db}}, spec: {containers: [{name: c, image: v1}]}}");
+    cluster.runPod("db-00");
+
+    var _ = create("v1", 2, "");
+
+    awaitEvent("Update Pod db-0 in StatefulSet db failed error: ");
+    assertThat(pods()).containsExactly("db-00 v1");
+    change("spec: {replicas: 0}");
+    awaitPods();
   }
 }
