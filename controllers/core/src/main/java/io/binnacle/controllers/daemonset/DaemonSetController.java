@@ -69,17 +69,21 @@ public final class DaemonSetController extends WorkloadController {
     return Selectors.of(daemonSet.spec().selector());
   }
 
-  /// Returns the DaemonSets whose pods depend on what has changed in a node. Most changes are only
-  /// heartbeats of kubelets.
+  /// Returns the DaemonSets that may need to create or delete a pod after a change of a node. Most
+  /// changes are only heartbeats of kubelets. As in Kubernetes, a deleted node or a new
+  /// `NoSchedule` taint reaches the status only with the next change of the DaemonSet or its pods.
   private List<ObjectKey> affectedByNode(Optional<Node> before, Optional<Node> after) {
-    if (placementFields(before).equals(placementFields(after))) {
+    if (after.isEmpty() || placementFields(before).equals(placementFields(after))) {
       return List.of();
     }
     return daemonSets.list().stream()
         .filter(
             daemonSet -> {
               PlacementRules rules = PlacementRules.of(daemonSet);
-              return !before.map(rules::placementOn).equals(after.map(rules::placementOn));
+              Placement placement = rules.placementOn(after.get());
+              return !before.map(rules::placementOn).equals(Optional.of(placement))
+                  && (placement != Placement.MAY_STAY
+                      || daemonSet.status().numberMisscheduled() > 0);
             })
         .map(DaemonSet::key)
         .toList();
@@ -115,9 +119,13 @@ public final class DaemonSetController extends WorkloadController {
           "This daemon set is selecting all pods. A non-empty selector is required.");
       return new Result.Done();
     }
-    List<Revision> revisions = history.claim(daemonSet, selector, client);
+    DaemonRevisions repair = new DaemonRevisions(client);
+    List<Revision> revisions = repair.label(history.claim(daemonSet, selector, client));
     RevisionHistory.Current current = history.current(daemonSet, revisions, client);
     List<Pod> pods = refManager.claim(daemonSet, selector, client);
+    if (repair.mergeInto(current.revision(), revisions, pods)) {
+      return new Result.Again(Duration.ZERO);
+    }
     DaemonState state =
         DaemonState.of(
             daemonSet,

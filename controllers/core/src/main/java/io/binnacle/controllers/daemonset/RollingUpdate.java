@@ -66,8 +66,9 @@ record RollingUpdate(DaemonState state) {
       }
       Optional<Pod> old = pair.get().old();
       Optional<Pod> updated = pair.get().updated();
-      if (updated.isEmpty() && !state.hasNode(node)) {
-        continue; // The pod garbage collector deletes the old pod, unless its node returns.
+      if (old.isPresent() && updated.isEmpty() && !state.hasNode(node)) {
+        // As in Kubernetes, the rollout waits until the pod garbage collector deletes the old pod.
+        return new PodPlan(List.of(), List.of());
       }
       boolean isAvailable = old.or(() -> updated).filter(state::isAvailable).isPresent();
       available += isAvailable ? 1 : 0;

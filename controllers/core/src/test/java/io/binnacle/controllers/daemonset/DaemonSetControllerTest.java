@@ -16,6 +16,7 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.OwnerReference;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,6 +102,10 @@ class DaemonSetControllerTest {
         .forEach(pod -> cluster.runPod(Pod.of(pod).name()));
   }
 
+  private static void touch() {
+    var _ = cluster.patch(DAEMON_SETS, "agent", "", "metadata: {labels: {touched: 'yes'}}");
+  }
+
   private static void changeImage() {
     var _ =
         cluster.patch(
@@ -134,6 +139,8 @@ class DaemonSetControllerTest {
     eventually("a new node gets one", () -> nodesWithPods().contains("four"));
     eventually("the status counts it", () -> status("desiredNumberScheduled") == 4);
     cluster.delete(NODES, "four", "");
+    assertThat(status("desiredNumberScheduled")).as("until the next change").isEqualTo(4);
+    touch();
     eventually("the pod for a lost node is deleted", () -> !nodesWithPods().contains("four"));
     eventually("the status counts less", () -> status("desiredNumberScheduled") == 3);
     remains("three pods", () -> pods().size() == 3);
@@ -144,6 +151,8 @@ class DaemonSetControllerTest {
     create("{}");
     eventually("each node has one", () -> pods().size() == 3);
     var _ = cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoSchedule}]}");
+    assertThat(status("numberMisscheduled")).as("until the next change").isZero();
+    touch();
     eventually("one pod is misplaced", () -> status("numberMisscheduled") == 1);
     assertThat(pods()).hasSize(3);
     var _ = cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoExecute}]}");
@@ -204,6 +213,25 @@ class DaemonSetControllerTest {
             .orElseThrow();
     var _ = cluster.patch(PODS, old, "status", "status: {phase: Failed}");
     eventually("a failed one too", () -> podsWithImage("new") == 2 && pods().size() == 3);
+  }
+
+  @Test
+  void labelsARestoredRevisionAndMergesItWithItsTwin() throws Exception {
+    create("{}");
+    List<String> names = pods().stream().map(pod -> Pod.of(pod).name()).toList();
+    ObjectValue restored =
+        TestCluster.parse("{metadata: {name: restored, labels: {app: agent}}, revision: 5}")
+            .with("data", cluster.list(REVISIONS).getFirst().at("data").orElseThrow());
+
+    var _ = cluster.client().create(REVISIONS, "default", restored);
+
+    assertThat(cluster.list(REVISIONS))
+        .map(revision -> AnyObject.of(revision).label(DaemonPod.HASH))
+        .containsExactly(Optional.of("restored"));
+    assertThat(pods()).map(pod -> Pod.of(pod).name()).hasSize(3).isEqualTo(names);
+    assertThat(pods())
+        .map(pod -> Pod.of(pod).label(DaemonPod.HASH))
+        .containsOnly(Optional.of("restored"));
   }
 
   private static String imageOf(ObjectValue pod) {

@@ -34,7 +34,7 @@ class RollingUpdateTest {
   }
 
   @Test
-  void surgeContinuesAndLeavesThePodOfADeletedNode() {
+  void surgeWaitsForThePodOfADeletedNode() {
     DaemonSet daemonSet =
         DaemonSet.of(
             parse("spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}}"));
@@ -42,7 +42,7 @@ class RollingUpdateTest {
     List<Pod> pods = List.of(readyPodOn("deleted"), readyPodOn("one"));
     DaemonState state = DaemonState.of(daemonSet, "new", List.of(node), pods, Instant.EPOCH);
 
-    assertThat(new RollingUpdate(state).plan()).isEqualTo(new PodPlan(List.of("one"), List.of()));
+    assertThat(new RollingUpdate(state).plan()).isEqualTo(new PodPlan(List.of(), List.of()));
   }
 
   private static Pod readyPodOn(String node) {
