@@ -122,9 +122,9 @@ class DisabledApisTest {
     createDependent("kept", owner.text("metadata", "uid").orElseThrow());
     createDependent("orphan", "another-uid");
 
-    TestCluster.eventually(
-        "the orphan is collected", () -> !names(CONFIG_MAPS, "default").contains("orphan"));
-    assertThat(names(CONFIG_MAPS, "default")).containsExactly("kept");
+    assertThat(names(CONFIG_MAPS, "default"))
+        .as("as in Kubernetes, which cannot look up either owner")
+        .containsExactly("kept", "orphan");
     assertThat(names(apps("replicasets"), "default")).isEmpty();
   }
 

@@ -58,7 +58,7 @@ public final class GarbageCollector extends QueueingController implements Lifecy
         new ServedKinds(context::apiResources, context.objects(), REMOVAL_TIMEOUT, graph, absent);
     TypedInformer<APIService> apiServices = TypedInformer.of(context, APIService.TYPE);
     this.aggregated = new AggregatedKinds(apiServices::list, this::isLocal, graph);
-    this.owners = new OwnerLookup(graph, kinds, aggregated, absent);
+    this.owners = new OwnerLookup(graph, kinds, aggregated, absent, context.kubernetesFeatures());
     this.customKinds = new CustomKinds(context::apiResources);
   }
 
@@ -172,8 +172,12 @@ public final class GarbageCollector extends QueueingController implements Lifecy
     if (states.containsValue(OwnerState.UNKNOWN)) {
       return new Result.Done();
     }
+    Verdict verdict = Verdict.of(states, graph.hasDependents(node.uid()), node.deletionPolicy());
+    if (!(verdict instanceof Verdict.Keep)) {
+      owners.checkVersions(node, states, client);
+    }
     withUnknownOwner.remove(node.queueKey());
-    switch (Verdict.of(states, graph.hasDependents(node.uid()), node.deletionPolicy())) {
+    switch (verdict) {
       case Verdict.Keep() -> {}
       case Verdict.Release(Set<String> released) ->
           new ObjectWrites(client).release(node, released);

@@ -1,18 +1,31 @@
 package io.binnacle.controllers.garbagecollector;
 
+import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
+
+import io.binnacle.apimachinery.features.OptionalApis;
+import io.binnacle.controllers.common.KindNames;
+import io.binnacle.controllers.discovery.Discovery;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
+import java.util.Map;
 import java.util.Optional;
 
 /// Determines whether the owners of an object exist. If an owner is not in the graph, the API
 /// server is asked.
 record OwnerLookup(
-    OwnerGraph graph, ServedKinds kinds, AggregatedKinds aggregated, AbsentOwners absent) {
+    OwnerGraph graph,
+    ServedKinds kinds,
+    AggregatedKinds aggregated,
+    AbsentOwners absent,
+    KubernetesFeatures features) {
   private static final int BAD_REQUEST = 400;
 
   OwnerState stateOf(GraphNode dependent, OwnerRef reference, ControllerClient client)
@@ -24,7 +37,7 @@ record OwnerLookup(
           : OwnerState.EXISTS;
     }
     String kindName = graph.kindOf(reference);
-    Optional<Kind> kind = kinds.find(kindName).or(() -> aggregated.find(kindName));
+    Optional<Kind> kind = find(kindName);
     String namespace = dependent.key().namespace();
     if (kind.isPresent() && kind.get().isNamespaced() && namespace.isEmpty()) {
       warnIf(graph.isInOtherNamespace(dependent, reference), dependent, reference, client);
@@ -63,6 +76,60 @@ record OwnerLookup(
     }
     warnIf(isElsewhere.get(), dependent, reference, client);
     return OwnerState.ABSENT;
+  }
+
+  private Optional<Kind> find(String kindName) {
+    return kinds.find(kindName).or(() -> aggregated.find(kindName));
+  }
+
+  /// Fails if clients cannot read an owner in the `apiVersion` of its reference. Kubernetes then
+  /// neither deletes nor changes the dependent, and retries in case the version returns.
+  void checkVersions(GraphNode dependent, Map<OwnerRef, OwnerState> states, ControllerClient client)
+      throws SpiException {
+    // Clients cannot correct a hidden object, so it must not block a deletion.
+    if (isHidden(dependent.kind())) {
+      return;
+    }
+    for (Map.Entry<OwnerRef, OwnerState> owner : states.entrySet()) {
+      GroupVersionKind written = owner.getKey().kind();
+      Optional<Kind> kind = find(graph.kindOf(owner.getKey()));
+      if (kind.isPresent() && !isUsable(kind.get(), written, owner.getValue(), client)) {
+        throw new SpiException(
+            ErrorKind.CALLER,
+            "OWNER_VERSION_NOT_SERVED",
+            "the object is not garbage collected, because the server does not serve its owner's kind %s in %s; correct the apiVersion in its ownerReferences"
+                .formatted(written.kind(), written.apiVersion()));
+      }
+    }
+  }
+
+  /// Whether a kind is built in, but disabled or of another Kubernetes version.
+  private boolean isHidden(Kind kind) {
+    return kinds.isDormant(kind)
+        || (!features.servesAnyVersionOf(kind.resource())
+            && OptionalApis.isInUse(features, kind.resource()));
+  }
+
+  private boolean isUsable(
+      Kind kind, GroupVersionKind written, OwnerState state, ControllerClient client)
+      throws ApiFailure {
+    if (isHidden(kind)) {
+      // Only this controller starts such a deletion, on behalf of an owner that waits for it.
+      return state == OwnerState.DELETES_DEPENDENTS;
+    }
+    if (written.version().equals(kind.type().version())) {
+      return true;
+    }
+    try {
+      return KindNames.resourceOf(
+              written, new Discovery(client).resourcesOf(written.group(), written.version()))
+          .isPresent();
+    } catch (ApiFailure e) {
+      if (NOT_FOUND.matches(e)) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /// Warns of owners in other namespaces, for an object whose owners are not looked up.

@@ -28,6 +28,7 @@ final class ServedKinds implements AutoCloseable {
   private final AbsentOwners absent;
   private final Map<String, ObservedKind> observedKinds = new HashMap<>();
   private volatile Map<String, Kind> kinds = Map.of();
+  private volatile Set<String> dormantKinds = Set.of();
   private volatile List<ResourceObserver> observers = List.of();
 
   private record ObservedKind(
@@ -71,6 +72,7 @@ final class ServedKinds implements AutoCloseable {
       }
     }
     boolean hasChanged = !served.equals(kinds);
+    dormantKinds = dormant;
     kinds = served;
     for (ObservedKind former : List.copyOf(observedKinds.values())) {
       // A custom kind and the dormant kind that it replaces have different objects.
@@ -119,6 +121,11 @@ final class ServedKinds implements AutoCloseable {
     Map<String, Kind> served = kinds;
     return Optional.ofNullable(served.get(name))
         .or(() -> served.values().stream().filter(kind -> kind.isNamed(name)).findFirst());
+  }
+
+  /// See [Kind#isDormant].
+  boolean isDormant(Kind kind) {
+    return dormantKinds.contains(kind.name());
   }
 
   /// Whether the server still serves a kind at the same address.

@@ -2,6 +2,7 @@ package io.binnacle.controllers.garbagecollector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
@@ -103,7 +104,7 @@ class AggregatedKindsTest {
   private OwnerState stateOfOwner(String kind, String name, String uid) throws SpiException {
     AbsentOwners absent = new AbsentOwners();
     ServedKinds local = new ServedKinds(List::of, api.client(), Duration.ZERO, graph, absent);
-    return new OwnerLookup(graph, local, kinds, absent)
+    return new OwnerLookup(graph, local, kinds, absent, KubernetesRelease.DEFAULT.defaults())
         .stateOf(dependent(SECOND), reference(kind, name, uid), api.client());
   }
 

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GarbageCollectorTest {
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
@@ -557,5 +559,30 @@ class GarbageCollectorTest {
         .filteredOn(event -> event.hasTextAt("ending", "involvedObject", "name"))
         .map(event -> event.text("reason").orElseThrow())
         .containsExactly("OwnerRefInvalidNamespace");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"autoscaling/v2, false", "autoscaling/v1, false", "autoscaling/v2beta2, true"})
+  void keepsADependentWhoseReferenceHasAVersionThatIsNotServed(String apiVersion, boolean isKept) {
+    String owner =
+        "{apiVersion: %s, kind: HorizontalPodAutoscaler, name: gone, uid: gone}"
+            .formatted(apiVersion);
+
+    var _ = create("version-child", owner);
+    assertThat(exists("version-child")).isEqualTo(isKept);
+
+    cluster.delete(CONFIG_MAPS, "version-child", "");
+  }
+
+  @Test
+  void aForegroundDeletionWaitsUntilTheVersionOfAReferenceIsCorrected() {
+    String reference = ownedBy(create("beta-owner"));
+    var _ = create("beta-child", reference.replace("apiVersion: v1", "apiVersion: v1beta1"));
+
+    cluster.delete(CONFIG_MAPS, "beta-owner", "propagationPolicy: Foreground");
+    assertThat(List.of("beta-owner", "beta-child")).allMatch(GarbageCollectorTest::exists);
+
+    setOwners("beta-child", reference);
+    assertThat(List.of("beta-owner", "beta-child")).noneMatch(GarbageCollectorTest::exists);
   }
 }
