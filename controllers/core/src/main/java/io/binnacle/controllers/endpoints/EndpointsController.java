@@ -37,6 +37,9 @@ public final class EndpointsController extends QueueingController {
   private static final String MANAGER = "endpoint-controller";
   private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
 
+  /// Marks Endpoints that are a lock, and need no Service.
+  private static final String LEADER_ELECTION = "control-plane.alpha.kubernetes.io/leader";
+
   /// The key for deleting Endpoints whose Service was deleted while no controller ran. No Service
   /// has it.
   private static final ObjectKey LEFTOVERS = new ObjectKey("", "leftovers");
@@ -83,12 +86,23 @@ public final class EndpointsController extends QueueingController {
         : List.of();
   }
 
-  private void queueLeftovers() {
-    endpoints.list().stream()
-        .filter(EndpointsController::isOwn)
-        .map(Endpoints::key)
-        .filter(key -> services.get(key).isEmpty())
-        .forEach(queue::add);
+  /// Keeps the Endpoints of users, which a restart or `--manifests` must not lose.
+  private void handleLeftovers(TypedClient client) {
+    for (Endpoints existing : endpoints.list()) {
+      if (services.get(existing.key()).isPresent()) {
+        continue;
+      }
+      if (isOwn(existing)) {
+        queue.add(existing.key());
+      } else if (existing.annotation(LEADER_ELECTION).isEmpty()) {
+        client.recordEvent(
+            existing,
+            EventType.WARNING,
+            "ServiceNotFound",
+            "Kubernetes deletes Endpoints without a Service when kube-controller-manager starts."
+                + " To keep them there, create a Service with the same name and no selector.");
+      }
+    }
   }
 
   private static boolean isOwn(Endpoints existing) {
@@ -99,7 +113,7 @@ public final class EndpointsController extends QueueingController {
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     startup.end();
     if (key.equals(LEFTOVERS)) {
-      queueLeftovers();
+      handleLeftovers(client);
       return new Result.Done();
     }
     Optional<Service> service = services.get(key);

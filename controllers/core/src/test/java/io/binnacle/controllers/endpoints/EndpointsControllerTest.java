@@ -225,4 +225,21 @@ class EndpointsControllerTest {
     assertThatThrownBy(cluster::assertResyncWritesNothing).hasMessageContaining("leftover");
     assertThat(cluster.find(ENDPOINTS, "leftover")).isEmpty();
   }
+
+  @Test
+  void warnsOfTheEndpointsOfUsersThatKubernetesDeletesWhenItStarts() {
+    var _ = cluster.create(ENDPOINTS, "metadata: {name: alone}");
+    var _ =
+        cluster.create(
+            ENDPOINTS,
+            "metadata: {name: lock, annotations: {control-plane.alpha.kubernetes.io/leader: a}}");
+
+    cluster.assertResyncWritesNothing();
+
+    assertThat(cluster.list(GroupVersionResource.core("events")))
+        .filteredOn(event -> event.hasTextAt("ServiceNotFound", "reason"))
+        .map(event -> event.text("involvedObject", "name").orElseThrow())
+        .containsOnly("alone");
+    assertThat(cluster.find(ENDPOINTS, "alone")).isPresent();
+  }
 }
