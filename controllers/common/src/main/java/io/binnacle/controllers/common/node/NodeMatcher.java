@@ -30,18 +30,22 @@ public record NodeMatcher(List<Term> terms) {
       return labels.isEmpty() && fields.isEmpty();
     }
 
-    public boolean selects(ParsedNode node) {
+    private boolean selectsByLabels(ParsedNode node) {
       for (Requirement requirement : labels) {
         if (!requirement.isMetBy(node.labels().find(requirement.key()))) {
           return false;
         }
       }
+      return !isEmpty();
+    }
+
+    public boolean selects(ParsedNode node) {
       for (Requirement requirement : fields) {
         if (!requirement.isMetBy(requirement.fieldOf(node))) {
           return false;
         }
       }
-      return !isEmpty();
+      return selectsByLabels(node);
     }
 
     /// Returns the names of the only nodes that the term can select; empty if it names none.
@@ -95,6 +99,11 @@ public record NodeMatcher(List<Term> terms) {
       }
     }
     return false;
+  }
+
+  /// As [#selects], but every requirement on a field counts as met.
+  public boolean selectsByLabels(ParsedNode node) {
+    return terms.stream().anyMatch(term -> term.selectsByLabels(node));
   }
 
   /// Returns the names of the only nodes that can be selected; empty if it depends on labels.

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Excludes nodes to which no more volumes of a CSI driver can be attached.
 ///
@@ -138,27 +139,31 @@ public record NodeVolumeLimits(VolumeObjects objects, boolean requiresDrivers)
     }
     Set<CsiVolume> used = new HashSet<>();
     node.pods().forEach(pod -> used.addAll(volumes(pod)));
-    Set<CsiVolume> attached = new HashSet<>(needed);
-    attached.addAll(used);
+    Set<CsiVolume> attached = new HashSet<>(used);
     for (VolumeAttachment attachment : objects.attachments().get(node.name())) {
       attachment
           .spec()
           .source()
           .persistentVolumeName()
           .flatMap(name -> objects.volumes().get("", name))
-          .flatMap(NodeVolumeLimits::csiVolume)
+          .filter(volume -> volume.spec().csi().isPresent())
+          .flatMap(CsiVolume::of)
           .ifPresent(attached::add);
     }
     // A pod that only shares volumes with other pods also fits on a node that exceeds its limit.
+    // As in kube-scheduler, a needed volume that is attached without a pod counts twice.
+    List<CsiVolume> added = needed.stream().filter(volume -> !used.contains(volume)).toList();
     boolean isTooMuch =
-        needed.stream()
-            .filter(volume -> !used.contains(volume))
+        added.stream()
             .map(CsiVolume::driver)
-            .filter(limits::containsKey)
+            .distinct()
             .anyMatch(
                 driver ->
-                    attached.stream().filter(volume -> volume.driver().equals(driver)).count()
+                    Stream.concat(attached.stream(), added.stream())
+                            .filter(volume -> volume.driver().equals(driver))
+                            .count()
                         > limits.getOrDefault(driver, Long.MAX_VALUE));
+
     return isTooMuch ? TOO_MANY : Optional.empty();
   }
 

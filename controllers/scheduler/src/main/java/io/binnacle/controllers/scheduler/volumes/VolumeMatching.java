@@ -22,10 +22,10 @@ final class VolumeMatching {
 
   private VolumeMatching() {}
 
-  /// Whether a volume can be used on a node.
+  /// Whether a volume can be used on a node. As in Kubernetes, `matchFields` excludes no node.
   static boolean isReachable(PersistentVolume volume, ParsedNode node) {
     NodeSelector required = volume.spec().nodeAffinity().required();
-    return !required.isPresent() || NodeMatcher.of(required).selects(node);
+    return !required.isPresent() || NodeMatcher.of(required).selectsByLabels(node);
   }
 
   /// Whether the `claimRef` of a volume refers to a claim.

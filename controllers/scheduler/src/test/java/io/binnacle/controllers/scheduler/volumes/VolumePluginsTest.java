@@ -29,6 +29,7 @@ import io.binnacle.views.storage.v1.CSIDriver;
 import io.binnacle.views.storage.v1.CSINode;
 import io.binnacle.views.storage.v1.CSIStorageCapacity;
 import io.binnacle.views.storage.v1.StorageClass;
+import io.binnacle.views.storage.v1.VolumeAttachment;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ class VolumePluginsTest {
   private final List<ObjectValue> csiNodes = new ArrayList<>();
   private final List<ObjectValue> csiDrivers = new ArrayList<>();
   private final List<ObjectValue> capacities = new ArrayList<>();
+  private final List<VolumeAttachment> attachments = new ArrayList<>();
   private final VolumeObjects objects =
       new VolumeObjects(
           FakeInformer.of(PersistentVolumeClaim.TYPE, claims),
@@ -60,7 +62,7 @@ class VolumePluginsTest {
           FakeInformer.of(CSINode.TYPE, csiNodes),
           FakeInformer.of(CSIDriver.TYPE, csiDrivers),
           FakeInformer.of(CSIStorageCapacity.TYPE, capacities),
-          _ -> List.of());
+          _ -> attachments);
 
   private static void add(List<ObjectValue> objects, String name, String metadata, String fields) {
     objects.add(
@@ -316,5 +318,29 @@ class VolumePluginsTest {
             .scorer(pod, NodeSample.of(List.of(), new Cluster()), new Cluster())
             .orElseThrow();
     assertThat(configured.score(node("zone: a"))).isEqualTo(50);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void countsANeededVolumeTwiceWhileItIsAttachedWithoutAPod(int limit, boolean fits) {
+    addBound("", "csi: {driver: ebs.csi.aws.com, volumeHandle: vol-1}");
+    limitEbsVolumes(limit);
+    attachments.add(
+        VolumeAttachment.of(TestCluster.parse("spec: {source: {persistentVolumeName: pv}}")));
+
+    assertThat(reasons(new NodeVolumeLimits(objects, false), pod(claim("bound")), node("")))
+        .isEqualTo(fits ? List.of() : List.of("node(s) exceed max volume count"));
+  }
+
+  @Test
+  void ignoresMatchFieldsInTheNodeAffinityOfAVolume() {
+    addBound(
+        "",
+        """
+        nodeAffinity: {required: {nodeSelectorTerms: [
+          {matchFields: [{key: metadata.name, operator: In, values: [other]}]}]}}
+        """);
+
+    assertThat(reasons(new VolumeBinding(objects), pod(claim("bound")), node(""))).isEmpty();
   }
 }
