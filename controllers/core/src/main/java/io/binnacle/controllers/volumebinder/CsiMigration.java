@@ -13,6 +13,10 @@ final class CsiMigration {
   /// Keeps a volume until kube-controller-manager has deleted its storage.
   static final String IN_TREE_FINALIZER = "kubernetes.io/pv-controller";
 
+  /// The same for a CSI driver, which a volume keeps if its migration was undone.
+  private static final String EXTERNAL_FINALIZER =
+      "external-provisioner.volume.kubernetes.io/finalizer";
+
   private CsiMigration() {}
 
   /// Returns a claim with the annotation that its provisioner requires.
@@ -24,18 +28,26 @@ final class CsiMigration {
         .orElse(claim);
   }
 
-  /// Returns a volume with the annotation that its provisioner requires, and without the in-tree
-  /// finalizer unless an in-tree plugin must still delete the storage.
+  /// Returns a volume with the annotation that its provisioner requires, and with the in-tree
+  /// finalizer only if an in-tree plugin must delete the storage.
   static PersistentVolume ofVolume(PersistentVolume volume) {
     Optional<String> provisioner = volume.annotation(SimulatedVolumes.PROVISIONED_BY);
     if (provisioner.isEmpty()) {
       return volume;
     }
     PersistentVolume annotated = annotated(volume, provisioner.get());
-    boolean needsFinalizer =
-        MigratedPlugin.named(provisioner.get()).isEmpty()
-            && volume.spec().persistentVolumeReclaimPolicy().equals("Delete");
-    return needsFinalizer ? annotated : annotated.withoutFinalizer(IN_TREE_FINALIZER);
+    if (MigratedPlugin.named(provisioner.get()).isPresent()) {
+      return annotated.withoutFinalizer(IN_TREE_FINALIZER);
+    }
+    if (!provisioner.get().startsWith(VolumeProvisioner.IN_TREE_PREFIX)) {
+      return annotated;
+    }
+    PersistentVolume inTree = annotated.withoutFinalizer(EXTERNAL_FINALIZER);
+    if (!volume.spec().persistentVolumeReclaimPolicy().equals("Delete")) {
+      return inTree.withoutFinalizer(IN_TREE_FINALIZER);
+    }
+    // The API server rejects new finalizers on an object that is being deleted.
+    return volume.isBeingDeleted() ? inTree : inTree.withFinalizer(IN_TREE_FINALIZER);
   }
 
   private static <T extends ApiObject<T>> T annotated(T object, String provisioner) {

@@ -61,9 +61,17 @@ final class PvcBinder {
           "ClaimMisbound",
           "Two claims are bound to the same volume, this one is bound incorrectly",
           writes);
-    } else {
+    } else if (!isAboutToDisappear(volume.get())) {
       writes.bind(volume.get(), claim);
     }
+  }
+
+  /// Whether a deleted volume has lost the `claimRef` that protected it. Kubernetes completes the
+  /// deletion before its periodic pass could bind the volume again.
+  private static boolean isAboutToDisappear(PersistentVolume volume) {
+    return volume.isBeingDeleted()
+        && VolumeBindings.claimOf(volume).isEmpty()
+        && volume.hasFinalizer("kubernetes.io/pv-protection");
   }
 
   /// Returns the volume of a bound claim. A new volume may not have reached the informer yet, so

@@ -3,7 +3,6 @@ package io.binnacle.controllers.volumebinder;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
@@ -114,10 +113,11 @@ public final class VolumeBinder extends QueueingController {
     return keys;
   }
 
-  /// Returns the claims of a pod and their volumes when the pod is new or has ended, and the volume
-  /// that it has recycled.
+  /// Returns the claims of a pod and their volumes when the pod is new or no longer needs them, and
+  /// the volume that it has recycled.
   private Collection<ObjectKey> storageOfPod(Optional<Pod> before, Optional<Pod> after) {
-    if (before.isPresent() && after.filter(pod -> !Pods.hasEnded(pod)).isPresent()) {
+    if (before.isPresent()
+        && after.filter(pod -> !PodClaims.isFinishedWithVolumes(pod)).isPresent()) {
       return List.of();
     }
     Pod pod = after.or(() -> before).orElseThrow();

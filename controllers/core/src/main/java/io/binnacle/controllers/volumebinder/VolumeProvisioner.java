@@ -16,7 +16,7 @@ record VolumeProvisioner(VolumeBinder.Settings settings, StorageObjects objects)
   private static final String FAILED = "ProvisioningFailed";
 
   /// The prefix of the names of in-tree volume plugins, which are or were part of Kubernetes.
-  private static final String IN_TREE_PREFIX = "kubernetes.io/";
+  static final String IN_TREE_PREFIX = "kubernetes.io/";
 
   void provision(PersistentVolumeClaim claim, String className, StorageWrites writes)
       throws SpiException {

@@ -109,10 +109,12 @@ record VolumeReclaimer(
       case VolumeDeletion.Impossible(String reason) ->
           writes.fail(volume, "VolumeFailedDelete", reason);
       case VolumeDeletion.OfObject _ -> {
-        PersistentVolume unprotected =
-            writes.save(volume, volume.withoutFinalizer(CsiMigration.IN_TREE_FINALIZER));
-        if (!unprotected.isBeingDeleted()) {
-          deleteObject(unprotected, writes);
+        // The finalizer goes last, since a volume that is not being deleted would get it again.
+        if (volume.isBeingDeleted()) {
+          var _ = writes.save(volume, volume.withoutFinalizer(CsiMigration.IN_TREE_FINALIZER));
+        } else {
+
+          deleteObject(volume, writes);
         }
       }
     }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
@@ -25,7 +26,10 @@ record VolumeRecycler(StorageObjects objects, Clock clock) {
 
   Result recycle(PersistentVolume volume, StorageWrites writes) throws SpiException {
     ObjectKey claim = VolumeBindings.claimOf(volume).orElseThrow();
-    List<Pod> users = objects.podsOnClaim(claim);
+    List<Pod> users =
+        objects.podsOnClaim(claim).stream()
+            .filter(pod -> !PodClaims.isFinishedWithVolumes(pod))
+            .toList();
     // Pods of a new claim with the same name use another volume.
     if (!users.isEmpty() && objects.claim(claim).isEmpty()) {
       String names =

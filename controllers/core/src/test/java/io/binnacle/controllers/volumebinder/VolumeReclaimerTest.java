@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VolumeReclaimerTest {
   private static final GroupVersionResource CLAIMS = PersistentVolumeClaim.TYPE.resource();
@@ -159,5 +162,70 @@ class VolumeReclaimerTest {
   void deletesAVolumeWithTheFinalizerOfKubeControllerManager() {
     createOrphan("kubernetes.io/host-path", "hostPath: {path: /tmp/old}");
     storage.awaitPhase(VOLUMES, "old", "deleted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kubernetes.io/host-path, true",
+    "kubernetes.io/aws-ebs, false",
+    "example.com/disk, false"
+  })
+  void protectsTheVolumesThatAnInTreePluginMustDelete(String provisioner, boolean isProtected) {
+    storage.createVolume("a", "1Gi", "persistentVolumeReclaimPolicy: Delete");
+
+    patchVolume(
+        "metadata: {annotations: {pv.kubernetes.io/provisioned-by: %s}}".formatted(provisioner));
+    assertThat(volume().hasFinalizer(CsiMigration.IN_TREE_FINALIZER)).isEqualTo(isProtected);
+
+    patchVolume("spec: {persistentVolumeReclaimPolicy: Retain}");
+    assertThat(volume().metadata().finalizers()).isEmpty();
+  }
+
+  private static void patchVolume(String yaml) {
+    var _ = storage.cluster().patch(VOLUMES, "a", "", yaml);
+  }
+
+  private static PersistentVolume volume() {
+    return PersistentVolume.of(storage.cluster().get(VOLUMES, "a"));
+  }
+
+  @Test
+  void doesNotBindADeletedVolumeAgain() {
+    storage.createVolume("a", "1Gi", "");
+    patchVolume("metadata: {finalizers: [kubernetes.io/pv-protection]}");
+    var _ = storage.createClaim("data", "1Gi", "volumeName: a");
+    storage.cluster().delete(VOLUMES, "a", "");
+
+    patchVolume("spec: {claimRef: null}");
+    String phase = storage.phase(VOLUMES, "a");
+    patchVolume("metadata: {finalizers: null}");
+
+    assertThat(phase).as("the phase in which the protection ends").isEqualTo("Available");
+    storage.awaitPhase(CLAIMS, "data", "Lost");
+  }
+
+  @Test
+  void recyclesAVolumeWhenNoContainerOfATerminatingPodRuns() {
+    TestCluster cluster = storage.cluster();
+    GroupVersionResource pods = Pod.TYPE.resource();
+    storage.createVolume("a", "1Gi", "persistentVolumeReclaimPolicy: Recycle");
+    var _ = storage.createClaim("data", "1Gi", "volumeName: a");
+    var _ =
+        cluster.create(
+            pods,
+            """
+            metadata: {name: user}
+            spec:
+              nodeName: node
+              containers: [{name: main, image: none}]
+              volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+            """);
+    cluster.delete(CLAIMS, "data", "");
+    assertThat(cluster.find(pods, "recycler-for-a")).isEmpty();
+
+    cluster.delete(pods, "user", "gracePeriodSeconds: 60");
+
+    assertThat(cluster.find(pods, "recycler-for-a")).isPresent();
+    var _ = cluster.patch(pods, "recycler-for-a", "status", "status: {phase: Succeeded}");
   }
 }
