@@ -72,14 +72,10 @@ final class NodeUpdates {
     }
   }
 
-  /// Records an Event for a new node, but not for nodes that are old when this server becomes the
-  /// leader.
   private void register(Node node, TypedClient client) {
     String name = node.name();
     Node reference = Nodes.reference(node);
-    boolean isNew = !reference.equals(registered.put(name, reference));
-    Instant oldest = clock.instant().minus(settings.nodeStartupGracePeriod());
-    if (isNew && node.metadata().creationTimestamp().filter(oldest::isBefore).isPresent()) {
+    if (!reference.equals(registered.put(name, reference))) {
       record(client, reference, "RegisteredNode", "Registered Node " + name + " in Controller");
     }
   }

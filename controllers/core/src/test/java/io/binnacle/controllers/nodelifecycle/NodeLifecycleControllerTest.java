@@ -254,4 +254,22 @@ class NodeLifecycleControllerTest {
         "its end is recorded",
         () -> events("node").contains("Node node event: Removing Node node from Controller"));
   }
+
+  @Test
+  void aNewLeaderRegistersOldNodesAgain() {
+    register("old");
+    pass(SILENCE, "old");
+
+    cluster.assertResyncWritesNothing();
+
+    eventually(
+        "each leader has recorded an Event",
+        () ->
+            cluster.list(GroupVersionResource.core("events")).stream()
+                    .filter(event -> event.hasTextAt("old", "involvedObject", "name"))
+                    .filter(event -> event.hasTextAt("RegisteredNode", "reason"))
+                    .mapToLong(event -> event.integer("count").orElseThrow())
+                    .sum()
+                == 2);
+  }
 }
