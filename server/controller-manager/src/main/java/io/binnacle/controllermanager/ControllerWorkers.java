@@ -60,6 +60,7 @@ final class ControllerWorkers {
     this.memory = memory;
     int workers = controller.workers();
     queue.setWorkers(workers);
+    queue.setFirstRetry(controller.firstRetryDelay());
     this.threads = new OnDemandThreads(enabled.name(), workers, time::asWork, this::reconcileNext);
   }
 

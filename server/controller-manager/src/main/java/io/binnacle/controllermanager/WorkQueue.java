@@ -7,6 +7,7 @@ import io.binnacle.spi.TimedWork;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
 
   private final DelayedKeys delayed;
   private final Map<ObjectKey, Integer> failures = new HashMap<>();
+  private Duration firstRetry = FIRST_RETRY;
   private long takenKeys;
   private boolean closed;
 
@@ -80,6 +82,18 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     lock.lock();
     try {
       ready.setWorkers(workers);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Sets the delay after a key's first failure. It is limited, so that a plugin's value can cause
+  /// neither a busy loop nor an overflow.
+  void setFirstRetry(Duration delay) {
+    lock.lock();
+    try {
+      firstRetry =
+          Collections.min(List.of(Collections.max(List.of(delay, FIRST_RETRY)), LONGEST_RETRY));
     } finally {
       lock.unlock();
     }
@@ -267,8 +281,8 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     }
   }
 
-  private static Duration retryDelay(int failures) {
-    Duration delay = FIRST_RETRY.multipliedBy(1L << Math.min(failures - 1, 20));
+  private Duration retryDelay(int failures) {
+    Duration delay = firstRetry.multipliedBy(1L << Math.min(failures - 1, 20));
     return delay.compareTo(LONGEST_RETRY) < 0 ? delay : LONGEST_RETRY;
   }
 

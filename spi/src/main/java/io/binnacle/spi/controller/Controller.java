@@ -2,6 +2,7 @@ package io.binnacle.spi.controller;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
+import java.time.Duration;
 import java.util.List;
 
 /// Reconciles objects: makes the actual state match the state that they specify.
@@ -64,6 +65,14 @@ public interface Controller {
   /// @since 1.2
   default int workers() {
     return 5;
+  }
+
+  /// The delay after a key's first failure, at least 5 ms. It doubles with each further failure, up
+  /// to a minute.
+  ///
+  /// @since 1.5
+  default Duration firstRetryDelay() {
+    return Duration.ofMillis(5);
   }
 
   /// Whether a key is reconciled before all waiting keys that are not urgent, as a heartbeat must

@@ -35,6 +35,12 @@ public final class CsrApprovingController implements TypedController {
     this.clock = context.clock();
   }
 
+  /// As in kube-controller-manager.
+  @Override
+  public Duration firstRetryDelay() {
+    return Duration.ofMillis(200);
+  }
+
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(Triggers.self(CertificateSigningRequest.TYPE));

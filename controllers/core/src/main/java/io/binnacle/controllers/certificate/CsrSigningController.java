@@ -17,6 +17,7 @@ import io.binnacle.views.client.TypedInformer;
 import io.binnacle.x509.Csr;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,12 @@ public final class CsrSigningController implements TypedController {
     this.clock = context.clock();
     this.random = context.random();
     settings.checkAuthorities(serverKeys);
+  }
+
+  /// As in kube-controller-manager.
+  @Override
+  public Duration firstRetryDelay() {
+    return Duration.ofMillis(200);
   }
 
   @Override

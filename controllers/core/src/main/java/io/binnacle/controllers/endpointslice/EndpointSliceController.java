@@ -23,6 +23,7 @@ import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.discovery.v1.EndpointSlice;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,6 +60,12 @@ public final class EndpointSliceController extends QueueingController {
     this.topologyHints = new TopologyHints(nodes);
   }
 
+  /// As in kube-controller-manager.
+  @Override
+  public Duration firstRetryDelay() {
+    return Duration.ofSeconds(1);
+  }
+
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
@@ -70,15 +77,15 @@ public final class EndpointSliceController extends QueueingController {
         Triggers.onChange(Node.TYPE, this::affectedByNode));
   }
 
-  /// Returns the Services whose endpoints depend on the existence or the zone of a node.
+  /// Returns the Services whose hints depend on a node, or whose pods wait for it. As in
+  /// Kubernetes, endpoints follow a deletion or a new zone of their node only when their Service is
+  /// reconciled for another reason.
   private Collection<ObjectKey> affectedByNode(Optional<Node> before, Optional<Node> after) {
     List<ObjectKey> affected = new ArrayList<>(topologyHints.affectedByNode(before, after));
-    boolean isUpdate = before.isPresent() && after.isPresent();
-    boolean keepsZone =
-        isUpdate && before.flatMap(ZoneShares::zoneOf).equals(after.flatMap(ZoneShares::zoneOf));
-    if (!keepsZone && startup.isOver()) {
-      String name = after.or(() -> before).map(Node::name).orElse("");
-      podsByNode.on(name).forEach(pod -> affected.addAll(servicePods.servicesOf(pod)));
+    if (before.isEmpty() && after.isPresent() && startup.isOver()) {
+      podsByNode
+          .on(after.get().name())
+          .forEach(pod -> affected.addAll(servicePods.servicesOf(pod)));
     }
     return affected;
   }

@@ -16,6 +16,7 @@ import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Endpoints;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.discovery.v1.EndpointSlice;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,6 +56,12 @@ public final class EndpointSliceMirroringController implements TypedController {
     this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
     this.slices =
         new ManagedSlices(MirroredSlices.MANAGER, TypedInformer.of(context, EndpointSlice.TYPE));
+  }
+
+  /// As in kube-controller-manager.
+  @Override
+  public Duration firstRetryDelay() {
+    return Duration.ofSeconds(1);
   }
 
   @Override

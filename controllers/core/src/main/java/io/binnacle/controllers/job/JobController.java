@@ -18,6 +18,7 @@ import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,12 @@ public final class JobController extends WorkloadController {
     this.trackedPods = pods.index(TRACKING_JOB);
     this.refManager = new ControllerRefManager<>(jobs, pods, Optional.of(TrackingFinalizer.NAME));
     this.features = context.kubernetesFeatures();
+  }
+
+  /// As in kube-controller-manager.
+  @Override
+  public Duration firstRetryDelay() {
+    return Duration.ofSeconds(1);
   }
 
   @Override

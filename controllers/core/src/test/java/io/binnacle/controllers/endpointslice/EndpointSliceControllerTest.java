@@ -291,7 +291,15 @@ class EndpointSliceControllerTest {
     remains("it is empty", () -> endpoints().isEmpty());
     createNode("north", "c");
     eventually("the pod is an endpoint", () -> isReady("pod-1").equals(Optional.of(true)));
+    var _ =
+        cluster.patch(NODES, "north", "", "metadata: {labels: {topology.kubernetes.io/zone: d}}");
+    assertThat(endpoint("pod-1").text("zone")).as("until the next change").contains("c");
+    var _ = cluster.patch(Service.TYPE.resource(), "web", "", "metadata: {labels: {team: red}}");
+    assertThat(endpoint("pod-1").text("zone")).contains("d");
+
     cluster.delete(NODES, "north", "");
+    assertThat(endpoints()).as("until the next change").hasSize(1);
+    var _ = cluster.patch(Service.TYPE.resource(), "web", "", "metadata: {labels: {team: blue}}");
     eventually("it is none without its node", () -> endpoints().isEmpty());
   }
 

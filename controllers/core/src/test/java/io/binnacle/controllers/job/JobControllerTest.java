@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -15,8 +16,11 @@ import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -489,5 +493,40 @@ class JobControllerTest {
             spec: {containers: [{name: main, image: none}]}
             """);
     assertThat(TrackingFinalizer.isOn(Pod.of(cluster.get(PODS, "earlier")))).isFalse();
+  }
+
+  @Test
+  void retriesARejectedPodAfterOneSecondAndThenLessOften() {
+    Queue<Instant> attempts = new ConcurrentLinkedQueue<>();
+    cluster.intercept(
+        (user, info, request, next) -> {
+          if (request.method().equals("POST") && request.path().endsWith("/pods")) {
+            attempts.add(cluster.now());
+          }
+          return next.get();
+        });
+    try {
+      var _ =
+          cluster.create(
+              JOBS,
+              """
+              metadata: {name: work}
+              spec:
+                template:
+                  spec:
+                    restartPolicy: Never
+                    priorityClassName: missing
+                    containers: [{name: main, image: none}]
+              """);
+      cluster.advance(Duration.ofSeconds(25));
+      eventually("the pod is retried", () -> attempts.size() >= 5);
+    } finally {
+      cluster.intercept(RequestInterceptor.NONE);
+    }
+
+    // The Job's first status causes a second attempt at once. Then 2, 4 and 8 seconds pass.
+    List<Instant> times = List.copyOf(attempts);
+    assertThat(Duration.between(times.getFirst(), times.get(4)))
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(14));
   }
 }
