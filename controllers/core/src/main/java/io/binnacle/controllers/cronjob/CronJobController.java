@@ -2,8 +2,8 @@ package io.binnacle.controllers.cronjob;
 
 import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.cron.TimeZones;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.QueueingController;
-import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -11,6 +11,7 @@ import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.batch.v1.CronJob;
 import io.binnacle.views.batch.v1.Job;
+import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedInformer;
@@ -28,9 +29,20 @@ public final class CronJobController extends QueueingController {
   /// Added to delays, so that a reconciliation never runs just before a Job is due.
   private static final Duration MARGIN = Duration.ofMillis(100);
 
+  private static final Indexer<Job> CONTROLLER_NAME =
+      new Indexer<>(
+          Job.TYPE,
+          job ->
+              job
+                  .controllerRef()
+                  .map(owner -> new ObjectKey(job.namespace(), owner.name()).toString())
+                  .stream()
+                  .toList());
+
   private final TypedInformer<CronJob> cronJobs;
   private final TypedInformer<Job> jobs;
-  private final ControllerRefManager<CronJob, Job> refManager;
+  private final TypedInformer.Index<Job> jobsByControllerName;
+  private final boolean ownsByUid;
   private final Clock clock;
   private final ZoneId defaultZone;
 
@@ -38,7 +50,8 @@ public final class CronJobController extends QueueingController {
     this.defaultZone = settings.zone();
     this.cronJobs = TypedInformer.of(context, CronJob.TYPE);
     this.jobs = TypedInformer.of(context, Job.TYPE);
-    this.refManager = new ControllerRefManager<>(cronJobs, jobs);
+    this.jobsByControllerName = jobs.index(CONTROLLER_NAME);
+    this.ownsByUid = VersionChange.CRON_JOB_OWNS_BY_UID.isIn(context.kubernetesFeatures());
     this.clock = context.clock();
   }
 
@@ -55,6 +68,12 @@ public final class CronJobController extends QueueingController {
         .filter(owner -> owner.kind().equals("CronJob"))
         .map(owner -> new ObjectKey(job.namespace(), owner.name()))
         .stream()
+        .toList();
+  }
+
+  private List<Job> jobsOf(CronJob cronJob) {
+    return jobsByControllerName.get(cronJob.key().toString()).stream()
+        .filter(job -> !ownsByUid || job.isControlledBy(cronJob))
         .toList();
   }
 
@@ -113,7 +132,7 @@ public final class CronJobController extends QueueingController {
     }
     CronJob cronJob = found.get();
     CronJobReconciliation reconciliation = new CronJobReconciliation(cronJob, client);
-    reconciliation.updateJobs(refManager.controlledBy(cronJob), jobs);
+    reconciliation.updateJobs(jobsOf(cronJob), jobs);
     Instant now = clock.instant();
     Optional<Schedule> schedule = Optional.empty();
     try {

@@ -160,7 +160,7 @@ final class CronJobReconciliation {
               .formatted(scheduleText()));
       return;
     }
-    Optional<Instant> due = schedule.latest(since, now);
+    Optional<Instant> due = schedule.latest(searchStart(schedule, since, now), now);
     if (due.isEmpty()) {
       return;
     }
@@ -171,6 +171,21 @@ final class CronJobReconciliation {
               + " clock skew");
     }
     start(new ScheduledJob(cronJob, due.get()));
+  }
+
+  /// Returns the time after which a missed run is still found. Kubernetes assumes that all runs are
+  /// as far apart as the first two that it missed, and looks back only one to two such intervals.
+  /// With an irregular schedule, it can therefore find none.
+  private static Instant searchStart(Schedule schedule, Instant since, Instant now) {
+    Optional<Instant> first = schedule.next(since);
+    Optional<Instant> second = first.flatMap(schedule::next).filter(time -> !time.isAfter(now));
+    if (first.isEmpty() || second.isEmpty()) {
+      return since;
+    }
+    Duration interval = Duration.between(first.get(), second.get());
+    return second
+        .get()
+        .plus(interval.multipliedBy(Duration.between(second.get(), now).dividedBy(interval) - 1));
   }
 
   /// Estimates the number of missed times from the distance between the first two.

@@ -40,8 +40,7 @@ final class JobHistory {
   }
 
   /// Returns the oldest finished Jobs, as many as exceed the limits of the CronJob.
-  static List<Job> surplus(CronJob cronJob, List<Job> all) {
-    List<Job> jobs = all.stream().filter(job -> !job.isBeingDeleted()).toList();
+  static List<Job> surplus(CronJob cronJob, List<Job> jobs) {
     return Stream.concat(
             surplus(jobs, COMPLETE, cronJob.spec().successfulJobsHistoryLimit()),
             surplus(jobs, FAILED, cronJob.spec().failedJobsHistoryLimit()))

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.job;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.workload.PodControl;
 import io.binnacle.kinds.meta.Conditions;
@@ -34,6 +35,7 @@ final class JobReconciliation {
   private final TypedClient client;
   private final PodControl podControl;
   private final boolean keepsStartWhileSuspended;
+  private final boolean countsActiveInBackoff;
   private final Instant now;
 
   /// @param pods all pods of the Job
@@ -54,6 +56,7 @@ final class JobReconciliation {
     this.podControl = new PodControl(client, job);
     this.keepsStartWhileSuspended =
         !FeatureGate.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS.isEnabledIn(features);
+    this.countsActiveInBackoff = VersionChange.JOB_ACTIVE_DURING_BACKOFF.isIn(features);
     this.now = now;
   }
 
@@ -80,6 +83,12 @@ final class JobReconciliation {
             ? decided.filter(_ -> changes.failure().isEmpty())
             : rules.byCompletions(changes.active());
     Job updated = withPods(changes);
+    if (plan instanceof PodPlan.Wait && !countsActiveInBackoff) {
+      if (changes.ready() > 0) {
+        return next(plan); // The API server would reject more ready than active pods.
+      }
+      updated = updated.withStatus(status -> status.withActive(0));
+    }
     if (decided.isEmpty() && outcome.isEmpty() && !job.isBeingDeleted()) {
       updated = withSuspension(updated);
     }

@@ -266,4 +266,26 @@ class CronJobControllerTest {
     assertThatThrownBy(() -> new CronJobSettings("Mars/Olympus"))
         .hasMessageContaining("unknown time zone \"Mars/Olympus\"");
   }
+
+  @Test
+  void skipsMissedRunsOfAnIrregularScheduleThatKubernetesDoesNotFind() {
+    create("0,1 0 1 %d *".formatted(DAY.getMonthValue()), "timeZone: Asia/Tokyo");
+
+    missMidnight();
+
+    assertThat(jobs()).isEmpty();
+  }
+
+  @Test
+  void catchesUpOnTheLatestOfSeveralRegularRuns() {
+    create("@every 1000h", "");
+
+    missMidnight();
+
+    Instant latest = MIDNIGHT.minusSeconds(60);
+    while (latest.plus(Duration.ofHours(1000)).isBefore(cluster.now())) {
+      latest = latest.plus(Duration.ofHours(1000));
+    }
+    assertThat(jobs()).containsExactly("report-" + latest.getEpochSecond() / 60);
+  }
 }

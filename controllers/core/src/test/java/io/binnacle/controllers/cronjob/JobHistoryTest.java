@@ -22,16 +22,16 @@ class JobHistoryTest {
   }
 
   @Test
-  void theOldestAreSurplusUnlessTheyAreBeingDeleted() {
+  void aJobThatIsBeingDeletedCountsTowardTheLimit() {
     List<Job> jobs =
         List.of(
             job("new", 3, ""),
             job("old", 2, ""),
-            job("deleted", 1, ", deletionTimestamp: \"2030-01-01T00:01:00Z\""));
+            job("deleted", 4, ", deletionTimestamp: \"2030-01-01T00:01:00Z\""));
     assertThat(
             JobHistory.surplus(
                 CronJob.of(TestCluster.parse("spec: {successfulJobsHistoryLimit: 1}")), jobs))
         .extracting(Job::name)
-        .containsExactly("old");
+        .containsExactly("old", "new");
   }
 }

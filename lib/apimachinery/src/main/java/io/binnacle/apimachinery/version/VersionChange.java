@@ -264,6 +264,12 @@ public enum VersionChange {
   /// without the condition `Suspended`.
   UNSTARTED_JOBS_MUTABLE(1, 36),
 
+  /// While a Job waits to replace a failed pod, `status.active` counts its other pods instead of 0.
+  JOB_ACTIVE_DURING_BACKOFF(1, 36),
+
+  /// A CronJob finds its Jobs by its UID. Before, any controller with its name counts.
+  CRON_JOB_OWNS_BY_UID(1, 37),
+
   /// An update of a Job is not first validated as a new Job.
   SINGLE_JOB_VALIDATION(1, 37),
 
