@@ -73,8 +73,7 @@ public final class NodeLifecycleController extends QueueingController {
             FeatureGate.NODE_CONTROLLER_LEASE_CIRCUIT_BREAKER.isEnabledIn(
                 context.kubernetesFeatures()));
     this.updates =
-        new NodeUpdates(
-            settings, heartbeats, leases, evictions, new PodsByNode(pods), context.clock());
+        new NodeUpdates(heartbeats, leases, evictions, new PodsByNode(pods), context.clock());
   }
 
   @Override
@@ -135,7 +134,7 @@ public final class NodeLifecycleController extends QueueingController {
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     if (key.equals(ALL_NODES)) {
-      return checkAllNodes();
+      return checkAllNodes(client);
     }
     if (!key.namespace().isEmpty()) {
       Optional<Pod> pod = pods.get(key);
@@ -159,7 +158,7 @@ public final class NodeLifecycleController extends QueueingController {
   }
 
   /// Finds the nodes that must be reconciled.
-  private Result checkAllNodes() throws SpiException {
+  private Result checkAllNodes(TypedClient client) throws SpiException {
     Instant now = clock.instant();
     List<Node> all = nodes.list();
     if (all.isEmpty()) {
@@ -168,6 +167,7 @@ public final class NodeLifecycleController extends QueueingController {
     List<NodeSummary> summaries = all.stream().map(NodeSummary::of).toList();
     leases.pollRenewed().forEach(heartbeats::note);
     heartbeats.check(summaries, now);
+    verifySilences(summaries, client);
     boolean wasStopped = evictions.isStopped();
     List<Finding> findings = summaries.stream().map(this::find).toList();
     Optional<Duration> next = evictions.update(findings, now);
@@ -192,6 +192,22 @@ public final class NodeLifecycleController extends QueueingController {
     return new Result.Again(untilNextPass);
   }
 
+  /// Reads the Leases of the ready nodes that have fallen silent, before these count for their
+  /// zones. Otherwise a cache that lags would stop or slow down evictions.
+  private void verifySilences(List<NodeSummary> summaries, TypedClient client) throws SpiException {
+    for (NodeSummary node : summaries) {
+      if (heartbeats.isSilent(node.name())
+          && reportsReady(node)
+          && leases.hasUnseenRenewal(node.name(), client)) {
+        heartbeats.note(node.name());
+      }
+    }
+  }
+
+  private static boolean reportsReady(NodeSummary node) {
+    return node.ready().filter(condition -> condition.status().equals(Conditions.TRUE)).isPresent();
+  }
+
   private void queueIfOutdated(Node node, Instant now) {
     if (updates.isNeeded(node, now)) {
       queue.add(node.key());
@@ -207,9 +223,7 @@ public final class NodeLifecycleController extends QueueingController {
     String name = node.name();
     boolean isSilent = heartbeats.isSilent(name);
     Optional<Condition> ready = node.ready();
-    boolean isReady =
-        !isSilent
-            && ready.filter(condition -> condition.status().equals(Conditions.TRUE)).isPresent();
+    boolean isReady = !isSilent && reportsReady(node);
     boolean isKnown = ready.isPresent() || isSilent;
     return new Finding(
         name,

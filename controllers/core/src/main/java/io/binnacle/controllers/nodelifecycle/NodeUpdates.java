@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Writes what the controller has found out about single nodes: conditions, taints, labels, Events
 /// and the readiness of their pods. Thread-safe across nodes.
 final class NodeUpdates {
-  private final NodeLifecycleSettings settings;
   private final Heartbeats heartbeats;
   private final NodeLeasePoller leases;
   private final ZoneEvictions evictions;
@@ -36,13 +35,11 @@ final class NodeUpdates {
   private final Set<String> withReadyPods = ConcurrentHashMap.newKeySet();
 
   NodeUpdates(
-      NodeLifecycleSettings settings,
       Heartbeats heartbeats,
       NodeLeasePoller leases,
       ZoneEvictions evictions,
       PodsByNode pods,
       Clock clock) {
-    this.settings = settings;
     this.heartbeats = heartbeats;
     this.leases = leases;
     this.evictions = evictions;
