@@ -2,6 +2,7 @@ package io.binnacle.controllers.volumeattachment;
 
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.ConcurrentCalls;
+import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.volumeattachment.WantedVolumes.Wanted;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
@@ -16,7 +17,6 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.PersistentVolume;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /// Creates and deletes the VolumeAttachments of nodes, and writes to the status of nodes which
 /// volumes are attached. It reconciles nodes, and detaches only [KnownVolumes].
-public final class AttachDetachController implements TypedController {
+public final class AttachDetachController extends QueueingController {
   private static final Indexer<VolumeAttachment> NODE_OF_ATTACHMENT =
       new Indexer<>(VolumeAttachment.TYPE, AttachDetachController::nodeOfAttachment);
   private static final Indexer<VolumeAttachment> VOLUME_OF_ATTACHMENT =
@@ -54,6 +54,7 @@ public final class AttachDetachController implements TypedController {
   private final KnownVolumes knownVolumes;
   private final DetachPolicy detachPolicy;
   private final AttachmentEvents events;
+  private final InTreeMounts mounts = new InTreeMounts();
 
   /// @param disableForceDetachOnTimeout whether volumes stay attached to a failed node until an
   ///   administrator adds the out-of-service taint
@@ -119,9 +120,15 @@ public final class AttachDetachController implements TypedController {
       Optional<Node> before, Optional<Node> after) {
     Set<String> kept =
         HashTables.setOf(after.map(InTreeAttachment::statusNamesOn).orElse(List.of()));
-    return keysOf(
+    return nodesWaitingFor(
         before.map(InTreeAttachment::statusNamesOn).orElse(List.of()).stream()
             .filter(name -> !kept.contains(name))
+            .toList());
+  }
+
+  private List<ObjectKey> nodesWaitingFor(List<String> statusNames) {
+    return keysOf(
+        statusNames.stream()
             .flatMap(name -> knownVolumes.withStatusName(name).stream())
             .flatMap(volume -> wantedVolumes.nodesUsingVolume(volume.name()).stream())
             .toList());
@@ -196,6 +203,9 @@ public final class AttachDetachController implements TypedController {
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
     NodeAttachedVolumes node = new NodeAttachedVolumes(key.name(), nodes.get(key));
+    if (node.node().isPresent()) {
+      setMounts(node, node.mountedInTreeVolumes());
+    }
     if (node.node().isPresent() && !node.isManaged()) {
       return new Result.Done();
     }
@@ -207,6 +217,11 @@ public final class AttachDetachController implements TypedController {
             .filter(Attachment::isManaged)
             .collect(Collectors.toMap(VolumeAttachment::name, attachment -> attachment));
     List<String> detachable = detachPolicy.detachable(node, surplus(node, wanted, existing));
+    if (node.node().isEmpty()) {
+      setMounts(
+          node,
+          mounts.on(node.name()).stream().filter(name -> !detachable.contains(name)).toList());
+    }
     Set<String> attached =
         Stream.concat(
                 existing.values().stream()
@@ -227,6 +242,10 @@ public final class AttachDetachController implements TypedController {
         .orElseGet(Result.Done::new);
   }
 
+  private void setMounts(NodeAttachedVolumes node, List<String> mounted) {
+    nodesWaitingFor(mounts.set(node.name(), mounted)).forEach(queue::add);
+  }
+
   /// Returns the [VolumeOnNode#name]s of the attached volumes that no pod on a node needs.
   private List<String> surplus(
       NodeAttachedVolumes node,
@@ -245,7 +264,9 @@ public final class AttachDetachController implements TypedController {
             .filter(
                 name ->
                     knownVolumes.withStatusName(name).stream().allMatch(v -> isUnused(v, node)));
-    return Stream.concat(csi, inTree).sorted().toList();
+    Stream<String> ofDeletedNode =
+        node.node().isEmpty() ? mounts.on(node.name()).stream() : Stream.empty();
+    return Stream.concat(csi, Stream.concat(inTree, ofDeletedNode)).sorted().toList();
   }
 
   private boolean isUnused(PersistentVolume volume, NodeAttachedVolumes node) {
@@ -371,7 +392,8 @@ public final class AttachDetachController implements TypedController {
     }
     String statusName = wanted.attachment().statusName();
     return switch (wanted.attachment()) {
-      case InTreeAttachment _ -> !nodesByInTreeVolume.get(statusName).isEmpty();
+      case InTreeAttachment inTree ->
+          !nodesByInTreeVolume.get(statusName).isEmpty() || mounts.isMountedElsewhere(inTree);
       case Attachment _ ->
           namesOf(statusName).stream().anyMatch(name -> !attachmentsByVolume.get(name).isEmpty());
     };

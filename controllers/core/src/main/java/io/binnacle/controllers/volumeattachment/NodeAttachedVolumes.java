@@ -55,6 +55,18 @@ record NodeAttachedVolumes(String name, Optional<Node> node) {
     return names;
   }
 
+  /// Returns the iSCSI and Fibre Channel volumes that this controller has attached and that the
+  /// kubelet uses.
+  List<String> mountedInTreeVolumes() {
+    return node
+        .filter(_ -> isManaged())
+        .map(InTreeAttachment::statusNamesOn)
+        .orElse(List.of())
+        .stream()
+        .filter(this::uses)
+        .toList();
+  }
+
   /// Returns an entry of `status.volumesAttached`: the existing one, whose device path an in-tree
   /// volume needs, or a new one. CSI drivers and the kubelet find the device by themselves.
   AttachedVolume attachedVolume(String statusName) {

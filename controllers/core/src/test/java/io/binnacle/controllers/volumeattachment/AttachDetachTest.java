@@ -15,6 +15,7 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.storage.v1.CSIDriver;
 import io.binnacle.views.storage.v1.VolumeAttachment;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -319,5 +320,31 @@ class AttachDetachTest {
         .isEqualTo("Volume is already used by pod(s) left and 1 pod(s) in different namespaces");
     assertThat(events.describe(users, "c"))
         .isEqualTo("Volume is already used by 2 pod(s) in different namespaces");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mounted, true", "unmounted, false"})
+  void waitsSixMinutesForAVolumeThatADeletedNodeHadMounted(String name, boolean isMounted) {
+    String statusName = "kubernetes.io/fc/[" + name + "]";
+    var _ =
+        cluster.create(
+            NODES,
+            """
+            metadata:
+              name: gone
+              annotations: {volumes.kubernetes.io/controller-managed-attach-detach: "true"}
+            """);
+    createStorage(name, "ReadWriteOnce", "fc: {wwids: [" + name + "]}");
+    createPod(name + "-first", name, "gone");
+    setInUse("gone", isMounted ? "'" + statusName + "'" : "");
+    createPod(name + "-second", name, "two");
+
+    cluster.delete(NODES, "gone", "");
+    cluster.delete(Pod.TYPE.resource(), name + "-first", "gracePeriodSeconds: 0");
+    cluster.advance(Duration.ofMinutes(4));
+    assertThat(nodesWith(statusName)).isEqualTo(isMounted ? List.of() : List.of("two"));
+
+    cluster.advance(Duration.ofMinutes(3));
+    assertThat(nodesWith(statusName)).containsExactly("two");
   }
 }
