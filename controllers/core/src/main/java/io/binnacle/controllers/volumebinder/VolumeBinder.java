@@ -39,6 +39,7 @@ public final class VolumeBinder extends QueueingController {
   private final StorageObjects objects;
   private final PvcBinder binder;
   private final VolumeReclaimer reclaimer;
+  private final RecyclerEvents recyclerEvents;
   private final WaitReports reports = new WaitReports();
 
   /// @param enableDynamicProvisioning whether to provision volumes for PVCs that have no matching
@@ -52,9 +53,12 @@ public final class VolumeBinder extends QueueingController {
   public VolumeBinder(Settings settings, PluginContext context) {
     objects = new StorageObjects(context);
     binder = new PvcBinder(objects, new VolumeProvisioner(settings, objects));
+    recyclerEvents = new RecyclerEvents(context.objects());
     reclaimer =
         new VolumeReclaimer(
-            objects, new VolumeRecycler(objects, context.clock()), settings.simulatedVolumes());
+            objects,
+            new VolumeRecycler(objects, recyclerEvents, context.clock()),
+            settings.simulatedVolumes());
   }
 
   @Override
@@ -147,6 +151,7 @@ public final class VolumeBinder extends QueueingController {
       }
     }
     reports.forget(key);
+    recyclerEvents.forget(key);
     return new Result.Done();
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.controllers.volumebinder;
 
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
+import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 
 /// Makes volumes with the reclaim policy `Recycle` available again, after a pod has deleted all
 /// files on them.
-record VolumeRecycler(StorageObjects objects, Clock clock) {
+record VolumeRecycler(StorageObjects objects, RecyclerEvents events, Clock clock) {
   private static final String FAILED = "VolumeFailedRecycle";
 
   /// The minimum time between two recycler pods for the same volume.
@@ -44,7 +45,7 @@ record VolumeRecycler(StorageObjects objects, Clock clock) {
     Optional<Pod> pod = objects.pod(RecyclerPod.keyFor(volume));
     if (pod.isEmpty()) {
       writes.client().create(RecyclerPod.NAMESPACE, RecyclerPod.of(volume));
-      return new Result.Done();
+      return new Result.Again(RecyclerEvents.POLL_PERIOD);
     }
     return pod.get().isBeingDeleted() ? new Result.Done() : finish(volume, pod.get(), writes);
   }
@@ -52,11 +53,15 @@ record VolumeRecycler(StorageObjects objects, Clock clock) {
   /// Continues when the pod has ended.
   private Result finish(PersistentVolume volume, Pod pod, StorageWrites writes)
       throws SpiException {
+    events.repeatNew(pod, volume, writes);
+    if (!Pods.hasEnded(pod)) {
+      return new Result.Again(RecyclerEvents.POLL_PERIOD);
+    }
     if (pod.status().phase().equals("Succeeded")) {
       delete(pod, writes);
       writes.event(volume, EventType.NORMAL, "VolumeRecycled", "Volume recycled");
       writes.unbind(volume);
-    } else if (pod.status().phase().equals("Failed")) {
+    } else {
       String message = pod.status().message();
       String why = message.isEmpty() ? "pod failed, pod.Status.Message unknown" : message;
       writes.fail(volume, FAILED, "Recycle failed: failed to recycle volume: " + why);

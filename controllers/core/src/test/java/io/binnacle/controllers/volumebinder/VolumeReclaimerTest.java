@@ -99,6 +99,16 @@ class VolumeReclaimerTest {
         "a pod deletes the files",
         () -> storage.cluster().find(Pod.TYPE.resource(), "recycler-for-a").isPresent());
     assertThat(storage.phase(VOLUMES, "a")).isEqualTo("Released");
+    Pod recycler = Pod.of(storage.cluster().get(Pod.TYPE.resource(), "recycler-for-a"));
+    var _ =
+        storage
+            .cluster()
+            .create(
+                StorageCluster.EVENTS,
+                "{metadata: {name: pull}, involvedObject: {namespace: default, uid: %s}, message: no image}"
+                    .formatted(recycler.uid()));
+    storage.cluster().advance(RecyclerEvents.POLL_PERIOD);
+    storage.awaitEvent("a", "RecyclerPod", "Recycler pod: no image");
     var _ =
         storage
             .cluster()
