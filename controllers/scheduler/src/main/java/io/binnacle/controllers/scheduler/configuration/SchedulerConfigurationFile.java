@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A `KubeSchedulerConfiguration` file with which the scheduler can run.
 ///
@@ -32,10 +33,30 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
       String name, String text, SchedulerExtensionServices services) throws SpiException {
     byte[] yaml = text.getBytes(StandardCharsets.UTF_8);
     try {
-      return validate(name, YamlReader.parseFile(yaml), YamlLines.of(yaml), services);
+      SchedulerConfigurationFile first =
+          validate(name, YamlReader.parseFirstOfFile(yaml), YamlLines.of(yaml), services);
+      return isOneDocument(yaml)
+          ? first
+          : first.withNote(
+              name + ": everything after the first YAML document is ignored, as by kube-scheduler");
     } catch (MalformedException e) {
       throw SpiException.misconfigured(name + ": " + e.getMessage());
     }
+  }
+
+  private static boolean isOneDocument(byte[] yaml) {
+    try {
+      var _ = YamlReader.parseFile(yaml);
+      return true;
+    } catch (MalformedException hasMore) {
+      return false;
+    }
+  }
+
+  private SchedulerConfigurationFile withNote(String note) {
+    List<String> notes = Stream.concat(report.notes().stream(), Stream.of(note)).toList();
+    return new SchedulerConfigurationFile(
+        content, new ConfigurationReport(report.mistakes(), notes));
   }
 
   private static SchedulerConfigurationFile validate(

@@ -59,6 +59,16 @@ class SchedulerConfigurationFileTest {
   }
 
   @Test
+  void readsOnlyTheFirstDocumentAndNotesThat() throws Exception {
+    assertThat(report("---\nkind: ConfigMap"))
+        .isEqualTo(
+            new ConfigurationReport(
+                List.of(),
+                List.of(
+                    "s.yaml: everything after the first YAML document is ignored, as by kube-scheduler")));
+  }
+
+  @Test
   void settingsThatTakeEffectNeedNoNote() throws Exception {
     assertThat(
             report(
