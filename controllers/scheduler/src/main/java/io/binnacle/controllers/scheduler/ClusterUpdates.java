@@ -112,7 +112,8 @@ record ClusterUpdates(
       cluster.groups().addMember(current);
     }
     if (current == null) {
-      removePod(uid);
+      Optional<Pod> deleted = after.filter(pod -> !Pods.hasEnded(pod));
+      deleted.ifPresentOrElse(this::applyDeletedWhileWaiting, () -> removePod(uid));
     } else if (current.spec().nodeName().isEmpty()) {
       // Very many pods may wait, and this is half of each.
       applyWaiting(
@@ -131,8 +132,22 @@ record ClusterUpdates(
     return Pods.hasEnded(pod) || (pod.isBeingDeleted() && pod.spec().nodeName().isEmpty());
   }
 
+  /// The pod stays in the queue until its turn, at which it is skipped with an Event.
+  private void applyDeletedWhileWaiting(Pod deleted) {
+    PodInfo pod = parser.waiting(deleted).withNominatedNode("");
+    if (profiles.containsKey(pod.schedulerName()) && deleted.spec().schedulingGates().isEmpty()) {
+      queue.add(pod);
+      queue.update(pod);
+    }
+    releaseRoom(pod.uid());
+  }
+
   private void removePod(String uid) {
     queue.remove(uid);
+    releaseRoom(uid);
+  }
+
+  private void releaseRoom(String uid) {
     binding.remove(uid);
     endNomination(uid);
     unassign(uid);

@@ -148,6 +148,9 @@ final class Scheduler {
         if (next.isEmpty()) {
           return Optional.empty();
         }
+        if (next.get().pod().isBeingDeleted()) {
+          return next.map(Step.SkipDeleted::new);
+        }
         if (!keepIfGated(next.get())) {
           Optional<ObjectKey> group = cluster.groups().keyOf(next.get().pod().uid());
           if (group.isEmpty()) {

@@ -42,6 +42,9 @@ sealed interface Step {
       QueuedPod queued, String message, String node, List<PodInfo> victims, List<PodInfo> displaced)
       implements Step {}
 
+  /// Report that a pod gets no node because it is being deleted.
+  record SkipDeleted(QueuedPod queued) implements Step {}
+
   /// Clear the nominated node of a pod whose group cannot be tried.
   record EndNomination(QueuedPod queued) implements Step {}
 

@@ -36,6 +36,12 @@ record StepExecution(
           reportFailure(queued, "SchedulerError", message, "");
       case Step.Preempt preempt -> preempt(preempt);
       case Step.EndNomination(QueuedPod queued) -> statuses.nominate(queued.pod(), "", client);
+      case Step.SkipDeleted(QueuedPod queued) ->
+          client
+              .untyped()
+              .recordEvent(
+                  SchedulerEvents.failedScheduling(
+                      queued.pod(), "skip schedule deleting pod: " + queued.pod().key()));
       case Step.ReportGroup report -> reportGroup(report);
       case Step.ReportGroupError(PodGroup group, String message) ->
           groupStatuses.markUnscheduled(group, "SchedulerError", message, client);

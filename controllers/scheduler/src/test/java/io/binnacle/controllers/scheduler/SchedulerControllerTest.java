@@ -335,4 +335,18 @@ class SchedulerControllerTest {
     eventually(
         "the other pod leaves", () -> AnyObject.of(scheduling.pod("web-old")).isBeingDeleted());
   }
+
+  @Test
+  void skipsAPendingPodThatIsBeingDeleted() {
+    GroupVersionResource pods = Pod.TYPE.resource();
+    scheduling.createPod("late", "1", "");
+    var _ = cluster.patch(pods, "late", "", "metadata: {finalizers: [example.com/wait]}");
+    cluster.delete(pods, "late", "");
+
+    scheduling.createNode("a", "", "");
+
+    scheduling.awaitEvent("late", "FailedScheduling", "skip schedule deleting pod: default/late");
+    assertThat(scheduling.nodeOf("late")).isEmpty();
+    var _ = cluster.patch(pods, "late", "", "metadata: {finalizers: null}");
+  }
 }
