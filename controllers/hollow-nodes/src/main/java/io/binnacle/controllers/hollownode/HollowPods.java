@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Writes the status of pods on hollow nodes, and removes those that have ended. Thread-safe.
@@ -150,6 +151,7 @@ final class HollowPods {
     // The runtime holds the pod's data, and must not outlast the writes below, which block.
     List<String> mountErrors = runtime.mountErrors();
     Set<Reference> awaited = runtime.awaited();
+    List<String> ignored = runtime.ignored();
     if (PodAdmission.isNew(pod)) {
       reportProblems(pod, podIps, client);
     }
@@ -161,19 +163,23 @@ final class HollowPods {
     if (!step.pod().equals(pod)) {
       client.updateStatus(step.pod());
     }
+    Consumer<KubeletEvents.Event> writer =
+        event ->
+            client
+                .untyped()
+                .recordEvent(
+                    pod.withTypeMeta().json(),
+                    event.fieldPath(),
+                    event.type(),
+                    event.reason(),
+                    event.message());
     Optional<Instant> repetition =
-        events.record(
-            new KubeletEvents(pod, step.pod(), mountErrors),
-            now,
-            event ->
-                client
-                    .untyped()
-                    .recordEvent(
-                        pod.withTypeMeta().json(),
-                        event.fieldPath(),
-                        event.type(),
-                        event.reason(),
-                        event.message()));
+        events.record(new KubeletEvents(pod, step.pod(), mountErrors), now, writer);
+    // The volumes are checked until the pod has its address, and a container when it starts.
+    if (!step.pod().status().podIP().isEmpty()) {
+      events.write(ignored.stream().map(KubeletEvents::ignoredReference).toList(), now, writer);
+    }
+
     if (waiting.set(pod.key(), awaited)) {
       return new Result.Again(Duration.ZERO);
     }

@@ -41,6 +41,13 @@ record KubeletEvents(Pod before, Pod after, List<String> mountErrors) {
     }
   }
 
+  /// Returns the Event for a pod that starts only because it is simulated.
+  static Event ignoredReference(String problem) {
+    return Event.warning(
+        "ReferenceIgnored",
+        "The simulated pod starts, but on a real node it can stay Pending: " + problem);
+  }
+
   /// Returns the Events of a resize, and of the containers that have started or were restarted.
   List<Event> changes() {
     List<Event> events = new ArrayList<>();

@@ -61,7 +61,7 @@ final class PodEventRecorder {
   }
 
   /// Writes all Events of a type or none, so that no pod shows `Created` without `Started`.
-  private void write(List<Event> events, Instant now, Consumer<Event> writer) {
+  void write(List<Event> events, Instant now, Consumer<Event> writer) {
     for (EventType type : EventType.values()) {
       List<Event> ofType = events.stream().filter(event -> event.type() == type).toList();
       if (!ofType.isEmpty() && take(type, ofType.size(), now)) {

@@ -13,6 +13,7 @@ import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,11 @@ import java.util.Set;
 final class PodRuntime {
   private final Pod pod;
   private final boolean requiresReferences;
+
+  /// False if an annotation shows that the user knows about missing references.
+  private final boolean checksReferences;
+
+  private final Set<String> ignored = new LinkedHashSet<>();
   private final PodData data;
   private final PodDataLimit ofCommands = new PodDataLimit();
   private final Processes processes;
@@ -32,7 +38,9 @@ final class PodRuntime {
   /// @param requiresReferences the cluster's setting, which an annotation of the pod overrides
   PodRuntime(Pod pod, boolean requiresReferences, Lookup objects, Processes processes) {
     this.pod = pod;
-    this.requiresReferences = new PodRules(pod).requiresReferences().orElse(requiresReferences);
+    Optional<Boolean> annotation = new PodRules(pod).requiresReferences();
+    this.requiresReferences = annotation.orElse(requiresReferences);
+    this.checksReferences = annotation.orElse(true);
     Lookup recording =
         reference -> {
           read.add(reference);
@@ -44,7 +52,15 @@ final class PodRuntime {
 
   /// Returns whether all volumes can be mounted.
   boolean mountVolumes() {
-    mountErrors = requiresReferences ? VolumeFiles.mountErrors(pod, data) : List.of();
+    List<String> errors = checksReferences ? VolumeFiles.mountErrors(pod, data) : List.of();
+    if (checksReferences) {
+      ignored.addAll(VolumeFiles.unsimulatedSources(pod));
+    }
+    if (!requiresReferences) {
+      ignored.addAll(errors);
+      return true;
+    }
+    mountErrors = errors;
     isBlocked |= !mountErrors.isEmpty();
     return mountErrors.isEmpty();
   }
@@ -52,9 +68,18 @@ final class PodRuntime {
   /// Returns why a container cannot be created.
   Optional<String> configError(Container container) {
     Optional<String> error =
-        requiresReferences ? Environment.error(pod, container, data) : Optional.empty();
+        checksReferences ? Environment.error(pod, container, data) : Optional.empty();
+    if (!requiresReferences) {
+      error.ifPresent(ignored::add);
+      return Optional.empty();
+    }
     isBlocked |= error.isPresent();
     return error;
+  }
+
+  /// Returns why a kubelet would not have let the pod go on; nothing if it waits here too.
+  List<String> ignored() {
+    return isBlocked ? List.of() : List.copyOf(ignored);
   }
 
   Optional<Processes.Outcome> outcome(PodContainer container) {

@@ -72,10 +72,8 @@ public final class VolumeFiles {
   /// Returns the message of the `FailedMount` Event for each volume that cannot be set up. Like the
   /// kubelet, ignores the volumes that no container mounts.
   public static List<String> mountErrors(Pod pod, PodData data) {
-    Stream<Container> containers =
-        Stream.concat(pod.spec().initContainers().stream(), pod.spec().containers().stream());
     List<String> messages = new ArrayList<>();
-    for (Volume volume : neededBy(containers, pod)) {
+    for (Volume volume : mountedBy(pod)) {
       String failure = "MountVolume.SetUp failed for volume \"%s\" : ".formatted(volume.name());
       try {
         Set<String> errors = new VolumeFiles(pod, volume, data).errors;
@@ -88,6 +86,29 @@ public final class VolumeFiles {
       }
     }
     return messages;
+  }
+
+  /// Describes the mounted volumes with a source that a kubelet may wait for and a hollow node does
+  /// not.
+  public static List<String> unsimulatedSources(Pod pod) {
+    return mountedBy(pod).stream()
+        .filter(volume -> volume.projected().sources().anyMatch(VolumeFiles::isUnsimulated))
+        .map(
+            volume ->
+                "volume \"%s\" needs a ClusterTrustBundle or a pod certificate, which hollow nodes do not check"
+                    .formatted(volume.name()))
+        .toList();
+  }
+
+  private static boolean isUnsimulated(VolumeProjection source) {
+    return source.podCertificate().isPresent()
+        || (source.clusterTrustBundle().isPresent()
+            && !source.clusterTrustBundle().optional().orElse(false));
+  }
+
+  private static List<Volume> mountedBy(Pod pod) {
+    return neededBy(
+        Stream.concat(pod.spec().initContainers().stream(), pod.spec().containers().stream()), pod);
   }
 
   static List<Use> uses(Pod pod, Container container) {
