@@ -85,7 +85,8 @@ final class JobReconciliation {
     Job updated = withPods(changes);
     if (plan instanceof PodPlan.Wait && !countsActiveInBackoff) {
       if (changes.ready() > 0) {
-        return next(plan); // The API server would reject more ready than active pods.
+        // Kubernetes cannot write its status then, which has more ready than active pods.
+        return next(plan);
       }
       updated = updated.withStatus(status -> status.withActive(0));
     }

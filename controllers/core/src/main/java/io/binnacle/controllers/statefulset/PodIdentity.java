@@ -79,7 +79,6 @@ record PodIdentity(StatefulSetRules rules, int ordinal) {
             : pod.withName(podName())
                 .withLabel(NAME_LABEL, podName())
                 .withLabel(INDEX_LABEL, Integer.toString(ordinal));
-
     return withVolumes(named);
   }
 

@@ -113,7 +113,6 @@ record VolumeReclaimer(
         if (volume.isBeingDeleted()) {
           var _ = writes.save(volume, volume.withoutFinalizer(CsiMigration.IN_TREE_FINALIZER));
         } else {
-
           deleteObject(volume, writes);
         }
       }

@@ -179,7 +179,6 @@ final class HollowPods {
     if (!step.pod().status().podIP().isEmpty()) {
       events.write(ignored.stream().map(KubeletEvents::ignoredReference).toList(), now, writer);
     }
-
     if (waiting.set(pod.key(), awaited)) {
       return new Result.Again(Duration.ZERO);
     }

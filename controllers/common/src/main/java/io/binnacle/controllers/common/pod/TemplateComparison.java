@@ -25,6 +25,7 @@ public enum TemplateComparison {
 
   /// For ControllerRevisions, which Kubernetes compares as JSON: the notation of quantities counts.
   SERIALIZED;
+
   private static final GroupVersionKind POD_TEMPLATE = GroupVersionKind.of("v1", "PodTemplate");
 
   /// The maps whose values are quantities.

@@ -163,7 +163,6 @@ public record NodeVolumeLimits(VolumeObjects objects, boolean requiresDrivers)
                             .filter(volume -> volume.driver().equals(driver))
                             .count()
                         > limits.getOrDefault(driver, Long.MAX_VALUE));
-
     return isTooMuch ? TOO_MANY : Optional.empty();
   }
 
