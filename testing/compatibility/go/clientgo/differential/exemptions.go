@@ -47,7 +47,8 @@ func isEventOfTimer(o outcome, d difference) bool {
 		return false
 	}
 	says := func(format string) bool {
-		return d.subject == event{Type: "Normal", Message: fmt.Sprintf(format, d.name), Component: "node-controller"}.describe()
+		message := "Node " + d.name + " event: " + fmt.Sprintf(format, d.name)
+		return d.subject == event{Type: "Normal", Message: message, Component: "node-controller"}.describe()
 	}
 	hasNode := func(s snapshot) bool { return slices.ContainsFunc(s.objects, d.isAbout) }
 	switch {

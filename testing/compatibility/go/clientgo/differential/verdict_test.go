@@ -200,14 +200,14 @@ var (
 )
 
 var examples = []example{
-	{isEventOfTimer, scene{subject: list("Node a RegisteredNode Registered Node a in Controller")}, nearMisses{
+	{isEventOfTimer, scene{subject: list("Node a RegisteredNode Node a event: Registered Node a in Controller")}, nearMisses{
 		"only Kubernetes has the Event": swap,
 		"it is about a pod":             replace("Node a Registered", "Pod a Registered"),
 		"it names another node":         replace("a in Controller", "b in Controller"),
 	}},
 	{
 		isEventOfTimer,
-		scene{earlier: list(node), subject: list(node, "Node a RemovingNode Removing Node a from Controller"), reference: list(node)},
+		scene{earlier: list(node), subject: list(node, "Node a RemovingNode Node a event: Removing Node a from Controller"), reference: list(node)},
 		nearMisses{
 			"only Kubernetes has the Event": swap,
 			"the node is new":               func(s *scene) { s.earlier = nil },
