@@ -2,6 +2,7 @@ package io.binnacle.controllers.resourceclaim;
 
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -31,11 +32,18 @@ public final class ResourceClaimController implements TypedController {
       new Indexer<>(Pod.TYPE, ResourceClaimController::claimsOfPod);
   private static final Indexer<Pod> TEMPLATES_OF_POD =
       new Indexer<>(Pod.TYPE, ResourceClaimController::templatesOfPod);
+  private static final Indexer<Pod> GROUP_OF_POD =
+      new Indexer<>(Pod.TYPE, ResourceClaimController::groupOfPodWithClaims);
 
   private final TypedInformer<Pod> pods;
   private final TypedInformer<ResourceClaim> claims;
   private final TypedInformer.Index<Pod> podsByClaim;
   private final TypedInformer.Index<Pod> podsByTemplate;
+  private final TypedInformer.Index<Pod> podsByGroup;
+
+  /// Empty if the control plane does not serve PodGroups.
+  private final Optional<TypedInformer<PodGroup>> groups;
+
   private final ResourceClaimCreation creation;
   private final ResourceClaimRelease release;
 
@@ -44,6 +52,11 @@ public final class ResourceClaimController implements TypedController {
     claims = TypedInformer.of(context, ResourceClaim.TYPE);
     podsByClaim = pods.index(CLAIMS_OF_POD);
     podsByTemplate = pods.index(TEMPLATES_OF_POD);
+    podsByGroup = pods.index(GROUP_OF_POD);
+    groups =
+        context.kubernetesFeatures().servesAnyVersionOf(PodGroup.TYPE.resource())
+            ? Optional.of(TypedInformer.of(context, PodGroup.TYPE))
+            : Optional.empty();
     creation =
         new ResourceClaimCreation(
             claims,
@@ -64,12 +77,23 @@ public final class ResourceClaimController implements TypedController {
         .toList();
   }
 
+  private static List<String> groupOfPodWithClaims(Pod pod) {
+    return pod.spec().resourceClaims().isEmpty()
+        ? List.of()
+        : PodGroup.keyOf(pod).map(ObjectKey::toString).stream().toList();
+  }
+
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return List.of(
-        Triggers.onChange(Pod.TYPE, ResourceClaimController::podOrClaims),
-        Triggers.of(ResourceClaim.TYPE, this::claimAndPods),
+    List<ChangeTrigger> triggers = new ArrayList<>();
+    triggers.add(Triggers.onChange(Pod.TYPE, ResourceClaimController::podOrClaims));
+    triggers.add(Triggers.of(ResourceClaim.TYPE, this::claimAndPods));
+    triggers.add(
         Triggers.of(ResourceClaimTemplate.TYPE, template -> podKeys(podsByTemplate, template)));
+    if (groups.isPresent()) {
+      triggers.add(Triggers.of(PodGroup.TYPE, group -> podKeys(podsByGroup, group)));
+    }
+    return triggers;
   }
 
   /// Returns the key of a pod that uses ResourceClaims, or those of the claims if the pod no longer
@@ -108,7 +132,10 @@ public final class ResourceClaimController implements TypedController {
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
     if (key.name().startsWith(POD_PREFIX)) {
       String name = key.name().substring(POD_PREFIX.length());
-      Optional<Pod> pod = pods.get(key.namespace(), name).filter(Pods::isActive);
+      Optional<Pod> pod =
+          pods.get(key.namespace(), name)
+              .filter(Pods::isActive)
+              .filter(found -> !waitsForGroup(found));
       return pod.isPresent() ? creation.reconcile(pod.get(), client) : new Result.Done();
     }
     Optional<ResourceClaim> claim = claims.get(key);
@@ -116,5 +143,10 @@ public final class ResourceClaimController implements TypedController {
       release.reconcile(claim.get(), client);
     }
     return new Result.Done();
+  }
+
+  private boolean waitsForGroup(Pod pod) {
+    return groups.isPresent()
+        && PodGroup.keyOf(pod).filter(key -> groups.get().get(key).isEmpty()).isPresent();
   }
 }

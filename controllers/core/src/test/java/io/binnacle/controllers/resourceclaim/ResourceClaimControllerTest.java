@@ -4,9 +4,13 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
+import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.core.v1.Pod;
@@ -130,6 +134,40 @@ class ResourceClaimControllerTest {
                                         + " found"))));
     createTemplate("late");
     eventually("the claim exists", () -> claimNameInStatus("early").isPresent());
+  }
+
+  @Test
+  void waitsForThePodGroup(@TempDir Path otherDirectory) throws Exception {
+    KubernetesFeatures features =
+        KubernetesSelection.of(
+                Optional.empty(),
+                List.of("GenericWorkload=true"),
+                List.of("scheduling.k8s.io/v1beta1=true"))
+            .resolve(KubernetesRelease.of("1.37"), _ -> {});
+    try (TestCluster grouped =
+        TestCluster.start(otherDirectory, features, "resourceclaim-controller")) {
+      var _ =
+          grouped.create(
+              ResourceClaimTemplate.TYPE.resource(),
+              "{metadata: {name: gpu}, spec: {spec: %s}}".formatted(DEVICES));
+      var _ =
+          grouped.create(
+              Pod.TYPE.resource(),
+              """
+              metadata: {name: member}
+              spec:
+                containers: [{name: main, image: none}]
+                resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]
+                schedulingGroup: {podGroupName: late}
+              """);
+      remains("there is no claim", () -> grouped.list(CLAIMS).isEmpty());
+
+      var _ =
+          grouped.create(
+              PodGroup.TYPE.resource(),
+              "{metadata: {name: late}, spec: {schedulingPolicy: {gang: {minCount: 1}}}}");
+      eventually("the claim exists", () -> grouped.list(CLAIMS).size() == 1);
+    }
   }
 
   @Test
