@@ -21,8 +21,6 @@ from apiclient import Connection, Json, JsonObject, Response, at
 COMPARED_FIELDS = ("status", "answer", "warning", "contentType")
 DIFFERENCES_SHOWN = 4
 MAX_TEXT_LENGTH = 2000
-# The version of the files in this directory. In older versions, Binnacle keeps its wording.
-BASE_VERSION = (1, 36)
 
 # Placeholders, each with the JSON keys whose values it replaces because they vary between runs or builds.
 VOLATILE_KEYS = {
@@ -214,32 +212,14 @@ def differences(want: Json, got: Json, path: str = "") -> Iterator[str]:
         yield f"{path}: want {json.dumps(want)[:200]} got {json.dumps(got)[:200]}"
 
 
-def without_wording(value: Json) -> Json:
-    """Removes descriptions, the messages of failures, and the order and repetitions of their causes."""
-    if isinstance(value, list):
-        return [without_wording(item) for item in value]
-    if not isinstance(value, dict):
-        return value
-    if value.get("status") == "Failure":
-        failure = without(value, {"message"})
-        if causes := at(failure, "/details/causes"):
-            failure["details"]["causes"] = sorted({f"{c.get('field')}: {c.get('reason')}" for c in causes})
-        return failure
-    if "columnDefinitions" in value:
-        value = {**value, "columnDefinitions": without(value["columnDefinitions"], {"description"})}
-    return {key: without_wording(item) for key, item in value.items()}
-
-
 @dataclass(frozen=True)
 class Comparison:
     """Compares the responses in two recordings of a case."""
 
     ignored_keys: set[str]
-    ignores_wording: bool
 
     def compared_part(self, step: JsonObject) -> Json:
-        part = {field: without(step.get(field), self.ignored_keys) for field in COMPARED_FIELDS}
-        return without_wording(part) if self.ignores_wording else part
+        return {field: without(step.get(field), self.ignored_keys) for field in COMPARED_FIELDS}
 
     def differences(self, want: JsonObject, got: JsonObject) -> list[str]:
         return [
@@ -311,8 +291,7 @@ def main() -> int:
     options = parser.parse_args()
 
     server = Connection(options.kubeconfig)
-    is_older = bool(options.kubernetes) and tuple(map(int, options.kubernetes.split("."))) < BASE_VERSION
-    comparison = Comparison(set(options.ignore.split(",")) - {""}, ignores_wording=is_older)
+    comparison = Comparison(set(options.ignore.split(",")) - {""})
     if options.record:
         record(server, options.record, options.changed, comparison)
         return 0

@@ -49,7 +49,8 @@ class GoldenIT {
           "validation",
           "updates",
           "subresources",
-          "reviews");
+          "reviews",
+          "messages");
 
   /// kube-apiserver compares the bytes of `data`: blanks in the body that created the object make
   /// every later patch, also one of a label, a change of an immutable field.
@@ -88,6 +89,10 @@ class GoldenIT {
       List<String> arguments =
           new ArrayList<>(
               List.of("--kubeconfig=" + server.kubeconfig(), "--kubernetes=" + version));
+      if (KubernetesRelease.of(version).minorsAfter(KubernetesRelease.DEFAULT) < 0) {
+        // Older versions have the descriptions of 1.36 in Tables, as in OpenAPI.
+        arguments.add("--ignore=description");
+      }
       for (String name : FILES) {
         arguments.add(cases(name + ".jsonl", sources, server).toString());
       }
