@@ -82,6 +82,9 @@ public final class ApiAggregator implements AggregatedApiFinder {
 
   @Override
   public Optional<ApiServer> find(String path) {
+    if (remoteApis.get().isConvertedDocument(path)) {
+      return Optional.empty();
+    }
     return proxy.find(path).or(() -> metricsApi.find(path));
   }
 

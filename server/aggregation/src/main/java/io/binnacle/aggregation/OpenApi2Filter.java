@@ -42,6 +42,7 @@ final class OpenApi2Filter {
       }
     }
     ObjectValue.Builder part = ObjectValue.builder().put("paths", paths.build());
+    document.object("info").ifPresent(info -> part.put("info", info));
     used.forEach((section, members) -> part.put(section, ObjectValue.of(members)));
     return part.build();
   }

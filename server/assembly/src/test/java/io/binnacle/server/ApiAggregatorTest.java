@@ -57,6 +57,7 @@ class ApiAggregatorTest {
   @TempDir private Path scratch;
   private TestApiServer toyServer;
   private MemberServer server;
+  private volatile boolean hasOpenApi3 = true;
 
   @BeforeEach
   void start() throws Exception {
@@ -78,6 +79,9 @@ class ApiAggregatorTest {
           200,
           "Content-Type: application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList\r\n",
           DISCOVERY);
+    }
+    if (path.startsWith("/openapi/v3") && !hasOpenApi3) {
+      return client.write(404, "", "");
     }
     if (path.equals("/openapi/v3")) {
       return client.writeJson(
@@ -175,6 +179,20 @@ class ApiAggregatorTest {
     eventually(
         "requests are passed on",
         () -> !server.get(API + "/x").text().equals("service unavailable\n"));
+  }
+
+  @Test
+  void anApiWithOnlyOpenApi2IsConverted() throws Exception {
+    hasOpenApi3 = false;
+    registerAndAwait();
+    eventually("OpenAPI has it", () -> server.get("/openapi/v3").text().contains(API + "?hash="));
+    String address =
+        server
+            .get("/openapi/v3")
+            .body()
+            .text("paths", API.substring(1), "serverRelativeURL")
+            .orElseThrow();
+    assertThat(server.get(address).body().object("paths", API + "/toys", "get")).isPresent();
   }
 
   @Test

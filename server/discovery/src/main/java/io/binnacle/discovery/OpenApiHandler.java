@@ -156,6 +156,11 @@ public final class OpenApiHandler implements PathHandler {
   }
 
   private byte[] openApi3(String name, EntityTag tag, OpenApiIndex current) {
+    Optional<RemoteVersion.OpenApi2> remote = current.documentToConvert(name);
+    if (remote.isPresent()) {
+      return customOpenApi3.get(
+          tag.hash(), () -> JsonWriter.write(OpenApi2Converter.toOpenApi3(remote.get())));
+    }
     if (documents.names().contains(name)) {
       return documents.openApi3(name);
     }

@@ -58,6 +58,7 @@ final class OpenApiIndex {
     for (RemoteVersion remote : remoteApis.versions()) {
       String name = "apis/" + remote.group() + "/" + remote.version();
       tags.remove(name);
+      remote.openApi2ToConvert().ifPresent(source -> tags.put(name, tag(name, source.hash())));
       remote.openApi3().ifPresent(address -> addresses.put(name, address));
       remote.openApi2().ifPresent(document -> allIdentities.append(' ').append(document.hash()));
     }
@@ -85,6 +86,11 @@ final class OpenApiIndex {
   /// Returns the OpenAPI 2 documents of other servers.
   List<RemoteVersion.OpenApi2> remoteDocuments() {
     return remoteApis.versions().stream().flatMap(remote -> remote.openApi2().stream()).toList();
+  }
+
+  /// Returns another server's document if the OpenAPI 3 document of this name is converted from it.
+  Optional<RemoteVersion.OpenApi2> documentToConvert(String name) {
+    return remoteApis.documentToConvert(name);
   }
 
   /// Returns the custom resources in discovery order.

@@ -43,6 +43,21 @@ public record RemoteApis(
     return Optional.empty();
   }
 
+  /// Whether the path is that of an OpenAPI 3 document that this server converts from another
+  /// server's OpenAPI 2 document.
+  public boolean isConvertedDocument(String path) {
+    return path.startsWith(OpenApiIndex.V3 + "/")
+        && documentToConvert(path.substring(OpenApiIndex.V3.length() + 1)).isPresent();
+  }
+
+  /// @param name such as `apis/example.com/v1`
+  Optional<RemoteVersion.OpenApi2> documentToConvert(String name) {
+    String[] parts = name.split("/", -1);
+    return parts.length == 3 && parts[0].equals("apis")
+        ? find(parts[1], parts[2]).flatMap(RemoteVersion::openApi2ToConvert)
+        : Optional.empty();
+  }
+
   Optional<RemoteVersion> find(String group, String version) {
     return versions.stream()
         .filter(remote -> remote.group().equals(group) && remote.version().equals(version))

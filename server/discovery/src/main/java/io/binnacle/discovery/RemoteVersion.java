@@ -25,10 +25,16 @@ public record RemoteVersion(
     resources = List.copyOf(resources);
   }
 
+  /// Returns the document from which this server creates the OpenAPI 3 document; empty if the other
+  /// server has its own, or none at all.
+  Optional<OpenApi2> openApi2ToConvert() {
+    return openApi2.filter(_ -> openApi3.isEmpty());
+  }
+
   /// The paths of a version in OpenAPI 2, with the definitions and parameters that they refer to.
   ///
   /// @param hash identifies the content
-  /// @param document the members `paths`, `definitions` and `parameters`
+  /// @param document the members `info`, `paths`, `definitions` and `parameters`
   public record OpenApi2(String hash, ObjectValue document) {
     /// Returns a document of another server; empty if it is malformed, since the merged document
     /// would then be malformed too.

@@ -1,6 +1,7 @@
 package io.binnacle.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apis.BuiltInApis;
@@ -14,6 +15,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,6 +140,53 @@ class RemoteApisTest {
     assertThat(merge.paths().text("/a", "get", "responses", "200", "schema", "$ref"))
         .contains("#/definitions/Other_v3");
     assertThat(merge.parameters().names()).containsExactly("p");
+  }
+
+  @Test
+  void convertsOpenApi2ToOpenApi3() {
+    ObjectValue converted =
+        OpenApi2Converter.toOpenApi3(
+            document(
+                """
+                {'info':{'title':'Toys','version':'1'},
+                 'paths':{'/a':{'parameters':[{'$ref':'#/parameters/p'}],
+                   'put':{'operationId':'put','consumes':['*/*'],'produces':['a/b'],'x-action':'put',
+                     'parameters':[{'name':'body','in':'body','schema':{'$ref':'#/definitions/Toy'}}],
+                     'responses':{'200':{'description':'OK','schema':{'$ref':'#/definitions/Toy'}},
+                                  '401':{'description':'No'}}}}},
+                 'parameters':{'p':{'name':'p','in':'query','type':'string','uniqueItems':true}},
+                 'definitions':{'Toy':{'type':'object','properties':{
+                   'box':{'description':'Its box.','$ref':'#/definitions/Toy'},
+                   'parts':{'type':'array','items':{'$ref':'#/definitions/Toy'}}}}}}
+                """));
+    assertThat(converted)
+        .isEqualTo(
+            json(
+                """
+                {'openapi':'3.0.0','info':{'title':'Toys','version':'1'},
+                 'paths':{'/a':{
+                   'parameters':[{'name':'p','in':'query','schema':{'type':'string','uniqueItems':true}}],
+                   'put':{'operationId':'put','x-action':'put',
+                     'requestBody':{'content':{'*/*':{'schema':TOY}}},
+                     'responses':{'200':{'description':'OK','content':{'a/b':{'schema':TOY}}},
+                                  '401':{'description':'No'}}}}},
+                 'components':{'schemas':{'Toy':{'type':'object','properties':{
+                   'box':{'description':'Its box.','allOf':[TOY]},
+                   'parts':{'type':'array','items':TOY}}}}}}
+                """
+                    .replace("TOY", "{'$ref':'#/components/schemas/Toy'}")));
+    assertThat(OpenApi3Protobuf.encode(converted)).isNotEmpty();
+  }
+
+  @Test
+  void aConversionCannotRepeatAParameterWithoutLimit() {
+    OpenApi2 source =
+        document(
+            "{'paths':{'/a':{'parameters':[%s]}},'parameters':{'p':{'description':'%s'}}}"
+                .formatted(
+                    String.join(",", Collections.nCopies(10_000, "{'$ref':'#/parameters/p'}")),
+                    "x".repeat(1 << 20)));
+    assertThatThrownBy(() -> OpenApi2Converter.toOpenApi3(source)).hasMessageContaining("too large");
   }
 
   /// It would spoil the document for the clients of all groups.
