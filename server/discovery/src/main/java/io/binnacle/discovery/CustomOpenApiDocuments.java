@@ -49,7 +49,8 @@ final class CustomOpenApiDocuments {
 
   private static ObjectValue schemas(
       ResourceCatalog catalog, SchemaDescriptions descriptions, String... names) {
-    List<GroupVersionKind> groups = OpenApiDocuments.groupVersions(catalog);
+    List<GroupVersionKind> groups =
+        SchemaExtras.load(catalog.features().version()).clientGroupVersions();
     OpenApiSchemas schemas = new OpenApiSchemas(catalog, descriptions, Format.V3, groups);
     for (String name : names) {
       schemas.add(name);

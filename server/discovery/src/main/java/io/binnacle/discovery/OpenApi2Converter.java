@@ -47,7 +47,8 @@ final class OpenApi2Converter {
         .put("paths", mapMembers(document, "paths", converter::path))
         .put(
             "components",
-            ObjectValue.of("schemas", mapMembers(document, "definitions", OpenApi2Converter::schema)))
+            ObjectValue.of(
+                "schemas", mapMembers(document, "definitions", OpenApi2Converter::schema)))
         .build();
   }
 

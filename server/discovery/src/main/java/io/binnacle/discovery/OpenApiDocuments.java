@@ -1,5 +1,6 @@
 package io.binnacle.discovery;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.discovery.ApiOperation.OperationResponse;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -94,7 +95,8 @@ final class OpenApiDocuments {
     } else {
       addDiscoveryPaths(name, paths);
     }
-    return document(paths, descriptions, Format.V3, groups);
+    boolean listsOwnGroup = VersionChange.OPENAPI_V3_LISTS_OWN_GROUP.isIn(catalog.features());
+    return document(paths, descriptions, Format.V3, listsOwnGroup ? groups : allGroupVersions());
   }
 
   /// Returns the OpenAPI 2 document.
@@ -104,15 +106,18 @@ final class OpenApiDocuments {
     for (String name : names()) {
       addDiscoveryPaths(name, paths);
     }
-    List<GroupVersionKind> groups = groupVersions(catalog);
-    for (GroupVersionKind groupVersion : groups) {
+    for (GroupVersionKind groupVersion : servedGroupVersions()) {
       addGroupVersionPaths(groupVersion, descriptions, paths);
     }
-    return document(paths, descriptions, Format.V2, groups);
+    return document(paths, descriptions, Format.V2, allGroupVersions());
   }
 
-  /// Returns all groups and versions, sorted, with an empty kind.
-  static List<GroupVersionKind> groupVersions(ResourceCatalog catalog) {
+  private List<GroupVersionKind> allGroupVersions() {
+    return SchemaExtras.load(catalog.features().version()).groupVersions();
+  }
+
+  /// Returns them sorted, with an empty kind.
+  private List<GroupVersionKind> servedGroupVersions() {
     List<GroupVersionKind> groupVersions = new ArrayList<>();
     new TreeMap<>(catalog.groups())
         .forEach(

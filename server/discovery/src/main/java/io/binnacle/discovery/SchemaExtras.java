@@ -9,12 +9,16 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Facts about the built-in types that only OpenAPI shows, such as unions. Read from `extras.txt`,
 /// whose first lines describe its format. Immutable.
@@ -27,6 +31,10 @@ final class SchemaExtras {
   private final Map<String, String> descriptions = new HashMap<>();
   private final Map<String, Map.Entry<String, String>> extensions = new HashMap<>();
   private final Map<String, List<String>> enums;
+  private final SortedSet<GroupVersionKind> groupVersions =
+      new TreeSet<>(
+          Comparator.comparing(GroupVersionKind::group).thenComparing(GroupVersionKind::version));
+  private final Set<String> serverGroups = new HashSet<>();
 
   private SchemaExtras(KubernetesVersion version) {
     this.enums = new HashMap<>(BuiltInEnums.of(version));
@@ -53,8 +61,29 @@ final class SchemaExtras {
       case "open" -> enums.remove(name);
       case "description" -> descriptions.put(name, rest);
       case "extension" -> extensions.put(name, Map.entry(values.get(0), values.get(1)));
+      case "versions" -> addVersions(parts[1], values);
+      case "server-versions" -> {
+        addVersions(parts[1], values);
+        serverGroups.add(parts[1]);
+      }
       default -> throw new IllegalArgumentException("extras.txt has an invalid line: " + line);
     }
+  }
+
+  private void addVersions(String group, List<String> versions) {
+    for (String version : versions) {
+      groupVersions.add(new GroupVersionKind(group.equals("core") ? "" : group, version, ""));
+    }
+  }
+
+  /// Returns all group versions that Kubernetes has types for, sorted, with an empty kind.
+  List<GroupVersionKind> groupVersions() {
+    return List.copyOf(groupVersions);
+  }
+
+  /// Returns those of [#groupVersions] that client-go has.
+  List<GroupVersionKind> clientGroupVersions() {
+    return groupVersions.stream().filter(each -> !serverGroups.contains(each.group())).toList();
   }
 
   /// Parses a union: a discriminator or `-`, then its fields, each with the value that the

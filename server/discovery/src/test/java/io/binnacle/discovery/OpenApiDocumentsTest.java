@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -58,6 +59,24 @@ class OpenApiDocumentsTest {
         .names()
         .forEach(parameter -> known.add("#/parameters/" + parameter));
     assertThat(references(VERSION_2)).isNotEmpty().isSubsetOf(known);
+  }
+
+  /// The numbers are those of kube-apiserver.
+  @ParameterizedTest
+  @CsvSource({"1.34, 62, 62", "1.36, 60, 2"})
+  void commonKindsListTheGroupVersionsThatKubernetesHas(String version, int inV2, int inV3) {
+    OpenApiDocuments documents =
+        new OpenApiDocuments(BuiltInApis.of(KubernetesRelease.of(version).defaults()).catalog());
+    ObjectValue version2 = documents.openApi2();
+    ObjectValue version3 = documents.openApi3("apis/apps/v1");
+    for (String kind : List.of("DeleteOptions", "WatchEvent")) {
+      String name = "io.k8s.apimachinery.pkg.apis.meta.v1." + kind;
+      String kinds = "x-kubernetes-group-version-kind";
+      assertThat(version2.objects("definitions", name, kinds))
+          .hasSize(inV2)
+          .contains(OpenApiSchemas.kind(GroupVersionKind.of("extensions/v1beta1", kind)));
+      assertThat(version3.objects("components", "schemas", name, kinds)).hasSize(inV3);
+    }
   }
 
   @Test

@@ -186,7 +186,8 @@ class RemoteApisTest {
                 .formatted(
                     String.join(",", Collections.nCopies(10_000, "{'$ref':'#/parameters/p'}")),
                     "x".repeat(1 << 20)));
-    assertThatThrownBy(() -> OpenApi2Converter.toOpenApi3(source)).hasMessageContaining("too large");
+    assertThatThrownBy(() -> OpenApi2Converter.toOpenApi3(source))
+        .hasMessageContaining("too large");
   }
 
   /// It would spoil the document for the clients of all groups.

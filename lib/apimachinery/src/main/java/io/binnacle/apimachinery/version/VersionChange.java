@@ -59,6 +59,9 @@ public enum VersionChange {
   /// OpenAPI v3 omits the zero value as the default of list items and map values.
   NO_OPENAPI_ITEM_DEFAULTS(1, 37),
 
+  /// In OpenAPI v3, `DeleteOptions` and `WatchEvent` list only the core group and the document's.
+  OPENAPI_V3_LISTS_OWN_GROUP(1, 36),
+
   // Custom resources
 
   /// `k8s-short-name` and `k8s-long-name` are checked. Before, they are ignored for rollbacks.
