@@ -1,0 +1,58 @@
+package io.binnacle.apimachinery.error;
+
+import io.binnacle.spi.model.UserInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Prints an impersonated user as kube-apiserver's errors do. Pure.
+public final class GoUserText {
+  private static final String AUTHENTICATION = "authentication.k8s.io/v1";
+
+  private GoUserText() {}
+
+  /// Prints each part of a user as Go prints an ObjectReference.
+  public static String references(UserInfo user) {
+    List<String> parts = new ArrayList<>();
+    user.groups().forEach(group -> parts.add(reference("Group", group, "", "")));
+    new TreeMap<>(user.extra())
+        .forEach(
+            (key, values) ->
+                values.forEach(
+                    value -> parts.add(reference("UserExtra", value, AUTHENTICATION, key))));
+    if (!user.uid().isEmpty()) {
+      parts.add(reference("UID", user.uid(), AUTHENTICATION, ""));
+    }
+    return "[" + String.join(" ", parts) + "]";
+  }
+
+  private static String reference(String kind, String name, String apiVersion, String fieldPath) {
+    return "{" + String.join(" ", kind, "", name, "", apiVersion, "", fieldPath) + "}";
+  }
+
+  /// Prints a user without a name as Go prints a `user.DefaultInfo`.
+  public static String goSyntax(UserInfo user) {
+    String extra =
+        user.extra().isEmpty()
+            ? "(nil)"
+            : new TreeMap<>(user.extra())
+                .entrySet().stream()
+                    .map(entry -> FieldError.quote(entry.getKey()) + ":" + texts(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+    return "&user.DefaultInfo{Name:\"\", UID:"
+        + FieldError.quote(user.uid())
+        + ", Groups:"
+        + texts(user.groups())
+        + ", Extra:map[string][]string"
+        + extra
+        + "}";
+  }
+
+  private static String texts(List<String> texts) {
+    return "[]string"
+        + (texts.isEmpty()
+            ? "(nil)"
+            : texts.stream().map(FieldError::quote).collect(Collectors.joining(", ", "{", "}")));
+  }
+}
