@@ -1,5 +1,6 @@
 package io.binnacle.admission.webhook;
 
+import java.util.HexFormat;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -26,6 +27,7 @@ record WebhookCaller(WebhookClient client, boolean mutating) {
   private static final String MALFORMED_PATCH = "MALFORMED_PATCH";
 
   private static final Pattern EMPTY_PATCH = Pattern.compile("\\s*\\[\\s*]\\s*");
+  private static final Pattern ESCAPED_BY_GO = Pattern.compile("[<>&\\x{2028}\\x{2029}]");
 
   /// The valid keys of audit annotations, without the webhook's name that precedes each.
   private static final Pattern AUDIT_KEY =
@@ -140,9 +142,17 @@ record WebhookCaller(WebhookClient client, boolean mutating) {
     }
     context.annotateAudit(
         PATCH_KEY_PREFIX + invocation.auditKey(context),
-        invocation.auditValue("\"patch\":" + patch + ",\"patchType\":\"JSONPatch\""));
+        invocation.auditValue(
+            "\"patch\":" + escapeAsGoDoes(patch) + ",\"patchType\":\"JSONPatch\""));
     return new Outcome.Allowed(
         context.countsAsChange(request, patched) ? Optional.of(patched) : Optional.empty());
+  }
+
+  /// Go's encoder escapes these characters even in JSON that it only copies.
+  private static String escapeAsGoDoes(String json) {
+    return ESCAPED_BY_GO
+        .matcher(json)
+        .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
   }
 
   private static Outcome patchFailure(
