@@ -31,7 +31,7 @@ final class StepGenerator {
   /// @param focus the field that most edits should be in, or an empty string
   private record View(String path, Schema schema, JsonElement object, String focus) {}
 
-  /// @param isAllowed whether a step may be played on the current object
+  /// @param isAllowed counts a step, and returns whether it may be played on the current object
   StepGenerator(Dice dice, Session session, Predicate<Step> isAllowed) {
     this.isAllowed = isAllowed;
     this.dice = dice;
@@ -40,10 +40,14 @@ final class StepGenerator {
   }
 
   Step next(Kind kind) {
-    // In some states, every write in this version is excluded.
+    Step first = draw(kind);
+    if (isAllowed.test(first)) {
+      return first;
+    }
+    // In some states, every write in this version is excluded. That counts as one exclusion.
     return Stream.generate(() -> draw(kind))
-        .limit(TRIES)
-        .filter(isAllowed)
+        .limit(TRIES - 1)
+        .filter(step -> !ExcludedSteps.contain(step, session.stored()))
         .findFirst()
         .orElse(Step.of("GET", kind.objectPath()));
   }
