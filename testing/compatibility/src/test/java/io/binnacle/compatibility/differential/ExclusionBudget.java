@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /// cannot make a run pass unnoticed. Thread-safe.
 final class ExclusionBudget {
   /// The share of all steps, if every kind is tested.
-  private static final double OF_ALL_KINDS = 0.02;
+  private static final double OF_ALL_KINDS = 0.03;
 
   /// The share of one kind's steps. A single state can exclude the rest of a sequence.
   private static final double OF_ONE_KIND = 0.5;

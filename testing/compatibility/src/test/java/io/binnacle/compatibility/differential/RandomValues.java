@@ -90,7 +90,9 @@ final class RandomValues {
     boolean isComposite = value.isJsonObject() || value.isJsonArray();
     if (isComposite && dice.percent(mayRemove ? 82 : 100)) {
       String step = childToEdit(schema, value, path);
-      return editBelow(schema.child(step), object, append(path, step), /* mayRemove= */ true);
+      Edit edit = editBelow(schema.child(step), object, append(path, step), /* mayRemove= */ true);
+      boolean setsItem = !edit.removes() && edit.path().size() == path.size() + 1;
+      return setsItem ? Edit.set(edit.path(), withMergeKey(schema, edit.value(), path)) : edit;
     }
     if (!value.isJsonNull() && dice.percent(isComposite ? 50 : 20)) {
       return Edit.remove(path);
@@ -140,13 +142,26 @@ final class RandomValues {
     if (schema.text("type").equals("array")) {
       JsonArray list = new JsonArray();
       for (int i = dice.percent(70) ? 1 : 2; i > 0; i--) {
-        list.add(value(schema.child("0"), append(path, "0")));
+        list.add(withMergeKey(schema, value(schema.child("0"), append(path, "0")), path));
       }
       return list;
     }
     return schema.isMap() || !schema.properties().isEmpty()
         ? object(schema, path)
         : dice.oneOf(scalars(schema, path)).deepCopy();
+  }
+
+  /// Most items get their key even if the schema does not require it. Without one, the rest of the
+  /// sequence may be excluded.
+  private JsonElement withMergeKey(Schema list, JsonElement item, List<String> path) {
+    String key = list.text("x-kubernetes-patch-merge-key");
+    if (item instanceof JsonObject object
+        && !key.isEmpty()
+        && !object.has(key)
+        && dice.percent(95)) {
+      object.add(key, value(list.child("0").child(key), append(path, key)));
+    }
+    return item;
   }
 
   private JsonElement object(Schema schema, List<String> path) {
