@@ -96,6 +96,24 @@ public final class ObjectDecoder {
       Encoding encoding,
       RequestBody body,
       FieldValidation validation) {
+    try {
+      return decodeBody(target, view, encoding, body, validation);
+    } catch (ApiException refused) {
+      // Upstream fails to look up the kind for its message, and reports that instead.
+      boolean isCustomScale =
+          view instanceof ObjectView.Scale && target.resource().goType().isEmpty();
+      throw isCustomScale && refused.status().reason().equals("BadRequest")
+          ? ApiErrors.badRequest(SchemeErrors.typeNotRegistered("v1.Scale"))
+          : refused;
+    }
+  }
+
+  private SubmittedObject decodeBody(
+      RequestTarget target,
+      ObjectView view,
+      Encoding encoding,
+      RequestBody body,
+      FieldValidation validation) {
     GroupVersionKind expected = view.kind();
     if (view.isUnstructured() && encoding == Encoding.PROTOBUF) {
       throw ApiErrors.unsupportedMediaType(

@@ -15,6 +15,10 @@ public final class SchemeErrors {
     return noKind(kind, "the internal version of group " + FieldError.quote(group));
   }
 
+  public static String typeNotRegistered(String goType) {
+    return "no kind is registered for the type " + goType + IN_SCHEME;
+  }
+
   private static String noKind(String kind, String where) {
     return "no kind " + FieldError.quote(kind) + " is registered for " + where + IN_SCHEME;
   }
