@@ -53,6 +53,29 @@ class StoredAllocationsTest {
         "POST " + SERVICES, "{\"metadata\":{\"name\":\"" + name + "\"},\"spec\":" + spec + "}");
   }
 
+  @Test
+  void aServiceCannotUseOneNodePortForAPortAndItsHealthCheck() {
+    String spec =
+        """
+        {"type":"LoadBalancer","externalTrafficPolicy":"%s","healthCheckNodePort":%d,\
+        "ports":[{"port":80,"nodePort":%d}]}\
+        """;
+    assertThat(service("local", spec.formatted("Local", 31001, 31002)).code()).isEqualTo(201);
+    assertThat(replace("local", spec.formatted("Local", 31001, 31001)).text("message"))
+        .endsWith("nodePort: Invalid value: 31001: provided port is already allocated");
+
+    assertThat(service("any", spec.formatted("Cluster", 0, 31003)).code()).isEqualTo(201);
+    assertThat(replace("any", spec.formatted("Local", 31003, 31003)).text("message"))
+        .endsWith("healthCheckNodePort: Invalid value: 31003: provided port is already allocated");
+    assertThat(replace("any", spec.formatted("Local", 31004, 31003)).code()).isEqualTo(200);
+  }
+
+  private EngineClient.Answer replace(String name, String spec) {
+    return engine.send(
+        "PUT " + SERVICES + "/" + name,
+        "{\"metadata\":{\"name\":\"" + name + "\"},\"spec\":" + spec + "}");
+  }
+
   /// What the first release stored for a Service, byte for byte.
   @Test
   void allocationsOfTheFirstReleaseAreKeptAndFreedWithTheirService() {

@@ -48,6 +48,9 @@ final class ServiceAllocator {
   /// The allocations of the stored Service.
   private final Set<Allocation> stored;
 
+  /// The node ports of the stored Service's `ports`, which its health check cannot share.
+  private final Set<Long> storedNodePorts = new HashSet<>();
+
   /// The allocations chosen for the Service in this write.
   private final Set<Allocation> chosen = new HashSet<>();
 
@@ -69,6 +72,12 @@ final class ServiceAllocator {
     this.old = old;
     this.service = service;
     this.stored = old.map(ServiceAllocations::of).orElse(Set.of());
+    old.filter(Services::mayHaveNodePorts)
+        .ifPresent(
+            before ->
+                before
+                    .objects("spec", "ports")
+                    .forEach(port -> storedNodePorts.add(nodePort(port))));
   }
 
   ObjectValue allocate() {
@@ -246,8 +255,10 @@ final class ServiceAllocator {
   /// Returns the node port for a port of an existing Service, and chooses one if necessary.
   private long nodePortOfExistingService(ObjectValue port, String path) {
     long requested = nodePort(port);
-    Allocation allocation = Allocation.nodePort(requested);
-    boolean isOwn = requested != 0 && (stored.contains(allocation) || chosen.contains(allocation));
+    boolean isOwn =
+        requested != 0
+            && (storedNodePorts.contains(requested)
+                || chosen.contains(Allocation.nodePort(requested)));
     return isOwn ? requested : choose(requested, path);
   }
 
@@ -288,7 +299,8 @@ final class ServiceAllocator {
     long requested = service.integer("spec", "healthCheckNodePort").orElse(0L);
     if (requested == 0) {
       service = service.withAt(NumberValue.of(freeNodePort()), "spec", "healthCheckNodePort");
-    } else if (!stored.contains(Allocation.nodePort(requested))) {
+    } else if (old.filter(Services::needsHealthCheckPort).isEmpty()
+        || !stored.contains(Allocation.nodePort(requested))) {
       chooseRequestedNodePort(requested, "spec.healthCheckNodePort");
     }
   }
@@ -309,6 +321,6 @@ final class ServiceAllocator {
     boolean taken =
         (dryRun || existing.isAllocated(allocation, Freshness.CACHED))
             && existing.isAllocated(allocation, Freshness.NEWEST);
-    return !taken && chosen.add(allocation);
+    return !taken && !stored.contains(allocation) && chosen.add(allocation);
   }
 }
