@@ -36,9 +36,7 @@ record WorkEstimator(CollectionSizes sizes, WatchCounts watches) {
   }
 
   private static boolean beginsWithList(Query query) {
-    String version = query.first("resourceVersion").orElse("");
-    return version.isEmpty()
-        || version.equals("0")
+    return !namesRevision(query)
         || query.first("sendInitialEvents").filter(value -> !isFalse(value)).isPresent();
   }
 
@@ -52,15 +50,44 @@ record WorkEstimator(CollectionSizes sizes, WatchCounts watches) {
     if (size.isEmpty()) {
       return ONE_SEAT;
     }
-    long objects = access.name().isEmpty() ? Math.min(size.get().objects(), limit(query)) : 1;
-    long bytes = Math.min(objects * size.get().averageBytes(), MAX_BYTES_AT_ONCE);
-    long seats = Math.ceilDiv(bytes, BYTES_PER_SEAT);
+    long seats = Math.ceilDiv(bytesAtOnce(access, query, size.get()), BYTES_PER_SEAT);
     return WorkEstimate.ofSeats((int) Math.max(1, Math.min(seats, widest)));
+  }
+
+  private static long bytesAtOnce(ResourceAccess access, Query query, Size size) {
+    boolean isSingle = !access.name().isEmpty();
+    long returned = isSingle ? 1 : Math.min(size.objects(), limit(query));
+    if (access.verb().equals("watch") || !readsExactRevision(query)) {
+      return Math.min(returned * size.averageBytes(), MAX_BYTES_AT_ONCE);
+    }
+    boolean searches =
+        !isSingle && (isSet(query, "labelSelector") || isSet(query, "fieldSelector"));
+    return Math.max(returned, searches ? size.objects() / 2 : 0) * size.averageBytes();
+  }
+
+  /// kube-apiserver charges such a list as a read from etcd, even if its cache serves it.
+  private static boolean readsExactRevision(Query query) {
+    if (isSet(query, "resourceVersionMatch")) {
+      return text(query, "resourceVersionMatch").equals("Exact");
+    }
+    return isSet(query, "continue") || (namesRevision(query) && limit(query) != Long.MAX_VALUE);
+  }
+
+  private static boolean namesRevision(Query query) {
+    return isSet(query, "resourceVersion") && !text(query, "resourceVersion").equals("0");
+  }
+
+  private static boolean isSet(Query query, String parameter) {
+    return !text(query, parameter).isEmpty();
+  }
+
+  private static String text(Query query, String parameter) {
+    return query.first(parameter).orElse("");
   }
 
   /// Returns the largest number of objects that the client wants.
   private static long limit(Query query) {
-    String limit = query.first("limit").orElse("");
+    String limit = text(query, "limit");
     boolean isNumber =
         !limit.isEmpty()
             && limit.length() < 10
