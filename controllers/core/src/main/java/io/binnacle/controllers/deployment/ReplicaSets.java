@@ -33,16 +33,24 @@ record ReplicaSets(Optional<ReplicaSet> current, List<ReplicaSet> old) {
   }
 
   /// Finds the current one among the ReplicaSets of a Deployment. Of several with the same
-  /// template, the one with the latest revision has the pods; if that is a tie, the oldest wins.
+  /// template, that is the oldest.
+  ///
+  /// An upgrade can make templates equivalent that were not, and must not start a rollout. So only
+  /// exact copies compete with the ReplicaSet that has the latest revision.
   static ReplicaSets of(Deployment deployment, List<ReplicaSet> owned, KubernetesVersion version) {
     List<ReplicaSet> byAge = owned.stream().sorted(BY_AGE).toList();
     Optional<ReplicaSet> current =
         byAge.stream()
             .filter(replicaSet -> hasTemplateOf(deployment, replicaSet, version))
-            .min(Comparator.comparingLong(Revisions::of).reversed().thenComparing(BY_AGE));
+            .min(Comparator.comparingLong(Revisions::of).reversed().thenComparing(BY_AGE))
+            .flatMap(latest -> byAge.stream().filter(set -> isCopy(set, latest)).findFirst());
     return new ReplicaSets(
         current,
         byAge.stream().filter(replicaSet -> !Optional.of(replicaSet).equals(current)).toList());
+  }
+
+  private static boolean isCopy(ReplicaSet one, ReplicaSet other) {
+    return withoutHash(one.spec().template()).equals(withoutHash(other.spec().template()));
   }
 
   /// Whether a ReplicaSet has the template of a Deployment. Compares the templates and not their

@@ -34,6 +34,15 @@ class ReplicaSetsTest {
         .contains(replicaSet);
   }
 
+  @Test
+  void theOldestOfSeveralWithOneTemplateIsCurrent() {
+    List<ReplicaSet> owned = List.of(workload("b", 2, "1Ki"), workload("a", 1, "1Ki"));
+    Deployment deployment = Deployment.of(workload("web", 2, "1Ki").json());
+
+    assertThat(ReplicaSets.of(deployment, owned, KubernetesRelease.DEFAULT.version()).current())
+        .contains(owned.getLast());
+  }
+
   /// Binnacle 0.2.0 created a ReplicaSet for each notation.
   @Test
   void doesNotReturnToAnEarlierReplicaSetWithTheSameTemplate() {
