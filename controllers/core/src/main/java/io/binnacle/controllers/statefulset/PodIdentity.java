@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -42,12 +41,6 @@ record PodIdentity(StatefulSetRules rules, int ordinal) {
     } catch (NumberFormatException tooLarge) {
       return OptionalInt.empty();
     }
-  }
-
-  /// Returns the name of the StatefulSet that would give a pod this name.
-  static Optional<String> setNameOf(Pod pod) {
-    Matcher matcher = NAME.matcher(pod.name());
-    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
   static String revisionOf(Pod pod) {

@@ -68,17 +68,8 @@ public final class StatefulSetController extends WorkloadController {
         Triggers.self(StatefulSet.TYPE),
         ofOwned(refManager.trigger(StatefulSetController::selectorOf)),
         history.trigger(StatefulSetController::selectorOf),
-        // A new pod may wait until another pod with its name, or an old claim, is gone.
-        Triggers.onDelete(Pod.TYPE, this::blockedBy),
+        // A new pod may wait until an old claim is gone.
         Triggers.onDelete(PersistentVolumeClaim.TYPE, this::usersOf));
-  }
-
-  private List<ObjectKey> blockedBy(Pod pod) {
-    return PodIdentity.setNameOf(pod)
-        .flatMap(name -> sets.get(pod.namespace(), name))
-        .filter(set -> !pod.isControlledBy(set))
-        .map(set -> List.of(set.key()))
-        .orElse(List.of());
   }
 
   private List<ObjectKey> usersOf(PersistentVolumeClaim claim) {

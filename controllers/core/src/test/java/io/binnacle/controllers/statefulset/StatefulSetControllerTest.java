@@ -513,13 +513,15 @@ class StatefulSetControllerTest {
   }
 
   @Test
-  void createsAPodAsSoonAsItsNameIsFree() {
+  void takesOverAFreedNameAtItsNextRetry() {
     cluster.create(PODS, "{metadata: {name: db-0}, spec: {containers: [{name: c, image: other}]}}");
     create("v1", 1, "");
     cluster.advance(Duration.ofMinutes(3));
 
     cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
+    assertThat(pods()).isEmpty();
 
+    cluster.advance(Duration.ofMinutes(1));
     assertThat(pods()).containsExactly("db-0 v1");
   }
 
