@@ -17,8 +17,10 @@ final class PeriodicKeys {
       // Nodes and the groups of their Leases. The other keys are pods, which have deadlines.
       case "hollow-nodes" -> key.namespace().isEmpty() || key.namespace().contains(" ");
       case "node-lifecycle-controller", "horizontal-pod-autoscaler-controller" -> true;
-      case "resourcequota-controller", "persistentvolume-binder-controller" ->
-          delay.compareTo(SHORTEST_RESYNC) >= 0;
+      // The key without a name stands for all unbound PVCs.
+      case "persistentvolume-binder-controller" ->
+          key.name().isEmpty() || delay.compareTo(SHORTEST_RESYNC) >= 0;
+      case "resourcequota-controller" -> delay.compareTo(SHORTEST_RESYNC) >= 0;
       default -> false;
     };
   }

@@ -31,10 +31,7 @@ public final class VolumeBinder extends QueueingController {
   private static final ObjectKey RETRY = new ObjectKey("", "");
 
   /// The period of kube-controller-manager.
-  private static final Duration RETRY_AFTER_CHANGE = Duration.ofSeconds(15);
-
-  /// While no storage object changes, a retry rarely has a different result.
-  private static final Duration RETRY_WHEN_QUIET = Duration.ofMinutes(5);
+  private static final Duration RETRY_PERIOD = Duration.ofSeconds(15);
 
   private final StorageObjects objects;
   private final PvcBinder binder;
@@ -71,7 +68,7 @@ public final class VolumeBinder extends QueueingController {
   }
 
   private void scheduleRetry() {
-    queue.addAfter(RETRY, RETRY_AFTER_CHANGE);
+    queue.addAfter(RETRY, RETRY_PERIOD);
   }
 
   private List<ObjectKey> claimAndVolumes(PersistentVolumeClaim claim) {
@@ -157,7 +154,9 @@ public final class VolumeBinder extends QueueingController {
 
   private Result retryUnboundClaims() {
     List<ObjectKey> unbound = keysOf(objects.unboundClaims());
+    // Each retry repeats the Event, which would otherwise expire while the claim still waits.
+    unbound.forEach(reports::forget);
     unbound.forEach(queue::add);
-    return unbound.isEmpty() ? new Result.Done() : new Result.Again(RETRY_WHEN_QUIET);
+    return unbound.isEmpty() ? new Result.Done() : new Result.Again(RETRY_PERIOD);
   }
 }

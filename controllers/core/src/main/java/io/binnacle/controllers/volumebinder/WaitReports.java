@@ -23,7 +23,7 @@ final class WaitReports {
     }
   }
 
-  /// Forgets an object that no longer waits.
+  /// Forgets the last Event about an object, so that the next one is recorded in any case.
   void forget(ObjectKey key) {
     last.remove(key);
   }

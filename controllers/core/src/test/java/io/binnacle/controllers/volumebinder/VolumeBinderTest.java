@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import static io.binnacle.testing.Polling.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -226,8 +227,21 @@ class VolumeBinderTest {
             .client()
             .create(Pod.TYPE.resource(), new ObjectKey("default", "a"), "binding", binding);
 
-    cluster.advance(Duration.ofMinutes(5));
+    cluster.advance(Duration.ofSeconds(15));
 
     storage.awaitEvent("data", "WaitForPodScheduled", "waiting for pod b to be scheduled");
+  }
+
+  @Test
+  void eachRetryRepeatsTheEvent() {
+    var _ = storage.createClaim("data", "1Gi", "storageClassName: ''");
+
+    storage.cluster().advance(Duration.ofMinutes(1));
+
+    eventually(
+        "the Event counts four retries",
+        () ->
+            storage.cluster().list(EVENTS).stream()
+                .anyMatch(event -> event.integer("count").orElse(0L) >= 5));
   }
 }
