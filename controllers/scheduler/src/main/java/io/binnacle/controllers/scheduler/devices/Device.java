@@ -49,14 +49,16 @@ record Device(
     }
   }
 
-  static List<Device> allOf(ResourcePool.Id pool, ResourceSliceSpec slice) {
+  /// @param counterScope the prefix that makes the names of counter sets unique in the pool
+  static List<Device> allOf(ResourcePool.Id pool, ResourceSliceSpec slice, String counterScope) {
     Reach shared = Reach.of(slice);
     boolean isPerDevice = slice.perDeviceNodeSelection().orElse(false);
     List<Device> devices = new ArrayList<>();
     for (var spec : slice.devices()) {
       Map<String, ResourceList> counters = new HashMap<>();
       for (DeviceCounterConsumption consumed : spec.consumesCounters()) {
-        counters.put(consumed.counterSet(), ResourcePool.amounts(consumed.counters()));
+        counters.put(
+            counterScope + consumed.counterSet(), ResourcePool.amounts(consumed.counters()));
       }
       Reach reach = isPerDevice ? Reach.of(ResourceSliceSpec.of(spec.json())) : shared;
       devices.add(new Device(pool, spec.name(), spec, reach, HashTables.copyOf(counters)));

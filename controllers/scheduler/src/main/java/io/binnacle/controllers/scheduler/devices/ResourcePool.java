@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import java.util.ArrayList;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
@@ -72,19 +73,25 @@ record ResourcePool(
         taintRules.stream()
             .filter(rule -> DeviceTaintRules.selectsPool(rule, id.driver(), id.name()))
             .toList();
+    List<Device> declared = new ArrayList<>();
+    Map<String, ResourceList> counterSets = new HashMap<>();
+    for (int i = 0; i < specs.size(); i++) {
+      // Until counter sets got their own slices, their names were local to a slice.
+      String scope = VersionChange.DRA_SEPARATE_COUNTER_SLICES.isIn(features) ? "" : i + "/";
+      declared.addAll(Device.allOf(id, specs.get(i), scope));
+      for (CounterSet set : specs.get(i).sharedCounters()) {
+        counterSets.put(scope + set.name(), amounts(set.counters()));
+      }
+    }
     List<Device> devices =
-        specs.stream()
-            .flatMap(spec -> Device.allOf(id, spec).stream())
+        declared.stream()
             .map(device -> rules.isEmpty() ? device : device.taintedBy(rules))
             .flatMap(device -> device.limitedTo(features).stream())
             .toList();
-    List<CounterSet> sets = specs.stream().flatMap(spec -> spec.sharedCounters().stream()).toList();
-    Map<String, ResourceList> counterSets = new HashMap<>();
-    sets.forEach(set -> counterSets.put(set.name(), amounts(set.counters())));
     boolean isComplete =
         specs.stream().allMatch(spec -> spec.pool().resourceSliceCount() == specs.size());
     boolean isValid =
-        counterSets.size() == sets.size()
+        counterSets.size() == specs.stream().mapToInt(spec -> spec.sharedCounters().size()).sum()
             && devices.stream().map(Device::name).distinct().count() == devices.size()
             && devices.stream().allMatch(device -> hasCountersOf(device, counterSets));
     State ifComplete = isValid ? State.USABLE : State.INVALID;

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -253,6 +254,23 @@ class DeviceAllocatorTest {
     assertThat(outcome(tolerations)).isEqualTo("r=a");
     assertThat(result(tolerations).get("tolerations"))
         .isEqualTo(TestCluster.parse(tolerations).get("tolerations"));
+  }
+
+  @Test
+  void in134EachSliceHasItsOwnCounterSets() {
+    features = KubernetesRelease.of("1.34").with(FeatureGate.DRA_PARTITIONABLE_DEVICES, true);
+    String slice =
+        """
+        nodeName: node, sharedCounters: [{name: s, counters: &all {mem: {value: 8Gi}}}],
+        devices: [{name: %1$s0, consumesCounters: [{counterSet: s, counters: *all}]},
+          {name: %1$s1, consumesCounters: [{counterSet: s, counters: *all}]}]
+        """;
+    addSlice("p", 1, 2, slice.formatted("a"));
+    addSlice("p", 1, 2, slice.formatted("b"));
+
+    assertThat(outcome("count: 2")).isEqualTo("r=a0 r=b0");
+    addAllocated("device: a0");
+    assertThat(outcome("")).isEqualTo("r=b0");
   }
 
   @Test
