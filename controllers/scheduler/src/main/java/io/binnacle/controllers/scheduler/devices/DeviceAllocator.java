@@ -42,7 +42,7 @@ final class DeviceAllocator {
   private record Demand(DeviceRequest request, long count, List<Device> all) {}
 
   /// Ends a search whose timeout only excludes the node.
-  static final class TimeoutException extends RuntimeException {
+  static final class SearchTimeoutException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
@@ -254,7 +254,7 @@ final class DeviceAllocator {
       if (VersionChange.DRA_TIMEOUT_IS_ERROR.isIn(version)) {
         throw new SchedulingException("node %s: %s".formatted(node.name(), TIMED_OUT));
       }
-      throw new TimeoutException();
+      throw new SearchTimeoutException();
     }
     // Selectors can fail, so devices that are in use are not shown to them.
     boolean isSuitable =

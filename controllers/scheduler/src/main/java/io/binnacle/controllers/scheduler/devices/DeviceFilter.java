@@ -51,7 +51,7 @@ record DeviceFilter(
         if (run(allocator, claims).isEmpty()) {
           return Optional.of(allocator.hasInvalidPools() ? INVALID_POOLS : NO_DEVICES);
         }
-      } catch (DeviceAllocator.TimeoutException _) {
+      } catch (DeviceAllocator.SearchTimeoutException _) {
         return Optional.of(TIMED_OUT);
       }
     }
@@ -70,7 +70,7 @@ record DeviceFilter(
   Optional<List<ClaimAllocation>> allocate(ParsedNode node) {
     try {
       return run(allocator(node), claimsToAllocate(node));
-    } catch (DeviceAllocator.TimeoutException _) {
+    } catch (DeviceAllocator.SearchTimeoutException _) {
       return Optional.empty();
     }
   }
