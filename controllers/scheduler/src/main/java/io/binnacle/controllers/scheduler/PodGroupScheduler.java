@@ -1,5 +1,8 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.controllers.scheduler.framework.Profile;
+import java.util.function.Function;
+import java.util.StringJoiner;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodGroups;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -147,12 +150,11 @@ record PodGroupScheduler(
               : List.of(reject(group, pods, request, placement));
       isDecided = true;
       return steps;
+    } catch (PodGroupPlacement.MemberException e) {
+      return reportError(group, e.groupMessage(), pods, e::messageFor);
     } catch (SchedulingException e) {
       String message = String.valueOf(e.getMessage());
-      List<Step> steps = new ArrayList<>();
-      pods.forEach(queued -> steps.add(new Step.ReportError(queued, message)));
-      steps.add(new Step.ReportGroupError(group, message));
-      return steps;
+      return reportError(group, message, pods, _ -> message);
     } finally {
       if (!isDecided) {
         for (QueuedPod queued : pods) {
@@ -160,6 +162,14 @@ record PodGroupScheduler(
         }
       }
     }
+  }
+
+  private static List<Step> reportError(
+      PodGroup group, String message, List<QueuedPod> pods, Function<PodInfo, String> podMessage) {
+    List<Step> steps = new ArrayList<>();
+    pods.forEach(queued -> steps.add(new Step.ReportError(queued, podMessage.apply(queued.pod()))));
+    steps.add(new Step.ReportGroupError(group, message));
+    return steps;
   }
 
   private static void requireAlike(
@@ -215,8 +225,7 @@ record PodGroupScheduler(
     Map<String, List<ApiWrite>> writes = writesThatFree(request, placement);
     PodGroupPreemption preemption = preemption(request);
     String shortfall = placement.shortfall().orElseThrow();
-    String message =
-        shortfall + (preemption.message().isEmpty() ? "" : ", " + preemption.message());
+    String message = groupMessage(shortfall, request.profile(), preemption);
     String ofPlaced =
         preemption.nodes().isEmpty() ? PodGroupPlacement.UNSCHEDULABLE + ", " + message : message;
     Set<String> placed = placement.nodes().keySet();
@@ -251,6 +260,19 @@ record PodGroupScheduler(
             .map(victim -> victim.withNominatedNode(victim.node()))
             .toList(),
         preemption.needsNoVictims());
+  }
+
+  private static String groupMessage(
+      String shortfall, Profile profile, PodGroupPreemption preemption) {
+    StringJoiner message = new StringJoiner(", ").add(shortfall);
+    for (PostFilter plugin : profile.postFilters()) {
+      if (plugin instanceof Preemption) {
+        message.add(preemption.message());
+      } else if (!preemption.isConclusive()) {
+        plugin.groupMessage().ifPresent(message::add);
+      }
+    }
+    return message.toString();
   }
 
   /// Returns the requests of the post filters other than preemption, by the uids of the pods.

@@ -43,6 +43,8 @@ class GangSchedulingTest {
   private static final String AVOIDS_GANG =
       "\n  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:"
           + " [{topologyKey: zone, labelSelector: {matchLabels: {app: g}}}]}}";
+  private static final String DEALLOCATED =
+      ", deallocation and deletion of ResourceClaims completed";
   private static final String NO_VICTIMS =
       ", pod group preemption: No preemption victims found for incoming preemptor";
 
@@ -193,8 +195,9 @@ class GangSchedulingTest {
     awaitCondition(
         "g",
         "Unschedulable",
-        "minCount (2) cannot be satisfied: 0 scheduled, 1 remaining, pod group preemption: minCount"
-            + " (2) cannot be satisfied: 1 scheduled, 0 remaining");
+        "minCount (2) cannot be satisfied: 0 scheduled, 1 remaining"
+            + DEALLOCATED
+            + ", pod group preemption: minCount (2) cannot be satisfied: 1 scheduled, 0 remaining");
     assertThat(terminating()).isEmpty();
   }
 
@@ -242,8 +245,9 @@ class GangSchedulingTest {
     awaitCondition(
         "g",
         "Unschedulable",
-        "minCount (1) cannot be satisfied: 0 scheduled, 0 remaining, pod group preemption: pod"
-            + " group is unschedulable");
+        "minCount (1) cannot be satisfied: 0 scheduled, 0 remaining"
+            + DEALLOCATED
+            + ", pod group preemption: pod group is unschedulable");
     assertThat(terminating()).containsExactly("low-b");
   }
 
@@ -282,6 +286,48 @@ class GangSchedulingTest {
     pods.forEach(pod -> scheduling.awaitNode(pod, "b"));
     ResourceClaim claim = ResourceClaim.of(cluster.get(ResourceClaim.TYPE.resource(), "shared"));
     assertThat(claim.status().reservedFor()).hasSize(3);
+  }
+
+  @Test
+  void theOtherPodsReportThatAPluginHasFailedForOne() {
+    createNodes("c", "d");
+    var _ =
+        cluster.create(
+            DeviceClass.TYPE.resource(),
+            """
+            metadata: {name: broken}
+            spec: {selectors: [{cel: {expression: 'device.attributes["a"].missing'}}]}
+            """);
+    var _ =
+        cluster.create(
+            ResourceSlice.TYPE.resource(),
+            """
+            metadata: {name: d}
+            spec:
+              driver: example.com
+              nodeName: d
+              pool: {name: d, generation: 1, resourceSliceCount: 1}
+              devices: [{name: only}]
+            """);
+    var _ =
+        cluster.create(
+            ResourceClaim.TYPE.resource(),
+            """
+            metadata: {name: broken}
+            spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: broken}}]}}
+            """);
+    createGang("g", 2, "");
+    createPods("g", 0, 1, "resourceClaims: [{name: gpu, resourceClaimName: broken}]");
+    createPods("g", 1, 2, "");
+
+    eventually(
+        "the pod has a condition",
+        () -> !Pod.of(scheduling.pod("g-0")).status().conditions().isEmpty());
+    String error = Pod.of(scheduling.pod("g-0")).status().conditions().getFirst().message();
+    assertThat(error).startsWith("running \"DynamicResources\" filter plugin: ");
+    String ofOthers = "failed to schedule other pod from a pod group: " + error;
+    scheduling.awaitMessage("g-1", ofOthers);
+    awaitCondition("g", "SchedulerError", ofOthers);
   }
 
   @Test

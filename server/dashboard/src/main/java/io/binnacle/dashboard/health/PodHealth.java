@@ -28,7 +28,11 @@ final class PodHealth {
 
   /// The scheduler appends what else it has tried, which is nearly always the same.
   private static final List<String> SCHEDULER_ATTEMPTS =
-      List.of(" no new claims to deallocate", " pod group preemption: ", " preemption: ");
+      List.of(
+          " no new claims to deallocate",
+          " deallocation and deletion of ResourceClaims",
+          " pod group preemption: ",
+          " preemption: ");
 
   private PodHealth() {}
 

@@ -269,6 +269,12 @@ public final class DynamicResources implements SchedulingPlugin, PostFilter {
     return nothingToFree("no new claims to deallocate");
   }
 
+  /// kube-scheduler reports this even for a group without ResourceClaims.
+  @Override
+  public Optional<String> groupMessage() {
+    return Optional.of("deallocation and deletion of ResourceClaims completed");
+  }
+
   private Result free(DeviceFilter filter, Decision.Unschedulable failure, Cluster cluster) {
     Optional<ResourceClaim> misplaced =
         filter

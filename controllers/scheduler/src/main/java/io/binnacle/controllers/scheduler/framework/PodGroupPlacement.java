@@ -30,9 +30,33 @@ public record PodGroupPlacement(
   /// @param assigned how many other pods of the group have a node
   public record Request(List<PodInfo> pods, int assigned, int minCount, Profile profile) {}
 
+  /// A plugin has failed for one pod, which ends the search for all.
+  public static final class MemberException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String uid;
+    private final String reason;
+
+    private MemberException(PodInfo pod, SchedulingException cause) {
+      super(cause);
+      this.uid = pod.uid();
+      this.reason = String.valueOf(cause.getMessage());
+    }
+
+    public String groupMessage() {
+      return "failed to schedule other pod from a pod group: " + reason;
+    }
+
+    public String messageFor(PodInfo pod) {
+      return pod.uid().equals(uid) ? reason : groupMessage();
+    }
+  }
+
   /// Looks for a node for each pod in turn, with the earlier pods on theirs, as long as `minCount`
   /// can be reached. Leaves the cluster as it was. The plugins keep their reservations only if
   /// there is no shortfall.
+  ///
+  /// @throws MemberException if a plugin fails
   public static PodGroupPlacement search(Request request, NodeSearch search, Cluster cluster) {
     List<Placed> placed = new ArrayList<>();
     boolean fits = false;
@@ -57,12 +81,16 @@ public record PodGroupPlacement(
     Map<String, Decision.Unschedulable> rejected = new LinkedHashMap<>();
     int remaining = request.pods().size();
     for (PodInfo pod : request.pods()) {
-      switch (search.search(pod, request.profile())) {
-        case Decision.Fits(String node) -> {
-          placed.add(new Placed(pod, node, request.profile().reserve(pod, node, cluster)));
-          cluster.put(pod.assignedTo(node));
+      try {
+        switch (search.search(pod, request.profile())) {
+          case Decision.Fits(String node) -> {
+            placed.add(new Placed(pod, node, request.profile().reserve(pod, node, cluster)));
+            cluster.put(pod.assignedTo(node));
+          }
+          case Decision.Unschedulable failure -> rejected.put(pod.uid(), failure);
         }
-        case Decision.Unschedulable failure -> rejected.put(pod.uid(), failure);
+      } catch (SchedulingException e) {
+        throw new MemberException(pod, e);
       }
       remaining--;
       int scheduled = request.assigned() + placed.size();

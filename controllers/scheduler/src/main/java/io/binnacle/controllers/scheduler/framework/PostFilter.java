@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.framework;
 
+import java.util.Optional;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.util.List;
@@ -32,4 +33,9 @@ public interface PostFilter {
   }
 
   Result postFilter(PodInfo pod, Decision.Unschedulable failure, Cluster cluster);
+
+  /// Returns what the plugin adds to the message of every pod group that does not fit.
+  default Optional<String> groupMessage() {
+    return Optional.empty();
+  }
 }

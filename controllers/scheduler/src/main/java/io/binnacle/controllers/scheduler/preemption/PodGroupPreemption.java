@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.preemption;
 
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -29,6 +30,8 @@ public record PodGroupPreemption(
       new PodGroupPreemption("", Map.of(), List.of(), /* isOngoing= */ false);
 
   private static final String PREFIX = "pod group preemption: ";
+  private static final PodGroupPreemption NO_CANDIDATES =
+      impossible("No preemption victims found for incoming preemptor");
 
   /// Leaves the cluster and the plugins as they were.
   ///
@@ -51,7 +54,7 @@ public record PodGroupPreemption(
     List<DisruptionUnit> candidates =
         DisruptionUnit.below(pods.getFirst().priority(), assigned, cluster);
     if (candidates.isEmpty()) {
-      return impossible("No preemption victims found for incoming preemptor");
+      return NO_CANDIDATES;
     }
     PodGroupPlacement placement =
         searchWithout(DisruptionUnit.podsOf(candidates), request, search, cluster);
@@ -81,6 +84,11 @@ public record PodGroupPreemption(
     return !isOngoing && !nodes.isEmpty() && victims.isEmpty();
   }
 
+  /// Whether kube-scheduler reports this result without those of the other post filters.
+  public boolean isConclusive() {
+    return !nodes.isEmpty() || equals(NO_CANDIDATES);
+  }
+
   private static PodGroupPreemption impossible(String reason) {
     return new PodGroupPreemption(PREFIX + reason, Map.of(), List.of(), /* isOngoing= */ false);
   }
@@ -93,6 +101,10 @@ public record PodGroupPreemption(
     removed.forEach(pod -> cluster.removePod(pod.uid()));
     try {
       return PodGroupPlacement.search(request, search, cluster);
+    } catch (PodGroupPlacement.MemberException e) {
+      throw new SchedulingException(
+          "error in \"DefaultPreemption\" PodGroupPostFilter plugins: " + PREFIX + e.groupMessage(),
+          e);
     } finally {
       removed.forEach(cluster::put);
     }
