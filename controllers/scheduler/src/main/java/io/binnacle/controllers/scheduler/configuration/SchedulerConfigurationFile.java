@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.configuration;
 
+import java.util.Optional;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.codec.YamlLines;
@@ -33,23 +34,24 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
       String name, String text, SchedulerExtensionServices services) throws SpiException {
     byte[] yaml = text.getBytes(StandardCharsets.UTF_8);
     try {
-      SchedulerConfigurationFile first =
-          validate(name, YamlReader.parseFirstOfFile(yaml), YamlLines.of(yaml), services);
-      return isOneDocument(yaml)
-          ? first
-          : first.withNote(
+      Optional<ParsedDocument> only = onlyDocument(yaml);
+      ParsedDocument first = only.isPresent() ? only.get() : YamlReader.parseFirstOfFile(yaml);
+      SchedulerConfigurationFile file = validate(name, first, YamlLines.of(yaml), services);
+      return only.isPresent()
+          ? file
+          : file.withNote(
               name + ": everything after the first YAML document is ignored, as by kube-scheduler");
     } catch (MalformedException e) {
       throw SpiException.misconfigured(name + ": " + e.getMessage());
     }
   }
 
-  private static boolean isOneDocument(byte[] yaml) {
+  /// Returns empty unless the text is a single, well-formed document.
+  private static Optional<ParsedDocument> onlyDocument(byte[] yaml) {
     try {
-      var _ = YamlReader.parseFile(yaml);
-      return true;
-    } catch (MalformedException hasMore) {
-      return false;
+      return Optional.of(YamlReader.parseFile(yaml));
+    } catch (MalformedException _) {
+      return Optional.empty();
     }
   }
 
