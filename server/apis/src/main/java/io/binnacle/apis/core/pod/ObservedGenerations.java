@@ -1,14 +1,11 @@
 package io.binnacle.apis.core.pod;
 
+import java.util.LinkedHashMap;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 
 /// Keeps each `observedGeneration` that an update of a pod's status omits: the client may not know
 /// the field. Pure.
@@ -22,28 +19,27 @@ final class ObservedGenerations {
     ObjectValue status = inherit(pod.object("status").orElse(ObjectValue.empty()), before);
     List<ObjectValue> conditions = status.objects("conditions");
     if (!conditions.stream().allMatch(ObservedGenerations::isSet)) {
-      status = status.with("conditions", inheritByType(conditions, before.objects("conditions")));
+      status = status.with("conditions", inheritByKey(conditions, before.objects("conditions")));
     }
     return pod.with("status", status);
   }
 
-  /// Several conditions can have the same type. They correspond to the old ones in order.
-  private static ListValue inheritByType(List<ObjectValue> conditions, List<ObjectValue> old) {
-    Map<String, Queue<ObjectValue>> unmatched = new HashMap<>();
-    old.forEach(each -> unmatched.computeIfAbsent(type(each), _ -> new ArrayDeque<>()).add(each));
-    List<Value> result = new ArrayList<>(conditions.size());
-    for (ObjectValue condition : conditions) {
-      Queue<ObjectValue> sameType = unmatched.get(type(condition));
-      result.add(
-          sameType == null || sameType.isEmpty()
-              ? condition
-              : inherit(condition, sameType.remove()));
-    }
-    return new ListValue(result);
+  private static ListValue inheritByKey(List<ObjectValue> conditions, List<ObjectValue> old) {
+    Map<String, ObjectValue> merged = byKey(conditions);
+    byKey(old)
+        .forEach((key, before) -> merged.computeIfPresent(key, (_, now) -> inherit(now, before)));
+    return new ListValue(List.copyOf(merged.values()));
   }
 
-  private static String type(ObjectValue condition) {
-    return condition.text("type").orElse("");
+  /// Types can repeat, so a key such as `Ready#1` also has the number of the occurrence.
+  private static Map<String, ObjectValue> byKey(List<ObjectValue> conditions) {
+    Map<String, Integer> occurrences = new HashMap<>();
+    Map<String, ObjectValue> byKey = new LinkedHashMap<>();
+    for (ObjectValue condition : conditions) {
+      String type = condition.text("type").orElse("");
+      byKey.put(type + "#" + occurrences.merge(type, 1, Integer::sum), condition);
+    }
+    return byKey;
   }
 
   private static ObjectValue inherit(ObjectValue updated, ObjectValue old) {
