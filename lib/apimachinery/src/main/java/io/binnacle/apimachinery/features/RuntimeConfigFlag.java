@@ -101,18 +101,21 @@ final class RuntimeConfigFlag {
       } else if (!isStable) {
         warnOfDisabledGates(rule, matches);
       }
+    } else if (isRegistered(groupVersion)) {
+      problems.ignore(
+          rule.item().text(), "Kubernetes " + release + " does not have " + rule.item().key());
+      rules.remove(rule.key());
     } else if (release.resources().stream().noneMatch(each -> each.group().equals(parts[0]))) {
       reject(rule, "unknown api groups " + groupVersion);
-    } else if (isStable && matches(groupVersion).isEmpty()) {
-      reject(rule, "group version " + groupVersion + " that has not been registered");
     } else {
-      String why = "Kubernetes " + release + " does not have " + rule.item().key();
-      if (rule.isEnabled()) {
-        reject(rule, why);
-      } else {
-        problems.ignore(rule.item().text(), why);
-      }
+      reject(rule, "group version " + groupVersion + " that has not been registered");
     }
+  }
+
+  private boolean isRegistered(String groupVersion) {
+    return !matches(groupVersion).isEmpty()
+        || release.rows("removed-api-versions.txt").stream()
+            .anyMatch(row -> row.getFirst().equals(groupVersion));
   }
 
   private String whyMissing(List<GroupVersionResource> missing) {

@@ -84,16 +84,30 @@ class KubernetesSelectionTest {
           1.36 | apps/v2=false | group version apps/v2 that has not been registered
           1.36 | apps/v1=no | invalid value of apps/v1: no, err: strconv.ParseBool: parsing "no": invalid syntax
           1.36 | apps/v1/Deployments=false | invalid key apps/v1/Deployments: group/version/resource and resource is always lowercase plural, not "Deployments"
-          1.36 | batch/v1beta1=true | Kubernetes 1.36 does not have batch/v1beta1
-          1.36 | certificates.k8s.io/v1/clustertrustbundles | Kubernetes 1.36 does not have certificates.k8s.io/v1/clustertrustbundles
+          1.36 | autoscaling/v2beta2=true | group version autoscaling/v2beta2 that has not been registered
           1.36 | certificates.k8s.io/v1alpha1=true | cannot enable certificates.k8s.io/v1alpha1, Binnacle serves no alpha APIs; use certificates.k8s.io/v1beta1 in Kubernetes 1.36
           1.37 | lifecycle.k8s.io/v1alpha1/evictions=true | cannot enable lifecycle.k8s.io/v1alpha1/evictions, Binnacle serves no alpha APIs
           1.36 | coordination.k8s.io/v1beta1=true | cannot enable coordination.k8s.io/v1beta1, Binnacle does not implement this beta API
-          1.37 | networking.k8s.io/v1beta1=true | Kubernetes 1.37 does not have networking.k8s.io/v1beta1
           """)
   void rejectsAnApiOrIgnoresItWithAWarning(String version, String api, String why)
       throws SpiException {
     assertRejected(version, selection("", api), "--runtime-config", api, why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.35, autoscaling/v2beta2",
+    "1.36, batch/v1beta1",
+    "1.36, extensions/v1beta1/ingresses",
+    "1.36, certificates.k8s.io/v1/clustertrustbundles",
+    "1.37, networking.k8s.io/v1beta1"
+  })
+  void enablingWhatARegisteredVersionLacksOnlyWarns(String version, String api)
+      throws SpiException {
+    KubernetesRelease release = KubernetesRelease.of(version);
+
+    assertThat(selection("", api).resolve(release, warnings::add)).isEqualTo(release.defaults());
+    assertThat(warnings).singleElement().asString().endsWith(version + " does not have " + api);
   }
 
   private void assertRejected(
