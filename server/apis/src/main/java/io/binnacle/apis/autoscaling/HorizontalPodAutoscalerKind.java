@@ -42,7 +42,7 @@ public final class HorizontalPodAutoscalerKind {
   public static KindBuilder v1(KubernetesFeatures features) {
     return inVersion("autoscaling/v1", features)
         .conversion(new HpaConversion(features))
-        .strategy(traits -> new HpaV1Strategy(traits, features))
+        .strategyWithLookups((traits, cluster) -> new HpaV1Strategy(traits, cluster, features))
         .defaults(
             constant("autoscaling.v1.HorizontalPodAutoscalerSpec", "minReplicas", 1),
             computed(

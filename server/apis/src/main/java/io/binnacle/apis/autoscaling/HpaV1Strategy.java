@@ -1,5 +1,7 @@
 package io.binnacle.apis.autoscaling;
 
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.apis.kind.ClusterLookups;
 import static io.binnacle.apis.autoscaling.HpaConversion.CURRENT_METRICS;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import java.util.function.Consumer;
@@ -23,7 +25,8 @@ import java.util.Optional;
 /// The strategy for HorizontalPodAutoscalers of `autoscaling/v1`, where annotations hold a part of
 /// the spec and of the status. A write that may not change one of these may not change its
 /// annotations either.
-record HpaV1Strategy(KindTraits traits, KubernetesFeatures features) implements Strategy {
+record HpaV1Strategy(KindTraits traits, ClusterLookups cluster, KubernetesFeatures features)
+    implements Strategy {
   private static final GroupVersionKind V1 =
       new GroupVersionKind("autoscaling", "v1", "HorizontalPodAutoscaler");
   private static final GroupVersionKind V2 =
@@ -78,10 +81,25 @@ record HpaV1Strategy(KindTraits traits, KubernetesFeatures features) implements 
     }
     // Only `v2` has the whole spec in its fields.
     return traits
-        .raiseGeneration(inV2(prepared), inV2(old))
+        .raiseGeneration(inV2(prepared), storedInV2(old, context.key()))
         .at("metadata", "generation")
         .map(generation -> prepared.withAt(generation, "metadata", "generation"))
         .orElse(prepared);
+  }
+
+  /// Returns an HPA with the order and the CPU targets that `v1` cannot show. If the HPA has
+  /// changed since it was read, the write conflicts and starts again, so its conversion is good
+  /// enough.
+  private ObjectValue storedInV2(ObjectValue old, ObjectKey key) {
+    return cluster
+        .newestObject()
+        .apply(new HpaConversion().storage(), key)
+        .filter(
+            stored ->
+                stored
+                    .at("metadata", "resourceVersion")
+                    .equals(old.at("metadata", "resourceVersion")))
+        .orElseGet(() -> inV2(old));
   }
 
   /// Drops the tolerances, which are in an annotation here, while their gate is disabled.

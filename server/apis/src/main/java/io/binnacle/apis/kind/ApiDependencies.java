@@ -1,5 +1,6 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.allocation.NodePortRange;
@@ -73,15 +74,24 @@ public record ApiDependencies(
     return new ClusterLookups(
         new AllocationSources(families, ranges, nodePorts, allocations(), random),
         this::allowsAdminAccess,
-        denialReason);
+        denialReason,
+        (resource, key) -> find(resource, key, ResourceVersions.NEWEST).map(ObjectVersion::value));
+  }
+
+  /// Reads an object of a built-in resource.
+  ///
+  /// @param version the resourceVersion, such as [ResourceVersions#CACHED]
+  public Optional<ObjectVersion> find(
+      GroupVersionResource resource, ObjectKey key, String version) {
+    ResourceDefinition definition = engine.catalog().get().find(resource).orElseThrow();
+    return engine.store().get(definition, key, version, Deadline.usual());
   }
 
   private boolean allowsAdminAccess(String name) {
-    ResourceDefinition namespaces =
-        engine.catalog().get().find(GroupVersionResource.core("namespaces")).orElseThrow();
-    return engine
-        .store()
-        .get(namespaces, new ObjectKey("", name), ResourceVersions.NEWEST, Deadline.usual())
+    return find(
+            GroupVersionResource.core("namespaces"),
+            new ObjectKey("", name),
+            ResourceVersions.NEWEST)
         .flatMap(namespace -> namespace.labels().text("resource.kubernetes.io/admin-access"))
         .filter("true"::equals)
         .isPresent();

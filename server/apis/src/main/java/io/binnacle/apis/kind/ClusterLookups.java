@@ -1,5 +1,9 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.GroupVersionResource;
+import java.util.function.BiFunction;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.allocation.ServiceIpRange;
@@ -17,10 +21,12 @@ import java.util.random.RandomGenerator;
 /// @param allowsAdminAccess returns whether the namespace of this name has the label that allows
 ///   admin access to devices
 /// @param denialReason returns why a user is not authorized; empty when the user is authorized
+/// @param newestObject returns an object as a resource serves it; empty if it does not exist
 public record ClusterLookups(
     AllocationSources allocations,
     Predicate<String> allowsAdminAccess,
-    Function<ResourceAccess, Optional<String>> denialReason) {
+    Function<ResourceAccess, Optional<String>> denialReason,
+    BiFunction<GroupVersionResource, ObjectKey, Optional<ObjectValue>> newestObject) {
   /// For the strategies in the catalog, which all servers of a process share. Writes use the
   /// strategies of their own server, so a lookup here is a bug and must not pass for an answer.
   public static final ClusterLookups UNBOUND =
@@ -42,6 +48,9 @@ public record ClusterLookups(
           },
           _ -> {
             throw unbound();
+          },
+          (_, _) -> {
+            throw unbound();
           });
 
   /// Returns the lookups of a dual-stack cluster without allocations, in which everything is
@@ -57,7 +66,8 @@ public record ClusterLookups(
             (_, _) -> false,
             random),
         _ -> true,
-        _ -> Optional.empty());
+        _ -> Optional.empty(),
+        (_, _) -> Optional.empty());
   }
 
   private static IllegalStateException unbound() {

@@ -92,7 +92,10 @@ class PodCertificateRequestV1beta1Test {
   void onlyTheSignerMayDropTheKeyWithAnUnchangedStatus() {
     ClusterLookups denying =
         new ClusterLookups(
-            TestClusterLookups.empty().allocations(), _ -> false, _ -> Optional.of("denied"));
+            TestClusterLookups.empty().allocations(),
+            _ -> false,
+            _ -> Optional.of("denied"),
+            (_, _) -> Optional.empty());
     Strategy strategy = new PodCertificateRequestStrategy(KindTraits.plain(), denying, FEATURES);
     UserInfo user = new UserInfo("other-signer", "", List.of(), Map.of());
     WriteContext context =

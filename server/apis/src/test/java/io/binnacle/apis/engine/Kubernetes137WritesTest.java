@@ -52,6 +52,21 @@ class Kubernetes137WritesTest {
     assertThat(generationWithTarget("2")).isEqualTo(3);
   }
 
+  @Test
+  void anUpdateThroughV1ThatMovesTheCpuMetricRaisesTheGenerationOnce() {
+    create(
+        AUTOSCALERS.replace("/v1/", "/v2/"),
+        """
+        {'metadata':{'name':'a'},'spec':{'maxReplicas':2,
+        'scaleTargetRef':{'apiVersion':'apps/v1','kind':'Deployment','name':'d'},'metrics':[
+        {'type':'Resource','resource':{'name':'cpu','target':{'type':'Utilization','averageUtilization':5}}},
+        {'type':'Pods','pods':{'metric':{'name':'m'},'target':{'type':'AverageValue','averageValue':'1'}}}]}}
+        """);
+
+    assertThat(generationWithTarget("1")).isEqualTo(2);
+    assertThat(generationWithTarget("1")).isEqualTo(2);
+  }
+
   private long generationWithTarget(String quantity) {
     String patch =
         """

@@ -23,6 +23,7 @@ public final class TestClusterLookups {
   }
 
   public static ClusterLookups of(AllocationSources allocations) {
-    return new ClusterLookups(allocations, _ -> true, _ -> Optional.empty());
+    return new ClusterLookups(
+        allocations, _ -> true, _ -> Optional.empty(), (_, _) -> Optional.empty());
   }
 }

@@ -36,7 +36,11 @@ class ResourceClaimStrategyTest {
   private final Set<String> granted = new HashSet<>();
 
   private final ClusterLookups lookups =
-      new ClusterLookups(TestClusterLookups.empty().allocations(), "marked"::equals, this::refusal);
+      new ClusterLookups(
+          TestClusterLookups.empty().allocations(),
+          "marked"::equals,
+          this::refusal,
+          (_, _) -> Optional.empty());
 
   private final Strategy strategy =
       Kinds.of("resourceclaims.resource.k8s.io").strategy().apply(lookups);
