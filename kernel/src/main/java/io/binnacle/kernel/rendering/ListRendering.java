@@ -110,7 +110,7 @@ public final class ListRendering {
   }
 
   private Response table(RequestTarget target, OutputFormat format, ListPage page) {
-    ObjectValue empty = tables.withoutRows(target, format, metadata(page));
+    ObjectValue empty = tables.ofList(target, format, metadata(page), List.of());
     if (page.objects().isEmpty()) {
       return Rendering.value(format, 200, empty);
     }

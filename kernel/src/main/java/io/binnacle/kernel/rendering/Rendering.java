@@ -112,9 +112,9 @@ public final class Rendering {
     };
   }
 
-  /// A Table without rows.
-  public Response emptyTable(RequestTarget target, OutputFormat format) {
-    return value(format, 200, tables.withoutRows(target, format, ObjectValue.empty()));
+  /// A Table of objects that are not stored.
+  public Response table(RequestTarget target, OutputFormat format, List<ObjectValue> objects) {
+    return value(format, 200, tables.ofList(target, format, ObjectValue.empty(), objects));
   }
 
   /// A Status for a creation without an object in the response, such as that of a Binding.

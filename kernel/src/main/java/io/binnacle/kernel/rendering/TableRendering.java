@@ -34,11 +34,10 @@ public final class TableRendering {
         Latency.TABLE, () -> event(target, format, object, /* columns= */ true));
   }
 
-  /// The table of a list, without its rows.
-  ///
-  /// @param metadata the list's metadata
-  ObjectValue withoutRows(RequestTarget target, OutputFormat format, ObjectValue metadata) {
-    return table(target, format, metadata, /* columns= */ true, List.of(), includeObject(target));
+  /// The table of a list, with the list's metadata and the rows of these items.
+  ObjectValue ofList(
+      RequestTarget target, OutputFormat format, ObjectValue metadata, List<ObjectValue> items) {
+    return table(target, format, metadata, /* columns= */ true, items, includeObject(target));
   }
 
   /// Returns a function from an item of a list to its row. Ages count until now, so an object

@@ -103,12 +103,38 @@ class PresenceTest {
     try (MemberServer a = new MemberServer("a", store, scratch).ready()) {
       String statuses = "/api/v1/componentstatuses?fieldSelector=metadata.name%3D";
       assertThat(a.get(statuses + "etcd-0").text()).contains("\"name\":\"etcd-0\"");
-      assertThat(a.get(statuses + "scheduler").text()).contains("\"items\":[]");
+      assertThat(a.get(statuses + "etcd-1").text()).contains("\"items\":[]");
       assertThat(a.get("/api/v1/componentstatuses/etcd-0").text()).contains("\"status\":\"True\"");
       a.member.cutOff = true;
       assertThat(a.get("/api/v1/componentstatuses/etcd-0").text())
           .contains("\"status\":\"False\"", "1 of 3 members");
       a.member.cutOff = false;
+    }
+  }
+
+  @Test
+  void aComponentIsHealthyWhileItsLeaseIsHeld() throws Exception {
+    String lease =
+        """
+        {"metadata":{"name":"kube-%s"},"spec":{"holderIdentity":"other",
+        "leaseDurationSeconds":15,"renewTime":"%d-01-01T00:00:00.000000Z"}}""";
+    String statuses = "/api/v1/componentstatuses";
+    try (MemberServer a = new MemberServer("a", store, scratch).ready()) {
+      assertThat(a.get(statuses).text())
+          .contains(
+              "etcd-0",
+              "controller-manager",
+              "no leader holds the Lease kube-system/kube-scheduler");
+
+      assertThat(a.send("POST " + LEASES, lease.formatted("controller-manager", 2020)).code())
+          .isEqualTo(201);
+      assertThat(a.send("POST " + LEASES, lease.formatted("scheduler", 2999)).code())
+          .isEqualTo(201);
+
+      eventually(
+          "the scheduler is healthy",
+          () -> a.get(statuses + "/scheduler").text().contains("\"status\":\"True\""));
+      assertThat(a.get(statuses + "/controller-manager").text()).contains("\"status\":\"False\"");
     }
   }
 }

@@ -24,12 +24,18 @@ public final class ComponentStatusKind {
             GET,
             server ->
                 new ComponentStatusOperation(
-                    features.version(), server.engine().rendering(), server.storeProblem(), GET))
+                    features.version(),
+                    server.engine().rendering(),
+                    new ComponentHealth(server),
+                    GET))
         .operation(
             LIST,
             server ->
                 new ComponentStatusOperation(
-                    features.version(), server.engine().rendering(), server.storeProblem(), LIST))
+                    features.version(),
+                    server.engine().rendering(),
+                    new ComponentHealth(server),
+                    LIST))
         .deprecated("v1 ComponentStatus is deprecated in v1.19+")
         .table(ComponentStatusKind.class, ComponentStatusKind::cells);
   }

@@ -1,5 +1,7 @@
 package io.binnacle.apis.core.componentstatus;
 
+import io.binnacle.spi.value.Value;
+import java.util.List;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.Response;
@@ -14,28 +16,20 @@ import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/// GET of `componentstatuses`, which are not stored. The only component that the API server can
-/// check is its store.
+/// GET of `componentstatuses`, which are not stored.
 final class ComponentStatusOperation implements Operation {
-  private static final String STORE = "etcd-0";
-
   private final KubernetesVersion version;
   private final Rendering rendering;
-  private final Supplier<Optional<String>> storeProblem;
+  private final ComponentHealth health;
   private final boolean isList;
 
-  /// @param storeProblem the current error of the store, if any
   /// @param verb GET or LIST
   ComponentStatusOperation(
-      KubernetesVersion version,
-      Rendering rendering,
-      Supplier<Optional<String>> storeProblem,
-      Verb verb) {
+      KubernetesVersion version, Rendering rendering, ComponentHealth health, Verb verb) {
     this.version = version;
     this.rendering = rendering;
-    this.storeProblem = storeProblem;
+    this.health = health;
     this.isList = verb == Verb.LIST;
   }
 
@@ -44,38 +38,38 @@ final class ComponentStatusOperation implements Operation {
     OutputFormat format =
         isList ? Negotiation.outputOfWatchableRoute(target) : Negotiation.output(target);
     if (!isList) {
-      if (!target.key().name().equals(STORE)) {
+      if (!ComponentHealth.NAMES.contains(target.key().name())) {
         throw ApiErrors.notFound(target.definition().address(), target.key().name());
       }
-      return rendering.object(target, target.view(), format, 200, componentStatus(target));
+      return rendering.object(
+          target, target.view(), format, 200, withKind(target, status(target.key().name())));
     }
-    boolean isSelected =
-        SelectionPredicate.of(version, target, CollectionOptions.of(target.request().query()))
-            .selects(componentStatus(target));
+    SelectionPredicate selection =
+        SelectionPredicate.of(version, target, CollectionOptions.of(target.request().query()));
+    List<ObjectValue> selected =
+        ComponentHealth.NAMES.stream().map(this::status).filter(selection::selects).toList();
     if (format.shape().isTable()) {
-      return isSelected
-          ? rendering.object(target, target.view(), format, 200, componentStatus(target))
-          : rendering.emptyTable(target, format);
+      return rendering.table(
+          target, format, selected.stream().map(status -> withKind(target, status)).toList());
     }
     ObjectValue list =
         ObjectValue.builder()
             .put("kind", target.definition().listKind().kind())
             .put("apiVersion", target.definition().listKind().apiVersion())
             .put("metadata", ObjectValue.empty())
-            .put("items", isSelected ? ListValue.of(status().build()) : ListValue.of())
+            .put("items", new ListValue(List.copyOf(selected)))
             .build();
     return rendering.list(target, format, list);
   }
 
-  private ObjectValue componentStatus(RequestTarget target) {
-    return status()
-        .put("kind", target.definition().kind().kind())
-        .put("apiVersion", target.definition().kind().apiVersion())
-        .build();
+  private static ObjectValue withKind(RequestTarget target, ObjectValue status) {
+    return status
+        .with("kind", Value.of(target.definition().kind().kind()))
+        .with("apiVersion", Value.of(target.definition().kind().apiVersion()));
   }
 
-  private ObjectValue.Builder status() {
-    Optional<String> error = storeProblem.get();
+  private ObjectValue status(String name) {
+    Optional<String> error = health.problemOf(name);
     ObjectValue condition =
         ObjectValue.builder()
             .put("type", "Healthy")
@@ -83,7 +77,8 @@ final class ComponentStatusOperation implements Operation {
             .put("message", error.orElse("ok"))
             .build();
     return ObjectValue.builder()
-        .put("metadata", ObjectValue.builder().put("name", STORE).build())
-        .put("conditions", ListValue.of(condition));
+        .put("metadata", ObjectValue.builder().put("name", name).build())
+        .put("conditions", ListValue.of(condition))
+        .build();
   }
 }
