@@ -1,5 +1,13 @@
 package io.binnacle.kernel.registry;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
+import org.slf4j.LoggerFactory;
+import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.catalog.MadeUpResource;
@@ -32,6 +40,47 @@ class WritesAwaitObserversTest {
       LockSupport.parkNanos(DELAY_NANOS);
       known.remove(key);
     }
+  }
+
+  private record StuckObserver(CompletableFuture<?> released) implements ObjectReader.Observer {
+    @Override
+    public void changed(ObjectKey key, ObjectValue object) {
+      released.join();
+    }
+
+    @Override
+    public void removed(ObjectKey key) {}
+  }
+
+  @Test
+  void writesThatOvertakeAnObserverCauseOneWarning() throws Exception {
+    Logger logger = (Logger) LoggerFactory.getLogger(CachedObjectReader.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    logger.setLevel(Level.WARN);
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    CompletableFuture<ObjectStore> loaded = new CompletableFuture<>();
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects =
+            new CachedObjectReader(() -> MadeUpResource.CATALOG, loaded, ServerTime.system());
+        ObjectReader.Following _ =
+            objects.followBeforeResponse(
+                RegistryFixture.GIZMOS.address(), new StuckObserver(released))) {
+      loaded.complete(registry.store);
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        Future<?> other = threads.submit(() -> registry.create("ns/a", "new"));
+        registry.create("ns/b", "new");
+        other.get();
+      } finally {
+        released.complete(null);
+      }
+    } finally {
+      logger.detachAppender(log);
+      logger.setLevel(null);
+    }
+
+    assertThat(log.list).singleElement().asString().contains("a write takes effect late");
   }
 
   @Test
