@@ -69,23 +69,31 @@ setup:
     do: create
     kind: Pod
     with:
-      metadata: {name: !any [one, two, six, ten]}
-      spec:
-        containers: [*container]
-        nodeSelector: !rarely [{disk: !any [ssd, hdd]}]
-        +: !any
-          - {resourceClaims: [&existing {name: common, resourceClaimName: shared}]}
-          - {resourceClaims: [*existing]}
-          - {resourceClaims: [&generated {name: own, resourceClaimTemplateName: gpu}]}
-          - {resourceClaims: [*existing, *generated]}
-          - {containers: [{name: main, image: app, resources: {limits: {$NS.example.com/gpu: !any ["1", "2"]}}}]}
+      +: !any
+        - &sharing
+          metadata: {name: !any [one, two, few]}
+          spec:
+            +: &pod-spec {containers: [*container], nodeSelector: !rarely [{disk: !any [ssd, hdd]}]}
+            resourceClaims: !any
+              - [&existing {name: common, resourceClaimName: shared}]
+              - [*existing]
+              - [*existing, &generated {name: own, resourceClaimTemplateName: gpu}]
+        - *sharing
+        - *sharing
+        - metadata: {name: &unshared !any [six, ten]}
+          spec: {+: *pod-spec, resourceClaims: [*generated]}
+        - metadata: {name: *unshared}
+          spec:
+            +: *pod-spec
+            containers: [{name: main, image: app, resources: {limits: {$NS.example.com/gpu: !any ["1", "2"]}}}]
 changes:
   - *pod
   - *pod
   - *pod
   - *kubelet
   - *kubelet
-  - !any [*delete-pod, {do: exit, pick: *pick, with: {code: !any [0, 1]}}]
+  # kube-controller-manager never settles while a pod that has ended shares an allocated claim.
+  - !any [*delete-pod, {do: exit, name: *unshared, with: {code: !any [0, 1]}}]
   - !any
     - {do: patch, kind: ResourceSlice, name: $NS-local, with: {spec: {devices: *devices}}}
     - {do: delete, kind: ResourceSlice, name: !any [$NS-local, $NS-network]}

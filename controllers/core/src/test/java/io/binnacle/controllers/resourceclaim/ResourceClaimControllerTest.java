@@ -116,6 +116,23 @@ class ResourceClaimControllerTest {
                 .noneMatch(found -> AnyObject.of(found).isControlledBy(Pod.of(pod))));
   }
 
+  /// kube-controller-manager reserves the claim for that pod again and again.
+  @Test
+  void aPodThatHasEndedLeavesAClaimThatAnotherStillUses() {
+    var _ = cluster.create(CLAIMS, "{metadata: {name: both}, spec: %s}".formatted(DEVICES));
+    var _ = createPod("brief", "resourceClaimName: both", "nodeName: a");
+    allocate("both", createPod("lasting", "resourceClaimName: both", "nodeName: a"));
+    assertThat(ResourceClaim.of(cluster.get(CLAIMS, "both")).status().reservedFor()).hasSize(2);
+
+    var _ = cluster.patch(Pod.TYPE.resource(), "brief", "status", "status: {phase: Succeeded}");
+
+    ObjectValue claim = cluster.get(CLAIMS, "both");
+    assertThat(ResourceClaim.of(claim).status().reservedFor())
+        .singleElement()
+        .matches(user -> user.name().equals("lasting"));
+    remains("the claim is unchanged", () -> cluster.get(CLAIMS, "both").equals(claim));
+  }
+
   @Test
   void waitsForTheTemplate() {
     var _ = createPod("early", "resourceClaimTemplateName: late", "");
