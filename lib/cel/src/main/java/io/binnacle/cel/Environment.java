@@ -166,7 +166,10 @@ public final class Environment {
       return refused(text, CelGoMessages.syntaxErrors(text, parsed.getErrors()));
     }
     try {
-      CelAbstractSyntaxTree raw = parsed.getAst();
+      CelAbstractSyntaxTree raw =
+          VersionChange.CEL_LEADING_DOT.isIn(version)
+              ? MacroVariableRenamer.unshadowGlobals(parsed.getAst())
+              : parsed.getAst();
       List<ErrorListing.LocatedError> errors = LiteralChecks.tooLargeFloats(raw);
       if (!errors.isEmpty()) {
         return refused(text, errors);

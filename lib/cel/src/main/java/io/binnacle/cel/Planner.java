@@ -7,7 +7,6 @@ import dev.cel.common.ast.CelReference;
 import dev.cel.common.types.CelKind;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.regex.GoPattern;
-import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.library.Implementation;
 import io.binnacle.cel.library.RegexLibrary;
 import io.binnacle.cel.step.ActualCallCost;
@@ -154,7 +153,7 @@ final class Planner {
     }
     // The checker leaves the dot in `.n` where a comprehension declares `n`.
     String declared = name.startsWith(".") ? name.substring(1) : name;
-    Step local = locals.get(VersionChange.CEL_LEADING_DOT.isIn(version) ? name : declared);
+    Step local = locals.get(declared);
     return Attribute.of(
         local == null ? new Attribute.Variable(variables.indexOf(declared)) : local);
   }

@@ -79,6 +79,22 @@ class ExpressionsTest {
     return answers;
   }
 
+  /// cel-go has the same results, but loses the cost of the fields after `.self`.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          [1].map(self, .self.spec.int + self) | 18 [8]
+          [1].all(i, self, .self.spec.int > self) | 9 true
+          self.spec.numbers.map(self, [self].map(self, self + .self.spec.int)) | 168 [[10], [8], [9], [8]]
+          """)
+  void since137ALeadingDotSkipsTheVariablesOfMacros(String expression, String answer)
+      throws Exception {
+    assertThat(new Evaluations(KubernetesRelease.of("1.37").version()).answer(expression))
+        .isEqualTo(answer);
+  }
+
   /// Earlier versions of Kubernetes panic.
   @ParameterizedTest
   @CsvSource({"==", "+"})
