@@ -1,8 +1,8 @@
 package io.binnacle.kernel.exchange;
 
+import java.lang.ScopedValue.CallableOp;
 import io.binnacle.apimachinery.thread.RequestContext;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 /// Lets what works on the thread of a request annotate its audit event, where plugins are in
 /// between and the request cannot be passed along.
@@ -15,8 +15,9 @@ public final class AuditAnnotations {
   /// Does work for a request.
   ///
   /// @param annotations gets the keys and values that the work adds
-  public static <T> T during(BiConsumer<String, String> annotations, Supplier<T> work) {
-    return CURRENT.with(annotations).call(work::get);
+  public static <T, X extends Throwable> T during(
+      BiConsumer<String, String> annotations, CallableOp<T, X> work) throws X {
+    return CURRENT.with(annotations).call(work);
   }
 
   /// Annotates the request that this thread works for, if there is one.

@@ -218,7 +218,7 @@ public final class RequestPipeline {
     Response response;
     try (Work _ = time.beginWork()) {
       Supplier<Response> steps = () -> process(request, auditId, handlers, authenticator, notes);
-      response = trace.during(() -> AuditAnnotations.during(audit::annotate, steps));
+      response = trace.during(() -> AuditAnnotations.during(audit::annotate, steps::get));
     } catch (RuntimeException | Error failure) {
       response = errorResponses.of(failure, raw, auditId, audit);
     }

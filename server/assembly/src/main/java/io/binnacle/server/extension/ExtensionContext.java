@@ -111,13 +111,15 @@ record ExtensionContext(
 
   @Override
   public ReviewClient reviewClient(Path kubeconfig) throws SpiException {
-    return KubeconfigReviewClient.fromFile(kubeconfig, runtime.webhookCertificateDefects(), random);
+    return WebhookAnnotations.exceptForFailedTokens(
+        KubeconfigReviewClient.fromFile(kubeconfig, runtime.webhookCertificateDefects(), random));
   }
 
   @Override
   public ReviewClient reviewClient(Path kubeconfig, Duration firstPause) throws SpiException {
-    return KubeconfigReviewClient.fromFile(
-        kubeconfig, runtime.webhookCertificateDefects(), random, firstPause);
+    return WebhookAnnotations.exceptForFailedTokens(
+        KubeconfigReviewClient.fromFile(
+            kubeconfig, runtime.webhookCertificateDefects(), random, firstPause));
   }
 
   @Override

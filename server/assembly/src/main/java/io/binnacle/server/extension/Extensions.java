@@ -1,5 +1,6 @@
 package io.binnacle.server.extension;
 
+import io.binnacle.clients.http.CertificateObserver;
 import io.binnacle.admissionpolicy.CompiledMatchConditions;
 import io.binnacle.clients.webhook.AdmissionWebhookClient;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
@@ -319,14 +320,22 @@ public final class Extensions implements AutoCloseable {
   private AdmissionWebhookClient webhookClient(Optional<Path> kubeconfig) throws SpiException {
     WebhookUsers users =
         kubeconfig.isPresent() ? WebhookUsers.read(kubeconfig.get()) : WebhookUsers.none();
-    return new AdmissionWebhookClient(webhookClient(client, users));
+    return new AdmissionWebhookClient(
+        webhookClient(client, users, runtime.webhookCertificateDefects()));
   }
 
   /// @param services has the Services and endpoints of the webhooks
-  public WebhookClient webhookClient(ObjectReader services, WebhookUsers users) {
+  public WebhookClient conversionWebhookClient(ObjectReader services) {
+    return webhookClient(
+        services,
+        WebhookUsers.none(),
+        WebhookAnnotations.never(runtime.webhookCertificateDefects()));
+  }
+
+  private WebhookClient webhookClient(
+      ObjectReader services, WebhookUsers users, CertificateObserver certificates) {
     EndpointServiceResolver resolver = new EndpointServiceResolver(services, runtime.random());
-    return new WebhookClient(resolver, users, runtime.webhookCertificateDefects())
-        .in(options.features());
+    return new WebhookClient(resolver, users, certificates).in(options.features());
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.binnacle.apis.rbac.EscalationCheck;
 import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.clients.http.Proxy;
-import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.join.JoinTokenWriteCheck;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.release.ClusterDefault;
@@ -137,8 +136,7 @@ public record StoreLoader(
         new ServedCrds(
             api.catalog(),
             objects,
-            new CustomResourceConverterFactory(
-                extensions.webhookClient(services, WebhookUsers.none())));
+            new CustomResourceConverterFactory(extensions.conversionWebhookClient(services)));
     return StoreRetries.whileUnavailable(
         () -> {
           crds.start();

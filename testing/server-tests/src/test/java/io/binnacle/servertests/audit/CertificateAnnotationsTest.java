@@ -1,5 +1,8 @@
 package io.binnacle.servertests.audit;
 
+import static io.binnacle.testing.Polling.eventually;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.tls.Signer;
@@ -19,7 +22,7 @@ class CertificateAnnotationsTest {
       """
       apiVersion: audit.k8s.io/v1
       kind: Policy
-      rules: [{level: Metadata, resources: [{resources: [limitranges, podtemplates]}]}]
+      rules: [{level: Metadata, resources: [{resources: [limitranges, podtemplates]}, {group: example.com}]}]
       """;
 
   private static final String WEBHOOK =
@@ -41,15 +44,8 @@ class CertificateAnnotationsTest {
   @Test
   void aWebhookWithoutAlternativeNamesIsNotedOnWhateverThreadItIsCalled() throws Exception {
     Path log = folder.resolve("audit.log");
-    Path policy = Files.writeString(folder.resolve("policy.yaml"), POLICY);
-    try (AuditedServer server =
-            new AuditedServer(folder, "--audit-policy-file=" + policy, "--audit-log-path=" + log);
-        TestListener webhook =
-            new TestListener(
-                Signer.of(folder.resolve("data").resolve("pki"), "ca")
-                    .client("CN=127.0.0.1", Instant.now().minusSeconds(60))
-                    .getServerSocketFactory(),
-                CertificateAnnotationsTest::shakeHands)) {
+    try (AuditedServer server = start();
+        TestListener webhook = webhookWithoutAlternativeNames(folder)) {
       String nowhere = "{\"service\": {\"namespace\": \"default\", \"name\": \"none\"}}";
       String here = "{\"url\": \"https://127.0.0.1:" + webhook.port() + "/\"}";
       String configuration =
@@ -81,6 +77,76 @@ class CertificateAnnotationsTest {
         .filteredOn(event -> event.contains("\"code\":500"))
         .hasSize(2)
         .allMatch(event -> event.contains(ANNOTATION));
+  }
+
+  @Test
+  void aConversionWebhookIsOnlyCounted() throws Exception {
+    String crd =
+        """
+        {"metadata": {"name": "things.example.com"}, "spec": {"group": "example.com",
+         "scope": "Cluster", "names": {"plural": "things", "kind": "Thing"}, "versions": [
+           {"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}},
+           {"name": "v2", "served": true, "storage": false, "schema": {"openAPIV3Schema": {"type": "object"}}}],
+         "conversion": {"strategy": "Webhook", "webhook": {"conversionReviewVersions": ["v1"],
+           "clientConfig": {"url": "https://127.0.0.1:%d/"}}}}}
+        """;
+    String thing =
+        """
+        {"apiVersion": "example.com/v2", "kind": "Thing", "metadata": {"name": "a"}}""";
+    try (AuditedServer server = start();
+        TestListener webhook = webhookWithoutAlternativeNames(folder)) {
+      String crds = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+      assertThat(server.send("POST", crds, crd.formatted(webhook.port()))).isEqualTo(201);
+      eventually(() -> server.send("POST", "/apis/example.com/v2/things", thing) == 500);
+
+      assertCountedWithoutAnnotation(server, 500);
+    }
+  }
+
+  @Test
+  void aFailingTokenWebhookIsOnlyCounted(@TempDir Path issuer) throws Exception {
+    new AuditedServer(issuer).close(); // Creates a CA.
+    try (TestListener webhook = webhookWithoutAlternativeNames(issuer)) {
+      Path kubeconfig =
+          Files.writeString(
+              folder.resolve("webhook.yaml"),
+              """
+              current-context: a
+              contexts: [{name: a, context: {cluster: a}}]
+              clusters: [{name: a, cluster: {server: "https://127.0.0.1:%d/"}}]
+              """
+                  .formatted(webhook.port()));
+      try (AuditedServer server =
+          start("--authentication-token-webhook-config-file=" + kubeconfig)) {
+        var _ = server.send("GET", "/api/v1/limitranges", "", "Authorization", "Bearer other");
+
+        assertCountedWithoutAnnotation(server, 401);
+      }
+    }
+  }
+
+  private void assertCountedWithoutAnnotation(AuditedServer server, int code) throws Exception {
+    Path log = folder.resolve("audit.log");
+    eventually(() -> Files.readString(log).contains("\"code\":" + code));
+    assertThat(log).content().doesNotContain("invalid-cert");
+    assertThat(server.get(AuditedServer.ADMIN, "/metrics").body())
+        .containsPattern("\napiserver_webhooks_x509_missing_san_total [1-9]");
+  }
+
+  private AuditedServer start(String... flags) throws Exception {
+    List<String> all = new ArrayList<>(List.of(flags));
+    all.add("--audit-policy-file=" + Files.writeString(folder.resolve("policy.yaml"), POLICY));
+    all.add("--audit-log-path=" + folder.resolve("audit.log"));
+    return new AuditedServer(folder, all.toArray(String[]::new));
+  }
+
+  /// @param issuer the folder of the server whose CA signs the certificate
+  private static TestListener webhookWithoutAlternativeNames(Path issuer) throws Exception {
+    return new TestListener(
+        Signer.of(issuer.resolve("data").resolve("pki"), "ca")
+            .client("CN=127.0.0.1", Instant.now().minusSeconds(60))
+            .getServerSocketFactory(),
+        CertificateAnnotationsTest::shakeHands);
   }
 
   private static String configurations(String kind) {
