@@ -81,22 +81,23 @@ class CertificateAnnotationsTest {
 
   @Test
   void aConversionWebhookIsOnlyCounted() throws Exception {
-    String crd =
-        """
-        {"metadata": {"name": "things.example.com"}, "spec": {"group": "example.com",
-         "scope": "Cluster", "names": {"plural": "things", "kind": "Thing"}, "versions": [
-           {"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}},
-           {"name": "v2", "served": true, "storage": false, "schema": {"openAPIV3Schema": {"type": "object"}}}],
-         "conversion": {"strategy": "Webhook", "webhook": {"conversionReviewVersions": ["v1"],
-           "clientConfig": {"url": "https://127.0.0.1:%d/"}}}}}
-        """;
     String thing =
         """
         {"apiVersion": "example.com/v2", "kind": "Thing", "metadata": {"name": "a"}}""";
     try (AuditedServer server = start();
         TestListener webhook = webhookWithoutAlternativeNames(folder)) {
+      String crd =
+          """
+          {"metadata": {"name": "things.example.com"}, "spec": {"group": "example.com",
+           "scope": "Cluster", "names": {"plural": "things", "kind": "Thing"}, "versions": [
+             {"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}},
+             {"name": "v2", "served": true, "storage": false, "schema": {"openAPIV3Schema": {"type": "object"}}}],
+           "conversion": {"strategy": "Webhook", "webhook": {"conversionReviewVersions": ["v1"],
+             "clientConfig": {"url": "https://127.0.0.1:%d/"}}}}}
+          """
+              .formatted(webhook.port());
       String crds = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-      assertThat(server.send("POST", crds, crd.formatted(webhook.port()))).isEqualTo(201);
+      assertThat(server.send("POST", crds, crd)).isEqualTo(201);
       eventually(() -> server.send("POST", "/apis/example.com/v2/things", thing) == 500);
 
       assertCountedWithoutAnnotation(server, 500);
