@@ -3,7 +3,7 @@ package io.binnacle.kernel.access;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
-import io.binnacle.apimachinery.error.GoUserText;
+import io.binnacle.apimachinery.error.ImpersonatedUserFormatter;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
@@ -34,9 +34,14 @@ public enum ImpersonationFilter {
   ApiException missingUser(UserInfo target) {
     if (this == CONSTRAINED) {
       return ApiErrors.badRequest(
-          "requested " + GoUserText.goSyntax(target) + " without impersonating a user name");
+          "requested "
+              + ImpersonatedUserFormatter.goSyntax(target)
+              + " without impersonating a user name");
     }
-    String message = "requested " + GoUserText.references(target) + " without impersonating a user";
+    String message =
+        "requested "
+            + ImpersonatedUserFormatter.references(target)
+            + " without impersonating a user";
     return this == LEGACY
         ? ApiErrors.badRequest(message)
         : new ApiException(Status.failure(500, "InternalError", message), FailureSource.FILTER);

@@ -1,6 +1,5 @@
 package io.binnacle.kernel.operation;
 
-import java.time.Duration;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
@@ -9,6 +8,7 @@ import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
+import java.time.Duration;
 
 /// An authorized request for a resource. Immutable, except for the body, which is read once, and
 /// the warnings, which are collected. Only the request pipeline creates one, so that no request
@@ -56,6 +56,15 @@ public record OperationRequest(
 
   /// The same request with another body.
   public OperationRequest withBody(RequestBody newBody) {
+    return with(newBody, deadline);
+  }
+
+  /// The same request with at most this much time left.
+  public OperationRequest limitedTo(Duration time) {
+    return deadline.remaining().compareTo(time) <= 0 ? this : with(body, Deadline.after(time));
+  }
+
+  private OperationRequest with(RequestBody newBody, Deadline newDeadline) {
     return new OperationRequest(
         verb,
         resource,
@@ -69,31 +78,7 @@ public record OperationRequest(
         query,
         headers,
         newBody,
-        deadline,
-        warnings,
-        audit,
-        raw);
-  }
-
-  /// The same request with at most this much time left.
-  public OperationRequest limitedTo(Duration time) {
-    if (deadline.remaining().compareTo(time) <= 0) {
-      return this;
-    }
-    return new OperationRequest(
-        verb,
-        resource,
-        subresource,
-        subpath,
-        inNamespace,
-        namespace,
-        name,
-        user,
-        requester,
-        query,
-        headers,
-        body,
-        Deadline.after(time),
+        newDeadline,
         warnings,
         audit,
         raw);

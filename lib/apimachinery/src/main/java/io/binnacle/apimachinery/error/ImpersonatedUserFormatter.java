@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Prints an impersonated user as kube-apiserver's errors do. Pure.
-public final class GoUserText {
+public final class ImpersonatedUserFormatter {
   private static final String AUTHENTICATION = "authentication.k8s.io/v1";
 
-  private GoUserText() {}
+  private ImpersonatedUserFormatter() {}
 
   /// Prints each part of a user as Go prints an ObjectReference.
   public static String references(UserInfo user) {
