@@ -1,9 +1,13 @@
 package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Served;
-import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
+import io.binnacle.testing.TestHttp;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,12 +82,16 @@ final class KubeApiServer implements Served {
   }
 
   private void awaitReady() throws Exception {
-    String kubectl = GoProgram.KUBECTL.path().toString();
-    List<String> ask = List.of(kubectl, "--kubeconfig=" + kubeconfig(), "get", "--raw=/readyz");
     process.awaitOutput("Serving securely");
-    process.await(
-        "readiness",
-        () -> ProcessResult.of(ask, folder, Map.of(), "", Duration.ofMinutes(1)).status() == 0);
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(address() + "/readyz"))
+            .header("Authorization", "Bearer " + TOKEN)
+            .timeout(Duration.ofMinutes(1))
+            .build();
+    try (HttpClient http = TestHttp.client(authority())) {
+      process.await(
+          "readiness", () -> http.send(request, BodyHandlers.discarding()).statusCode() == 200);
+    }
   }
 
   @Override
