@@ -56,6 +56,9 @@ public record KindTraits(
     /// An update raises the generation even if it only changes fields that are then dropped,
     /// because their features are disabled.
     COUNTS_DISABLED_FIELDS,
+    /// Validation accepts list items without the key that field managers need.
+    ALLOWS_ITEMS_WITHOUT_KEY,
+
     /// New objects get generation 1.
     SETS_FIRST_GENERATION,
     /// A PUT of an object that does not exist creates it.
@@ -124,6 +127,10 @@ public record KindTraits(
     Set<StrategyOption> others = new HashSet<>(options);
     others.remove(StrategyOption.SETS_FIRST_GENERATION);
     return new KindTraits(status, statusMetadata, generation, others, defaultPropagation);
+  }
+
+  public KindTraits withItemsWithoutKey() {
+    return with(StrategyOption.ALLOWS_ITEMS_WITHOUT_KEY);
   }
 
   public KindTraits withCreateOnUpdate() {

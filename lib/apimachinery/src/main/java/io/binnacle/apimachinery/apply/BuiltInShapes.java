@@ -34,8 +34,10 @@ public final class BuiltInShapes {
   }
 
   private ObjectShape create(StructSchema struct, boolean atomic) {
+    // In OpenAPI, an object without properties is free-form.
+    Shape others = struct.fields().isEmpty() ? Dynamic.ANY : Leaf.UNDECLARED;
     return new ObjectShape(
-        () -> struct.fields().stream().map(this::property).toList(), Leaf.UNDECLARED, atomic);
+        () -> struct.fields().stream().map(this::property).toList(), others, atomic);
   }
 
   private Property property(Field field) {

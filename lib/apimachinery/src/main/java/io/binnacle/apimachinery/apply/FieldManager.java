@@ -1,6 +1,5 @@
 package io.binnacle.apimachinery.apply;
 
-import java.util.function.UnaryOperator;
 import io.binnacle.apimachinery.apply.Ownership.Write;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// Tracks which field manager owns which fields, and performs server-side apply, for one endpoint
 /// of a kind: the resource or a subresource. Immutable and thread-safe.
@@ -101,7 +101,7 @@ public final class FieldManager {
       if (changes.map(fields -> fields.minus(Ownership.UNOWNED)).isEmpty()
           && areStored
           && isNormalized(live, entries)
-          && !othersMaySeeChanges(entries)) {
+          && !hasOtherVersions(entries)) {
         return Optional.of(ManagedFields.withEntries(content, new ListValue(entries)));
       }
       ManagedFields managed = ManagedFields.decodeOrEmpty(entries);
@@ -152,15 +152,12 @@ public final class FieldManager {
     return true;
   }
 
-  /// Returns whether a manager of another version would see changes of the fields that are reset,
-  /// or an object that does not match its schema.
-  private boolean othersMaySeeChanges(List<Value> entries) {
+  /// A manager of another version can see changes of the fields that are reset, or an object that
+  /// does not match its schema.
+  private boolean hasOtherVersions(List<Value> entries) {
     for (Value entry : entries) {
       if (entry instanceof ObjectValue owner && !owner.hasTextAt(apiVersion, "apiVersion")) {
-        String version = owner.text("apiVersion").orElse("");
-        if (converter.mayMismatch() || !ownership.reset().otherVersions().test(version)) {
-          return true;
-        }
+        return true;
       }
     }
     return false;

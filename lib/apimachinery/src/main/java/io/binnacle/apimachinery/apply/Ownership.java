@@ -1,12 +1,12 @@
 package io.binnacle.apimachinery.apply;
 
-import io.binnacle.spi.value.Value;
 import io.binnacle.apimachinery.apply.Shape.Leaf;
 import io.binnacle.apimachinery.apply.Shape.ListShape;
 import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -117,9 +117,6 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
   /// before any error from removing fields. [#changesIn] does so for writes that remove none.
   private void requireMatchInOtherVersions(ManagedFields managed, TypedObject live)
       throws SchemaMismatchException {
-    if (!converter.mayMismatch()) {
-      return;
-    }
     Set<String> checked = new HashSet<>(Set.of(apiVersion));
     for (ManagerEntry entry : managed.all()) {
       if (checked.add(entry.apiVersion())) {
@@ -175,11 +172,9 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
     if (before.isEmpty() || after.isEmpty()) {
       return FieldChanges.NONE;
     }
-    if (converter.mayMismatch()) {
-      // Unlike in the version of the request, kube-apiserver accepts no duplicate keys here.
-      ShapeCheck.SENT.require(before.get(), "");
-      ShapeCheck.SENT.require(after.get(), "failed to convert new object: ");
-    }
+    // Unlike in the version of the request, kube-apiserver accepts no duplicate keys here.
+    ShapeCheck.SENT.require(before.get(), "");
+    ShapeCheck.SENT.require(after.get(), "failed to convert new object: ");
     FieldChanges changes = FieldChanges.between(Part.root(before.get()), Part.root(after.get()));
     return reset.otherVersions().test(version) ? changes.map(reset::filter) : changes;
   }

@@ -49,6 +49,14 @@ final class Release {
     for (Map.Entry<String, FieldSet> owned : ownedByVersion.entrySet()) {
       Optional<TypedObject> all = converter.convert(source.object(), owned.getKey());
       Optional<TypedObject> kept = converter.convert(survivors.object(), owned.getKey());
+      if (all.isPresent() && !owned.getKey().equals(version)) {
+        ShapeCheck.SENT.require(
+            all.get(),
+            "failed to prune fields: failed add back owned items: failed to convert merged object"
+                + " at version "
+                + owned.getKey()
+                + ": ");
+      }
       if (all.isPresent() && kept.isPresent() && !owned.getValue().isEmpty()) {
         source = all.get();
         survivors = Sweep.OUTSIDE.of(source, kept.get().object(), owned.getValue());

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -124,7 +125,8 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
   }
 
   /// Puts the items that `order` mentions in that order. Each other item goes before the first of
-  /// them that it preceded in `before`, and the other items keep their order.
+  /// them that it preceded in `before`, and the other items keep their order. Items with the same
+  /// identity move up to the first of them.
   private List<Value> arrange(
       List<Value> items, List<Value> order, List<Value> before, boolean isKeyed) {
     // A scalar in an order of objects is an error only for an item that is not listed before it.
@@ -132,17 +134,19 @@ record ListPatch(List<Value> stored, List<Value> patch, PatchMeta meta) {
         order.stream().takeWhile(entry -> !isKeyed || entry instanceof ObjectValue).toList();
     Map<Value, Integer> ranks = positions(usable, isKeyed);
     SortedMap<Integer, List<Value>> mentioned = new TreeMap<>();
-    Queue<Value> others = new ArrayDeque<>();
+    Map<Value, List<Value>> unmentioned = new LinkedHashMap<>();
     for (Value item : items) {
       Integer rank = ranks.get(identity(item, isKeyed));
       if (rank != null) {
         mentioned.computeIfAbsent(rank, _ -> new ArrayList<>()).add(item);
       } else if (usable.size() == order.size()) {
-        others.add(item);
+        unmentioned.computeIfAbsent(identity(item, isKeyed), _ -> new ArrayList<>()).add(item);
       } else {
         throw PatchErrors.wrongType(ObjectValue.empty(), order.get(usable.size()));
       }
     }
+    Queue<Value> others = new ArrayDeque<>();
+    unmentioned.values().forEach(others::addAll);
     Map<Value, Integer> old = positions(before, isKeyed);
     List<Value> arranged = new ArrayList<>(items.size());
     for (List<Value> group : mentioned.values()) {

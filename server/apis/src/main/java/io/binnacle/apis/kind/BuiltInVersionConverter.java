@@ -3,6 +3,7 @@ package io.binnacle.apis.kind;
 import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.VersionConverter;
 import io.binnacle.kernel.catalog.FieldManagers;
+import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -51,6 +52,11 @@ final class BuiltInVersionConverter implements VersionConverter {
   @Override
   public boolean serves(ObjectValue object, String apiVersion) {
     return apiVersion.equals(pathVersion()) || resourceIn(apiVersion).isPresent();
+  }
+
+  @Override
+  public boolean mayMismatch() {
+    return resource.strategy().traits().has(StrategyOption.ALLOWS_ITEMS_WITHOUT_KEY);
   }
 
   private Optional<BuiltInResource> resourceIn(String apiVersion) {

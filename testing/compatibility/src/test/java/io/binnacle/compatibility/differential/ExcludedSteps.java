@@ -1,7 +1,6 @@
 package io.binnacle.compatibility.differential;
 
 import com.google.gson.JsonElement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -27,19 +26,7 @@ final class ExcludedSteps {
   /// @param object the object before the step, in the version of the sequence
   static boolean contain(Step step, JsonElement object) {
     return REQUESTS.stream().anyMatch(step.toString()::matches)
-        || hasItemsWithoutUniqueKeys(step, object)
         || checksRemovalOfLastFinalizer(step, object);
-  }
-
-  /// Validation allows these in built-in kinds, but kube-apiserver's field manager does not.
-  private static boolean hasItemsWithoutUniqueKeys(Step step, JsonElement object) {
-    List<String> keys = new ArrayList<>(Json.texts(object, "metadata", "finalizers"));
-    Json.items(object, "metadata", "ownerReferences")
-        .forEach(owner -> keys.add(Json.text(owner, "uid")));
-    boolean hasOtherVersions = step.path().matches(".*/(horizontalpodautoscalers|events)\\b.*");
-    return (hasOtherVersions && Set.copyOf(keys).size() < keys.size())
-        || Json.items(object, "secrets").stream()
-            .anyMatch(secret -> Json.text(secret, "name").isEmpty());
   }
 
   private static boolean checksRemovalOfLastFinalizer(Step step, JsonElement object) {

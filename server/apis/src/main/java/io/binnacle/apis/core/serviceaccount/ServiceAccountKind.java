@@ -38,7 +38,7 @@ public final class ServiceAccountKind {
             new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest"),
             server -> server.engine().review(new TokenIssuer(server.tokens())),
             CREATE)
-        .traits(KindTraits.plain().withDeletedObjectReturned())
+        .traits(KindTraits.plain().withDeletedObjectReturned().withItemsWithoutKey())
         .strategy(ServiceAccountStrategy::new)
         .defaults(
             constant(
