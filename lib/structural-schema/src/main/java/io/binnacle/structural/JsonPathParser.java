@@ -5,12 +5,13 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Translates a [JsonPath] to steps, by a table of its tokens.
-final class JsonPathParser {
+/// Translates a JSONPath to steps, by a table of its tokens.
+public final class JsonPathParser {
   private static final String IN_NAME = "[^ \\t\\r\\n.,\\[\\]$@{}]";
   private static final String NAME = "((?:\\\\.|" + IN_NAME + ")*+)";
   private static final String WORD_START = "[_\\p{javaLetterOrDigit}]";
@@ -65,6 +66,16 @@ final class JsonPathParser {
   }
 
   private JsonPathParser() {}
+
+  /// Returns why a path is malformed; empty if it is not.
+  public static Optional<String> syntaxError(String path) {
+    try {
+      var _ = parse(path);
+      return Optional.empty();
+    } catch (JsonPathException malformed) {
+      return Optional.of(String.valueOf(malformed.getMessage()));
+    }
+  }
 
   /// Returns the steps of each part of the template `{path}`. Text between parts is a constant.
   static List<List<JsonPathStep>> parse(String path) throws JsonPathException {

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /// once. Used by one thread.
 ///
 /// Go prints a value of type `string` by `%q`, but one of a named string type, such as the enum
-/// `v1.Protocol`, as JSON. Names of methods tell the two apart as *string* and *enum*.
+/// `v1.Protocol`, as JSON, and a pointer to a string too. Names of methods tell the two apart as
+/// *string* and *enum*.
 public final class ValidatedField extends FieldContent {
   /// What a message prints as the invalid value where upstream passes an empty string instead.
   public static final String NO_VALUE = "\"\"";
@@ -388,6 +389,20 @@ public final class ValidatedField extends FieldContent {
     }
   }
 
+  /// Reports an enum as invalid. An absent one is printed as an empty one.
+  public void reportInvalidEnum(String detail) {
+    if (hasRoomForErrors()) {
+      reportInvalid(detail, jsonText());
+    }
+  }
+
+  /// Like [#checkIfPresent], but prints the value as an enum.
+  public void checkEnumFormat(Function<String, List<String>> format) {
+    if (isPresent()) {
+      format.apply(text()).forEach(this::reportInvalidEnum);
+    }
+  }
+
   /// Reports the value as invalid, once for each message; not at all if there are none.
   public void reportErrors(Collection<String> messages) {
     messages.forEach(this::reportInvalid);
@@ -544,6 +559,13 @@ public final class ValidatedField extends FieldContent {
       report(FieldError.duplicate(path(), FieldError.quote(text())));
     }
     return isNew;
+  }
+
+  /// Like [#requireUnique], but prints the value as an enum.
+  public void requireUniqueEnum(Set<String> seen) {
+    if (!seen.add(text())) {
+      report(FieldError.duplicate(path(), jsonText()));
+    }
   }
 
   /// Checks that a number is not negative; an absent one is fine.

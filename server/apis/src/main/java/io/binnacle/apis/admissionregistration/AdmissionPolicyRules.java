@@ -1,5 +1,6 @@
 package io.binnacle.apis.admissionregistration;
 
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.ConditionRules;
@@ -9,6 +10,7 @@ import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.apis.validation.StoredExpressions;
 import io.binnacle.cel.value.EscapedName;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.structural.JsonPathParser;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,9 +63,15 @@ record AdmissionPolicyRules(boolean mutating) implements KindRules {
     ValidatedField status = object.field("status");
     for (ValidatedField warning : status.field("typeChecking", "expressionWarnings").items()) {
       warning.field("warning").requireNonEmpty();
-      if (warning.field("fieldRef").text().isBlank()) {
-        warning.field("fieldRef").reportRequired();
+      ValidatedField reference = warning.field("fieldRef");
+      String path = reference.text().strip();
+      if (path.isEmpty()) {
+        reference.reportRequired();
       }
+      JsonPathParser.syntaxError(path)
+          .ifPresent(
+              error ->
+                  reference.reportInvalid("invalid JSONPath: " + error, FieldError.quote(path)));
     }
     ConditionRules.check(status.field("conditions"));
   }

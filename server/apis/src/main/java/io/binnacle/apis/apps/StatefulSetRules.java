@@ -83,7 +83,7 @@ final class StatefulSetRules implements KindRules {
       ValidatedField spec, Optional<ObjectValue> old, boolean validateTemplate) {
     ValidatedField management = spec.field("podManagementPolicy");
     if (management.requireNonEmpty() && !management.isOneOf("OrderedReady", "Parallel")) {
-      management.reportInvalid("must be 'OrderedReady' or 'Parallel'");
+      management.reportInvalidEnum("must be 'OrderedReady' or 'Parallel'");
     }
     checkStrategy(spec.field("updateStrategy"));
     ValidatedField retention = spec.field("persistentVolumeClaimRetentionPolicy");

@@ -79,7 +79,7 @@ final class CronJobRules implements KindRules {
   private static void checkTimeZone(ValidatedField zone) {
     String name = zone.text();
     if (name.isEmpty()) {
-      zone.reportInvalid("timeZone must be nil or non-empty string");
+      zone.reportInvalidEnum("timeZone must be nil or non-empty string");
       return;
     }
     String unknown = "unknown time zone " + name;
@@ -88,16 +88,16 @@ final class CronJobRules implements KindRules {
           || part.equals("..")
           || part.startsWith("-")
           || !part.matches("[A-Za-z.\\-_0-9+]{1,14}")) {
-        zone.reportInvalid(unknown);
+        zone.reportInvalidEnum(unknown);
         return;
       }
     }
     if (name.equalsIgnoreCase("Local")) {
-      zone.reportInvalid(
+      zone.reportInvalidEnum(
           "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
     }
     if (!name.equals("Local") && TimeZones.find(name).isEmpty()) {
-      zone.reportInvalid(unknown);
+      zone.reportInvalidEnum(unknown);
     }
   }
 }

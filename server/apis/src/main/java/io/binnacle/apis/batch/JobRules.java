@@ -118,7 +118,7 @@ final class JobRules implements KindRules {
     GoStruct.POD_FAILURE_POLICY.requireUnchanged(
         spec.field("podFailurePolicy"), oldSpec.field("podFailurePolicy"));
     spec.field("backoffLimitPerIndex").requireUnchanged(oldSpec.field("backoffLimitPerIndex"));
-    spec.field("managedBy").requireUnchanged(oldSpec.field("managedBy"));
+    spec.field("managedBy").requireUnchangedEnum(oldSpec.field("managedBy"));
     GoStruct.SUCCESS_POLICY.requireUnchanged(
         spec.field("successPolicy"), oldSpec.field("successPolicy"));
   }

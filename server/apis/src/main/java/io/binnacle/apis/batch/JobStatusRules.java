@@ -1,5 +1,6 @@
 package io.binnacle.apis.batch;
 
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
@@ -79,7 +80,7 @@ final class JobStatusRules {
         if (uid.isEmpty()) {
           uid.reportInvalid("must not be empty");
         } else if (!seen.add(uid.text())) {
-          uid.reportDuplicate();
+          uid.report(FieldError.duplicate(uid.path(), uid.jsonText()));
         }
       }
     }

@@ -96,7 +96,7 @@ final class CertificateSigningRequestRules implements KindRules {
     usages.items().forEach(usage -> usage.requireOneOf(USAGES));
     Set<String> seen = new HashSet<>();
     for (ValidatedField usage : usages.items()) {
-      usage.requireUnique(seen);
+      usage.requireUniqueEnum(seen);
     }
   }
 

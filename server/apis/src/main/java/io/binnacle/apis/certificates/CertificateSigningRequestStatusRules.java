@@ -44,7 +44,7 @@ record CertificateSigningRequestStatusRules(ValidatedField old) {
         conditions.reportInvalid(EXCLUSIVE, FieldError.quote(type.text()));
       }
       if (!seen.add(type.text()) && !allowDuplicates) {
-        type.report(FieldError.duplicate(type.path(), FieldError.quote(type.text())));
+        type.report(FieldError.duplicate(type.path(), type.jsonText()));
       }
     }
     checkCertificate(request.field("status", "certificate"));

@@ -75,7 +75,7 @@ final class EndpointSliceRules implements KindRules {
   private static void checkPort(ValidatedField port, Set<String> names) {
     ValidatedField name = port.field("name");
     name.checkIfNotEmpty(NameRules::dnsLabel);
-    name.requireUnique(names);
+    name.requireUniqueEnum(names);
     ValidatedField protocol = port.field("protocol");
     if (protocol.requirePresent()) {
       protocol.requireOneOf(List.of("SCTP", "TCP", "UDP"));

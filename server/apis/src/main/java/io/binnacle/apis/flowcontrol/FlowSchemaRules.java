@@ -58,7 +58,7 @@ final class FlowSchemaRules implements KindRules {
     Set<String> types = new HashSet<>();
     for (ValidatedField condition : object.field("status", "conditions").items()) {
       ValidatedField type = condition.field("type");
-      type.requireUnique(types);
+      type.requireUniqueEnum(types);
       type.requireNonEmpty();
     }
   }

@@ -36,7 +36,11 @@ final class ResourceClaimStatusRules {
     ValidatedField reserved = status.field("reservedFor");
     ValidatedField allocation = status.field("allocation");
     LimitedListRules.checkUniqueItems(
-        reserved, MAX_CONSUMERS, ResourceClaimStatusRules::checkConsumer, "uid");
+        reserved,
+        MAX_CONSUMERS,
+        ResourceClaimStatusRules::checkConsumer,
+        consumer -> consumer.field("uid").jsonText(),
+        consumer -> consumer.field("uid"));
     Set<String> allocated = new HashSet<>();
     allocation.field("devices", "results").items().forEach(r -> allocated.add(deviceId(r)));
     LimitedListRules.checkUniqueItems(

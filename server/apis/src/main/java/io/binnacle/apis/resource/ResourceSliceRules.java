@@ -48,7 +48,7 @@ final class ResourceSliceRules implements KindRules {
     if (!old.isEmpty()) {
       pool.field("name").requireUnchanged(before.field("pool", "name"));
       spec.field("driver").requireUnchanged(before.field("driver"));
-      spec.field("nodeName").requireUnchanged(before.field("nodeName"));
+      spec.field("nodeName").requireUnchangedEnum(before.field("nodeName"));
     }
     checkNodeSelection(spec);
     boolean hasCounterSlices = spec.has(VersionChange.DRA_SEPARATE_COUNTER_SLICES);

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.namespace;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
@@ -63,14 +64,14 @@ record NamespaceStrategy(KindTraits traits) implements Strategy {
       return List.of(
           FieldError.invalid(
               "status.Phase",
-              FieldError.quote(phase),
+              ValidatedField.jsonText(phase),
               "may only be 'Active' if `deletionTimestamp` is empty"));
     }
     if (deleting && !phase.equals("Terminating")) {
       return List.of(
           FieldError.invalid(
               "status.Phase",
-              FieldError.quote(phase),
+              ValidatedField.jsonText(phase),
               "may only be 'Terminating' if `deletionTimestamp` is not empty"));
     }
     return List.of();

@@ -135,7 +135,7 @@ final class ContainerStatusRules {
           && NameRules.bytes(message.text()) > LONGEST_MESSAGE) {
         message.reportTooLong(LONGEST_MESSAGE);
       }
-      device.field("resourceID").requireUnique(ids);
+      device.field("resourceID").requireUniqueEnum(ids);
     }
   }
 }

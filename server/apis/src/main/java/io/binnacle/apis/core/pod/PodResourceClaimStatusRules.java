@@ -39,7 +39,7 @@ final class PodResourceClaimStatusRules {
       name.requireUnique(seen);
       ValidatedField claim = status.field("resourceClaimName");
       (claim.has(VersionChange.CLAIM_NAME_ERROR_PATH) ? claim : claim.withPath(name.path()))
-          .checkIfPresent(NameRules::dnsSubdomain);
+          .checkEnumFormat(NameRules::dnsSubdomain);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -33,7 +34,9 @@ final class PodStatusRules {
     }
     checkNominatedNode(status, old);
     checkGeneration(status.field("observedGeneration"));
-    status.field("qosClass").requireUnchangedString(old.field("status", "qosClass"));
+    if (!status.field("qosClass").is(old.field("status", "qosClass").text())) {
+      status.field("qosClass").reportInvalidEnum("field is immutable");
+    }
     for (String list : List.of("containers", "initContainers")) {
       String statuses = list.equals("containers") ? "containerStatuses" : "initContainerStatuses";
       checkTransitions(
@@ -163,9 +166,24 @@ final class PodStatusRules {
       hasIpv4 |= isAddress && !isIpv6;
       hasIpv6 |= isAddress && isIpv6;
     }
+    if (addresses.size() > 1) {
+      reportUnparsable(addresses);
+    }
     if (addresses.size() > 2 || (addresses.size() == 2 && !(hasIpv4 && hasIpv6))) {
       addresses.reportInvalid(
           "may specify no more than one IP for each IP family", GoStruct.POD_IP.toJson(addresses));
     }
+  }
+
+  private static void reportUnparsable(ValidatedField addresses) {
+    List<String> ips = addresses.items().stream().map(item -> item.field("ip").text()).toList();
+    ips.stream()
+        .filter(ip -> IpAddress.parse(ip).isEmpty())
+        .findFirst()
+        .map(
+            ip ->
+                "failed to check for dual stack with error:invalid IP[%d]: %s"
+                    .formatted(ips.indexOf(ip), ip))
+        .ifPresent(detail -> addresses.report(FieldError.internal(addresses.path(), detail)));
   }
 }

@@ -92,7 +92,7 @@ public final class RestartPolicyRules {
   static void checkResizePolicies(ValidatedField policies, String podRestartPolicy) {
     Set<String> resources = new HashSet<>();
     for (ValidatedField policy : policies.items()) {
-      policy.field("resourceName").withPath(policy.path()).requireUnique(resources);
+      policy.field("resourceName").withPath(policy.path()).requireUniqueEnum(resources);
       policy
           .field("resourceName")
           .withPath(policies.path())

@@ -128,7 +128,7 @@ public final class SecurityContextRules {
       case "Localhost" -> checkLocalhostProfile(path);
       case "RuntimeDefault", "Unconfined" -> {
         if (path.isPresent()) {
-          path.reportInvalid("can only be set when AppArmor type is Localhost");
+          path.reportInvalidEnum("can only be set when AppArmor type is Localhost");
         }
       }
       case "" -> type.reportRequired("type is required when appArmorProfile is set");

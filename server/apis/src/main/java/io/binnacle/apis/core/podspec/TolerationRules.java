@@ -27,12 +27,12 @@ public final class TolerationRules {
       if (!key.isEmpty()) {
         SelectorRules.checkKey(key);
       } else if (!operator.is("Exists")) {
-        operator.reportInvalidString(
+        operator.reportInvalidEnum(
             "operator must be Exists when `key` is empty, which means \"match all values and all"
                 + " keys\"");
       }
       if (toleration.field("tolerationSeconds").isPresent() && !effect.is("NoExecute")) {
-        effect.reportInvalidString("effect must be 'NoExecute' when `tolerationSeconds` is set");
+        effect.reportInvalidEnum("effect must be 'NoExecute' when `tolerationSeconds` is set");
       }
       checkOperator(operator, toleration.field("value"), allowLtAndGt);
       if (!effect.isEmpty()) {

@@ -26,12 +26,12 @@ final class WindowsRules {
   private WindowsRules() {}
 
   static void checkOptions(ValidatedField options) {
-    options.field("gmsaCredentialSpecName").checkIfPresent(NameRules::dnsSubdomain);
+    options.field("gmsaCredentialSpecName").checkEnumFormat(NameRules::dnsSubdomain);
     ValidatedField content = options.field("gmsaCredentialSpec");
     if (content.isPresent() && content.text().isEmpty()) {
-      content.reportInvalid("gmsaCredentialSpec cannot be an empty string");
+      content.reportInvalidEnum("gmsaCredentialSpec cannot be an empty string");
     } else if (content.text().length() > MAX_CREDENTIAL_SPEC_LENGTH) {
-      content.reportInvalid("gmsaCredentialSpec size must be under 64 KiB");
+      content.reportInvalidEnum("gmsaCredentialSpec size must be under 64 KiB");
     }
     options.field("runAsUserName").ifPresent(WindowsRules::checkUserName);
   }
@@ -39,11 +39,11 @@ final class WindowsRules {
   private static void checkUserName(ValidatedField name) {
     String[] parts = name.text().split("\\\\", -1);
     if (name.text().isEmpty()) {
-      name.reportInvalid("runAsUserName cannot be an empty string");
+      name.reportInvalidEnum("runAsUserName cannot be an empty string");
     } else if (CONTROL_CHARACTER.matcher(name.text()).find()) {
-      name.reportInvalid("runAsUserName cannot contain control characters");
+      name.reportInvalidEnum("runAsUserName cannot contain control characters");
     } else if (parts.length > 2) {
-      name.reportInvalid("runAsUserName cannot contain more than one backslash");
+      name.reportInvalidEnum("runAsUserName cannot contain more than one backslash");
     } else {
       if (parts.length == 2) {
         checkDomain(name, parts[0]);
@@ -54,24 +54,24 @@ final class WindowsRules {
 
   private static void checkDomain(ValidatedField name, String domain) {
     if (domain.length() > MAX_DOMAIN_LENGTH) {
-      name.reportInvalid("runAsUserName's Domain length must be under 256 characters");
+      name.reportInvalidEnum("runAsUserName's Domain length must be under 256 characters");
     }
     if (!NET_BIOS.matcher(domain).matches() && !DNS.matcher(domain).matches()) {
-      name.reportInvalid("runAsUserName's Domain doesn't match the NetBios nor the DNS format");
+      name.reportInvalidEnum("runAsUserName's Domain doesn't match the NetBios nor the DNS format");
     }
   }
 
   private static void checkUser(ValidatedField name, String user) {
     if (user.isEmpty()) {
-      name.reportInvalid("runAsUserName's User cannot be empty");
+      name.reportInvalidEnum("runAsUserName's User cannot be empty");
     } else if (user.length() > MAX_USER_LENGTH) {
-      name.reportInvalid("runAsUserName's User length must not be longer than 104 characters");
+      name.reportInvalidEnum("runAsUserName's User length must not be longer than 104 characters");
     }
     if (DOTS_AND_SPACES.matcher(user).matches()) {
-      name.reportInvalid("runAsUserName's User cannot contain only periods or spaces");
+      name.reportInvalidEnum("runAsUserName's User cannot contain only periods or spaces");
     }
     if (ILLEGAL_CHARACTER.matcher(user).find()) {
-      name.reportInvalid(
+      name.reportInvalidEnum(
           "runAsUserName's User cannot contain the following characters: \"/\\:;|=,+*?<>@[]");
     }
   }

@@ -23,7 +23,7 @@ final class LimitRangeRules implements KindRules {
     for (ValidatedField item : object.field("spec", "limits").items()) {
       ValidatedField type = item.field("type");
       checkType(type);
-      type.requireUnique(types);
+      type.requireUniqueEnum(types);
       checkItem(item);
     }
   }

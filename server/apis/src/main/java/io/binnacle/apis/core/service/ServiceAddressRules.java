@@ -62,7 +62,7 @@ public final class ServiceAddressRules {
     Set<String> seen = new HashSet<>();
     for (ValidatedField family : spec.field("ipFamilies").items()) {
       family.requireOneOf(List.of("IPv4", "IPv6"));
-      family.requireUnique(seen);
+      family.requireUniqueEnum(seen);
     }
     ValidatedField policy = spec.field("ipFamilyPolicy");
     policy.checkEnumIfPresent(List.of("PreferDualStack", "RequireDualStack", "SingleStack"));

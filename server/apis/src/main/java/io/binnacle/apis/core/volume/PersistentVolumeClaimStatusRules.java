@@ -45,7 +45,7 @@ final class PersistentVolumeClaimStatusRules {
 
   private static boolean checkResourceName(ValidatedField map, String key) {
     List<String> errors = map.labelKeyErrors(key);
-    errors.forEach(error -> map.reportInvalid(error, ValidatedField.jsonText(key)));
+    errors.forEach(error -> map.reportInvalid(error, FieldError.quote(key)));
     if (errors.isEmpty() && ResourceRules.isNative(key) && !key.equals("storage")) {
       map.report(
           FieldError.notSupported(map.path(), ValidatedField.jsonText(key), List.of("storage")));
