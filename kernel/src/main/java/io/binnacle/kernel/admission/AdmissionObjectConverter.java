@@ -1,7 +1,5 @@
 package io.binnacle.kernel.admission;
 
-import java.util.function.Consumer;
-import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -9,6 +7,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.patch.JsonPatch;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
@@ -32,6 +31,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -264,7 +264,7 @@ public final class AdmissionObjectConverter {
     beforeDefaults.accept(decoded.object());
     scope
         .onDecoded()
-        .accept(request.kind(), resource.get().omittedEmptyFields(document, decoded.object()));
+        .accept(decoded.object(), resource.get().omittedEmptyFields(document, decoded.object()));
     ObjectValue timed = resource.get().strategy().withTimeDefaults(decoded.object(), scope.now());
     return new NormalizedObject(
         resource.get().normalize(resource.get().withDefaults(timed)),

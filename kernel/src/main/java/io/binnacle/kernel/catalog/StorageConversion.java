@@ -49,6 +49,11 @@ public interface StorageConversion {
     return false;
   }
 
+  /// Returns the top-level fields that a lossy conversion does not serve, and that updates keep.
+  default List<String> hiddenFields() {
+    return List.of();
+  }
+
   /// Returns whether conversions to the served version may fail or take long, as those by a webhook
   /// do. Such conversions run on a thread of their own.
   default boolean mayFail() {

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
@@ -373,6 +373,13 @@ public final class ObjectStore implements AutoCloseable {
   public boolean isStoredAs(
       ResourceDefinition resource, ObjectVersion object, ObjectValue written, Deadline deadline) {
     return !writer.wouldChange(resource, object, written, deadline);
+  }
+
+  /// Reads an object from the store, without its storage conversion.
+  public Optional<ObjectValue> getUnconverted(ResourceDefinition resource, ObjectKey key) {
+    return writer
+        .readNewestEntry(resource, key, Deadline.usual())
+        .flatMap(ObjectStoreWriter::parse);
   }
 
   /// Returns whether an object has not been written since its creation.

@@ -1,12 +1,12 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.value.ObjectValues;
 import static io.binnacle.kernel.registry.ObjectCommitter.ABSENT;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.ObjectMemory;
+import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.registry.ObjectCommitter.EncodedWrite;
@@ -29,6 +29,7 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -248,7 +249,7 @@ final class ObjectStoreWriter {
                 put.object(),
                 put.related(),
                 converted ->
-                    before.map(old -> keep(put.keptFields(), converted, old)).orElse(converted));
+                    before.map(old -> keep(resource, put, converted, old)).orElse(converted));
         if (before.isPresent()
             && before.get().equals(JsonReader.readStored(encoded.write().stored().unsafeArray()))
             && !wouldChange(
@@ -291,12 +292,20 @@ final class ObjectStoreWriter {
     return revision != ABSENT && conversion(resource).isLossy()
         ? readNewestEntry(resource, key, deadline)
             .filter(entry -> entry.modRevision() == revision)
-            .filter(entry -> UnreadableValue.reasonOf(entry.value()).isEmpty())
-            .map(entry -> JsonReader.readStored(entry.value().unsafeArray()))
+            .flatMap(ObjectStoreWriter::parse)
         : Optional.empty();
   }
 
-  private static ObjectValue keep(List<String> fields, ObjectValue object, ObjectValue old) {
+  static Optional<ObjectValue> parse(Entry entry) {
+    return Optional.of(entry.value())
+        .filter(json -> UnreadableValue.reasonOf(json).isEmpty())
+        .map(json -> JsonReader.readStored(json.unsafeArray()));
+  }
+
+  private ObjectValue keep(
+      ResourceDefinition resource, UpdateAction.Put put, ObjectValue object, ObjectValue old) {
+    List<String> fields = new ArrayList<>(put.keptFields());
+    fields.addAll(conversion(resource).hiddenFields());
     ObjectValue result = object;
     for (String field : fields) {
       result = ObjectValues.copyMember(result, old, field);
@@ -339,8 +348,7 @@ final class ObjectStoreWriter {
     return readNewestEntry(resource, key, deadline).map(entry -> decode(resource, key, entry));
   }
 
-  private Optional<Entry> readNewestEntry(
-      ResourceDefinition resource, ObjectKey key, Deadline deadline) {
+  Optional<Entry> readNewestEntry(ResourceDefinition resource, ObjectKey key, Deadline deadline) {
     long began = System.nanoTime();
     try {
       ReadResult result = store.read(StorageKeys.key(resource, key), newest(deadline));

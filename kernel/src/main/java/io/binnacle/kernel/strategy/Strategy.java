@@ -1,13 +1,13 @@
 package io.binnacle.kernel.strategy;
 
-import io.binnacle.apimachinery.schema.OmittedEmptyFields;
-import java.util.function.Consumer;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /// Defines how the objects of a kind are created, updated and deleted: upstream's
 /// `RESTCreateStrategy`, `RESTUpdateStrategy` and `RESTDeleteStrategy`. The default methods suit
@@ -65,6 +65,11 @@ public interface Strategy {
   /// Prepares a new object: drops the status and sets the first generation.
   default ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
     return traits().beginGeneration(traits().dropStatus(object));
+  }
+
+  /// Adds to a new object the fields that are stored, but that its storage conversion hides.
+  default ObjectValue withHiddenFields(ObjectValue object, WriteContext context) {
+    return object;
   }
 
   /// Returns whether upstream creates such an object without a default that it sets on reading. It

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.strategy;
 
+import io.binnacle.apimachinery.codec.ObjectSource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -24,4 +25,5 @@ public record WriteContext(
     Instant now,
     boolean dryRun,
     Consumer<String> warnings,
-    ObjectValue submitted) {}
+    ObjectValue submitted,
+    ObjectSource source) {}

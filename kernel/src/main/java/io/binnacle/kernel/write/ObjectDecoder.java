@@ -4,9 +4,11 @@ import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.codec.ObjectSource;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.DecodingErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.SchemeErrors;
 import io.binnacle.apimachinery.hash.HashTables;
@@ -39,8 +41,6 @@ import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +49,6 @@ import java.util.function.Supplier;
 
 /// Decodes the bodies of requests, with the error messages of apimachinery's decoders. Thread-safe.
 public final class ObjectDecoder {
-  private static final int SUMMARY_LENGTH = 30;
-
   /// The maximum number of strict decoding errors that Go's JSON decoder reports.
   private static final int MAX_STRICT_ERRORS = 100;
 
@@ -128,7 +126,7 @@ public final class ObjectDecoder {
     Optional<String> typeMetaError =
         encoding == Encoding.PROTOBUF ? Optional.empty() : TypeMetaErrors.of(document);
     if (typeMetaError.isPresent()) {
-      throw unrecognized(expected.kind(), typeMetaError.get(), body.read());
+      throw DecodingErrors.unrecognized(expected.kind(), typeMetaError.get(), body.read());
     }
     if (view.isUnstructured()) {
       checkUnstructuredType(document, expected, body);
@@ -143,17 +141,17 @@ public final class ObjectDecoder {
     try {
       normalized = view.decode(withType(shared, expected), known);
     } catch (IllTypedException illTyped) {
-      throw unusable(sent, expected, String.valueOf(illTyped.getMessage()));
+      throw DecodingErrors.unusable(sent, expected, String.valueOf(illTyped.getMessage()));
     }
     Optional<String> conversionError = conversionError(target, view, normalized.object());
     if (conversionError.isPresent()) {
-      throw unusable(sent, expected, conversionError.get());
+      throw DecodingErrors.unusable(sent, expected, conversionError.get());
     }
     List<String> strictErrors = strictErrors(encoding, body, parsed, normalized);
     if (!strictErrors.isEmpty()) {
       switch (validation) {
         case STRICT ->
-            throw unusable(
+            throw DecodingErrors.unusable(
                 sent, expected, "strict decoding error: " + String.join(", ", strictErrors));
         case WARN -> target.warnings().addDecodingErrors(strictErrors);
         case IGNORE -> {}
@@ -169,7 +167,8 @@ public final class ObjectDecoder {
                 view.hasStoredType()
                     ? withDefaults(target, object)
                     : target.resource().withDefaults(view.schema(), object));
-    return submittedObject(target, object, view, shared, normalized);
+    SubmittedObject submitted = submittedObject(target, object, view, shared, normalized);
+    return submitted.withSource(ObjectSource.of(body::read), submitted.emptyFields());
   }
 
   /// Returns a decoded object that probably has subtrees of the document; empty if there is none.
@@ -191,7 +190,7 @@ public final class ObjectDecoder {
       ObjectValue document, GroupVersionKind expected, RequestBody body) {
     if (document.text("kind").orElse("").isEmpty()) {
       byte[] text = body.read();
-      throw unrecognized(
+      throw DecodingErrors.unrecognized(
           expected.kind(), missingKind(new String(text, StandardCharsets.UTF_8)), text);
     }
     String apiVersion = document.text("apiVersion").orElse("");
@@ -377,7 +376,7 @@ public final class ObjectDecoder {
     } catch (MalformedException malformed) {
       String prefix =
           encoding == Encoding.JSON ? "couldn't get version/kind; json parse error: " : "";
-      throw unrecognized(kind, prefix + malformed.getMessage(), body);
+      throw DecodingErrors.unrecognized(kind, prefix + malformed.getMessage(), body);
     }
   }
 
@@ -402,7 +401,8 @@ public final class ObjectDecoder {
     return switch (value) {
       case ObjectValue object -> object;
       case NullValue _ -> ObjectValue.empty();
-      default -> throw unrecognized(kind, TypeMetaErrors.notAnObject(value), body.read());
+      default ->
+          throw DecodingErrors.unrecognized(kind, TypeMetaErrors.notAnObject(value), body.read());
     };
   }
 
@@ -426,7 +426,7 @@ public final class ObjectDecoder {
     if (isServed && sent.group().equals(expected.group()) && sent.kind().equals(expected.kind())) {
       return otherVersion(sent.apiVersion(), expected);
     }
-    return unusable(sent, expected, typeMismatch(sent, expected));
+    return DecodingErrors.unusable(sent, expected, typeMismatch(sent, expected));
   }
 
   private static ApiException otherVersion(String apiVersion, GroupVersionKind expected) {
@@ -451,41 +451,6 @@ public final class ObjectDecoder {
             + "."
             + expected.kind()
             + "): unknown conversion";
-  }
-
-  private static ApiException unusable(
-      GroupVersionKind sent, GroupVersionKind expected, String why) {
-    return ApiErrors.badRequest(
-        sent.kind()
-            + " in version "
-            + FieldError.quote(sent.version())
-            + " cannot be handled as a "
-            + expected.kind()
-            + ": "
-            + why);
-  }
-
-  private static ApiException unrecognized(String kind, String why, byte[] body) {
-    return ApiErrors.badRequest(
-        "the object provided is unrecognized (must be of type "
-            + kind
-            + "): "
-            + why
-            + " ("
-            + summary(body)
-            + ")");
-  }
-
-  private static String summary(byte[] body) {
-    if (body.length == 0) {
-      return "<empty>";
-    }
-    byte[] start = Arrays.copyOf(body, Math.min(body.length, SUMMARY_LENGTH));
-    String ellipsis = body.length > SUMMARY_LENGTH ? " ..." : "";
-    return (body[0] == '{'
-            ? new String(start, StandardCharsets.UTF_8)
-            : HexFormat.of().formatHex(start))
-        + ellipsis;
   }
 
   /// The error for a body that is not a `DeleteOptions`.

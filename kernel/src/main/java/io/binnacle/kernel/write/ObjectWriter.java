@@ -139,7 +139,7 @@ public final class ObjectWriter {
           .create(
               target.definition(),
               target.key(),
-              target.resource().storedForm(validated, object),
+              write.storedForm(validated, object),
               target.relatedWrites(Optional.empty(), Optional.of(object)),
               target.request().deadline())
           .map(version -> new WriteResult.Stored(version, /* created= */ true));
@@ -304,7 +304,7 @@ public final class ObjectWriter {
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
               : Optional.of(object).filter(_ -> deletes);
-      ObjectValue storedForm = deletes ? object : target.resource().storedForm(admitted, object);
+      ObjectValue storedForm = deletes ? object : write.storedForm(admitted, object);
       if (options.dryRun()
           || (!deletes
               && object.equals(stored)

@@ -10,9 +10,8 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.patch.JsonPatch;
 import io.binnacle.apimachinery.patch.MergePatch;
 import io.binnacle.apimachinery.patch.StrategicMergePatch;
-import io.binnacle.apimachinery.schema.Field;
+import io.binnacle.apimachinery.schema.MetadataOrder;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
-import io.binnacle.apimachinery.schema.Schema;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.kernel.exchange.Response;
@@ -236,30 +235,11 @@ public final class PatchOperation implements Operation {
     if (quoted.isEmpty() && view.isUnstructured()) {
       quoted = GoValues.json(patch.patcher().apply(shown, view.schema()));
     } else if (quoted.isEmpty()) {
-      quoted = JsonWriter.text(patch.patcher().apply(inGoOrder(shown, view), view.schema()));
+      quoted =
+          JsonWriter.text(
+              patch.patcher().apply(MetadataOrder.asInGo(shown, view.schema()), view.schema()));
     }
     return ApiErrors.invalid(
         NO_KIND, "", List.of(FieldError.invalid("patch", FieldError.quote(quoted), why)));
-  }
-
-  /// Sorts the metadata in the order of Go's encoding, which error messages quote.
-  private static ObjectValue inGoOrder(ObjectValue object, ObjectView view) {
-    Optional<ObjectValue> metadata = object.object("metadata");
-    Optional<Schema> schema = view.schema().field("metadata").map(Field::schema);
-    if (metadata.isEmpty() || !(schema.orElse(null) instanceof StructSchema struct)) {
-      return object;
-    }
-    ObjectValue.Builder ordered = ObjectValue.builder(metadata.get().size());
-    for (Field field : struct.fields()) {
-      metadata.get().get(field.name()).ifPresent(value -> ordered.append(field.name(), value));
-    }
-    ordered.putAll(metadata.get());
-    // `with` would not replace metadata that differs only in its order.
-    ObjectValue.Builder result = ObjectValue.builder(object.size());
-    for (int i = 0; i < object.size(); i++) {
-      String name = object.nameAt(i);
-      result.append(name, name.equals("metadata") ? ordered.build() : object.valueAt(i));
-    }
-    return result.build();
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.codec.ObjectSource;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.spi.value.ObjectValue;
 
@@ -17,7 +18,8 @@ public record SubmittedObject(
     ObjectValue original,
     ObjectValue decoded,
     OmittedEmptyFields emptyFields,
-    boolean hasNewManagedFields) {
+    boolean hasNewManagedFields,
+    ObjectSource source) {
 
   static SubmittedObject of(
       ObjectValue object,
@@ -25,29 +27,31 @@ public record SubmittedObject(
       ObjectValue decoded,
       OmittedEmptyFields emptyFields) {
     return new SubmittedObject(
-        object, original, decoded, emptyFields, /* hasNewManagedFields= */ false);
+        object,
+        original,
+        decoded,
+        emptyFields,
+        /* hasNewManagedFields= */ false,
+        ObjectSource.NONE);
   }
 
   /// Returns a submitted object without an original.
   public static SubmittedObject of(ObjectValue object) {
-    return new SubmittedObject(
-        object,
-        ObjectValue.empty(),
-        ObjectValue.empty(),
-        OmittedEmptyFields.none(),
-        /* hasNewManagedFields= */ false);
+    return of(object, ObjectValue.empty(), ObjectValue.empty(), OmittedEmptyFields.none());
   }
 
   SubmittedObject withObject(ObjectValue changed) {
-    return new SubmittedObject(changed, original, decoded, emptyFields, hasNewManagedFields);
+    return new SubmittedObject(
+        changed, original, decoded, emptyFields, hasNewManagedFields, source);
   }
 
   SubmittedObject withNewManagedFields() {
     return new SubmittedObject(
-        object, original, decoded, emptyFields, /* hasNewManagedFields= */ true);
+        object, original, decoded, emptyFields, /* hasNewManagedFields= */ true, source);
   }
 
-  SubmittedObject withEmptyFields(OmittedEmptyFields others) {
-    return new SubmittedObject(object, original, decoded, others, hasNewManagedFields);
+  SubmittedObject withSource(ObjectSource other, OmittedEmptyFields itsEmptyFields) {
+    return new SubmittedObject(
+        object, original, decoded, itsEmptyFields, hasNewManagedFields, other);
   }
 }

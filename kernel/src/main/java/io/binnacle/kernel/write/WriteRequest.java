@@ -1,8 +1,8 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -43,9 +43,19 @@ record WriteRequest(
   }
 
   /// Returns the same write after a patch, whose result has other empty fields than the request.
-  WriteRequest withEmptyFields(OmittedEmptyFields emptyFields) {
-    return new WriteRequest(
-        target, options, submitted.withEmptyFields(emptyFields), old, now, passes);
+  WriteRequest afterPatch(ObjectValue patched, OmittedEmptyFields emptyFields) {
+    boolean isSameVersion = patched.hasTextAt(target.view().kind().apiVersion(), "apiVersion");
+    SubmittedObject next =
+        submitted.withSource(
+            submitted.source().withAdmissionResult(patched),
+            isSameVersion ? emptyFields : OmittedEmptyFields.none());
+    return new WriteRequest(target, options, next, old, now, passes);
+  }
+
+  /// See [ServedResource#storedForm].
+  ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
+    ObjectValue stored = resource().storedForm(validated, readBack);
+    return creates() ? target.strategy().withHiddenFields(stored, context()) : stored;
   }
 
   ServedResource resource() {
@@ -71,7 +81,8 @@ record WriteRequest(
         now,
         options.dryRun(),
         target.warnings()::add,
-        submitted.original());
+        submitted.original(),
+        submitted.source());
   }
 
   /// Returns the request for the admission plugins.

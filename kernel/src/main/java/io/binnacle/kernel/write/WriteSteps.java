@@ -1,9 +1,5 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.apimachinery.schema.SentQuantities;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
-import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.apimachinery.apply.FieldManager;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.error.ApiErrors;
@@ -14,8 +10,10 @@ import io.binnacle.apimachinery.name.RandomUuids;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.apimachinery.schema.QuantityNotation;
 import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.apimachinery.value.Subtrees;
+import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.DeleteOptions;
@@ -39,8 +37,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
 /// The steps of a write between decoding and the store. [ObjectWriter] calls them in the order of
@@ -152,7 +152,7 @@ public final class WriteSteps {
     ObjectValue withEmptyFields = submitted.emptyFields().restoreInAtomicLists(object);
     return write.creates() || write.resource().hasOneNotation()
         ? withEmptyFields
-        : SentQuantities.restoreInAtomicLists(
+        : QuantityNotation.restoreInAtomicLists(
             withEmptyFields, submitted.original(), write.target().view().schema());
   }
 
@@ -197,12 +197,7 @@ public final class WriteSteps {
     PatchScope patches =
         new PatchScope(
             write.now(),
-            (kind, emptyFields) ->
-                patched.set(
-                    write.withEmptyFields(
-                        kind.equals(target.view().kind())
-                            ? emptyFields
-                            : OmittedEmptyFields.none())),
+            (result, emptyFields) -> patched.set(write.afterPatch(result, emptyFields)),
             () -> !target.view().isUnstructured() && setsManagerTime(write, written));
     ObjectValue mutated =
         runMutatingAdmission(

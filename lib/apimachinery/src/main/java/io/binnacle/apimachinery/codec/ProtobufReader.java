@@ -31,7 +31,7 @@ import java.util.Optional;
 ///
 /// Thread-safe.
 public final class ProtobufReader {
-  private static final byte[] MAGIC = {'k', '8', 's', 0};
+  static final byte[] MAGIC = {'k', '8', 's', 0};
 
   private ProtobufReader() {}
 

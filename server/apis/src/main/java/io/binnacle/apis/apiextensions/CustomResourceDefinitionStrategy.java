@@ -1,6 +1,5 @@
 package io.binnacle.apis.apiextensions;
 
-import java.util.function.Consumer;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
@@ -10,6 +9,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The strategy for CustomResourceDefinitions: `status.storedVersions` lists every version that was
 /// ever the storage version.
@@ -43,7 +43,37 @@ record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
                 + " before mutating admission, and now differ");
       }
     }
-    return mutated;
+    return hasVersions(mutated) || !hasVersions(before)
+        ? mutated
+        : mutated.withAt(ListValue.of(impliedVersion(before)), "spec", "versions");
+  }
+
+  private static boolean hasVersions(ObjectValue crd) {
+    return !crd.items("spec", "versions").isEmpty();
+  }
+
+  /// Returns the version that later webhooks see after one has removed all versions. Upstream still
+  /// has the first name and the shared fields.
+  private static ObjectValue impliedVersion(ObjectValue before) {
+    ObjectValue version = before.objects("spec", "versions").getFirst();
+    ObjectValue.Builder implied =
+        ObjectValue.builder()
+            .put("name", version.text("name").orElse(""))
+            .put("served", true)
+            .put("storage", true);
+    for (String field : SHARED_FIELDS) {
+      if (valuesInVersions(before, field).size() == 1) {
+        version.get(field).ifPresent(value -> implied.put(field, value));
+      }
+    }
+    return implied.build();
+  }
+
+  /// Validation sees the [implied version][#impliedVersion] only if a later patch has kept it.
+  private static ObjectValue withoutImpliedVersion(ObjectValue crd, WriteContext context) {
+    return hasVersions(context.source().admissionResult().orElse(crd)) || !hasVersions(crd)
+        ? crd
+        : crd.withoutAt("spec", "versions");
   }
 
   /// Returns up to two different values that the versions have for a field.
@@ -57,12 +87,14 @@ record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
 
   @Override
   public ObjectValue prepareForCreate(ObjectValue object, WriteContext context) {
-    return withStoredVersion(traits.beginGeneration(traits.dropStatus(object)));
+    ObjectValue crd = withoutImpliedVersion(object, context);
+    return withStoredVersion(traits.beginGeneration(traits.dropStatus(crd)));
   }
 
   @Override
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
-    return withStoredVersion(traits.raiseGeneration(traits.keepStatus(object, old), old));
+    ObjectValue crd = withoutImpliedVersion(object, context);
+    return withStoredVersion(traits.raiseGeneration(traits.keepStatus(crd, old), old));
   }
 
   static ObjectValue withStoredVersion(ObjectValue object) {

@@ -20,7 +20,8 @@ public final class ControllerRevisionKind {
   public static KindBuilder definition() {
     return KindDefinition.namespaced("apps/v1", "ControllerRevision", "controllerrevisions")
         .metadataChecks("", AS_CHANGED, AS_NEW)
-        .strategy(ControllerRevisionStrategy::new)
+        .strategyWithLookups(ControllerRevisionStrategy::new)
+        .repair(new RawDataField())
         .rules(new ControllerRevisionRules())
         .table(ControllerRevisionKind.class, ControllerRevisionKind::cells);
   }

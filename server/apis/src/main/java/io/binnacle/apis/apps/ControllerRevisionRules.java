@@ -4,8 +4,7 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 
-/// Validates ControllerRevisions, as `ValidateControllerRevisionCreate` and
-/// `ValidateControllerRevisionUpdate` do. Pure.
+/// Validates new ControllerRevisions, as `ValidateControllerRevisionCreate` does. Pure.
 final class ControllerRevisionRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
@@ -20,7 +19,6 @@ final class ControllerRevisionRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    object.field("revision").requireNotNegative();
-    object.field("data").requireUnchanged(object.other(old).field("data"));
+    // ControllerRevisionStrategy does this, because it needs the request.
   }
 }

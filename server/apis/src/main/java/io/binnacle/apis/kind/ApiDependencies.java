@@ -75,7 +75,8 @@ public record ApiDependencies(
         new AllocationSources(families, ranges, nodePorts, allocations(), random),
         this::allowsAdminAccess,
         denialReason,
-        (resource, key) -> find(resource, key, ResourceVersions.NEWEST).map(ObjectVersion::value));
+        (resource, key) -> find(resource, key, ResourceVersions.NEWEST).map(ObjectVersion::value),
+        (resource, key) -> engine.store().getUnconverted(definition(resource), key));
   }
 
   /// Reads an object of a built-in resource.
@@ -83,8 +84,11 @@ public record ApiDependencies(
   /// @param version the resourceVersion, such as [ResourceVersions#CACHED]
   public Optional<ObjectVersion> find(
       GroupVersionResource resource, ObjectKey key, String version) {
-    ResourceDefinition definition = engine.catalog().get().find(resource).orElseThrow();
-    return engine.store().get(definition, key, version, Deadline.usual());
+    return engine.store().get(definition(resource), key, version, Deadline.usual());
+  }
+
+  private ResourceDefinition definition(GroupVersionResource resource) {
+    return engine.catalog().get().find(resource).orElseThrow();
   }
 
   private boolean allowsAdminAccess(String name) {

@@ -1,29 +1,29 @@
 package io.binnacle.apis.certificates;
 
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.model.KubernetesFeatures;
-import io.binnacle.kernel.strategy.KindTraits;
-import io.binnacle.kernel.strategy.WriteContext;
-import io.binnacle.kernel.strategy.Strategy;
-import io.binnacle.apis.kind.TestWriteContext;
-import io.binnacle.apis.kind.TestClusterLookups;
-import io.binnacle.apis.kind.ClusterLookups;
-import io.binnacle.apis.engine.EngineFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.apis.engine.EngineFixture;
+import io.binnacle.apis.kind.ClusterLookups;
+import io.binnacle.apis.kind.TestClusterLookups;
+import io.binnacle.apis.kind.TestWriteContext;
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.strategy.KindTraits;
+import io.binnacle.kernel.strategy.Strategy;
+import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PodCertificateRequestV1beta1Test {
@@ -95,6 +95,7 @@ class PodCertificateRequestV1beta1Test {
             TestClusterLookups.empty().allocations(),
             _ -> false,
             _ -> Optional.of("denied"),
+            (_, _) -> Optional.empty(),
             (_, _) -> Optional.empty());
     Strategy strategy = new PodCertificateRequestStrategy(KindTraits.plain(), denying, FEATURES);
     UserInfo user = new UserInfo("other-signer", "", List.of(), Map.of());

@@ -1,14 +1,14 @@
 package io.binnacle.apis.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.kernel.engine.EngineClient.Answer;
-import io.binnacle.kernel.write.PatchOperation;
 import io.binnacle.kernel.write.ApplyOperation;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /// Writes that succeed here but not on Kubernetes get a warning. kube-apiserver 1.34 was run with
 /// each of these requests.
@@ -78,20 +78,6 @@ class UpstreamFailureWarningsTest {
         .map(warning -> warning.substring(0, warning.indexOf(':')))
         .containsExactly(
             "Kubernetes would drop metadata.managedFields", "Kubernetes would reject this request");
-  }
-
-  @Test
-  void aPatchThatSortsTheDataOfARevisionWouldBeRejected() {
-    String revision = "{'metadata':{'name':'%s'},'revision':1,'data':{'b':1,'a':2}}";
-    send("POST " + REVISIONS, revision.formatted("json"));
-    send("POST " + REVISIONS, revision.formatted("yaml"), "application/yaml");
-    send("PATCH " + REVISIONS + "/yaml", "{'revision':2}", PatchOperation.STRATEGIC_MERGE_PATCH);
-    send("PATCH " + REVISIONS + "/json", "{'revision':2}", PatchOperation.MERGE_PATCH);
-    assertThat(engine.warnings.texts()).isEmpty();
-
-    send("PATCH " + REVISIONS + "/json", "{'revision':3}", PatchOperation.STRATEGIC_MERGE_PATCH);
-
-    assertThat(engine.warnings.texts()).singleElement().asString().contains("sorts the keys");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.binnacle.apis.kind;
 
+import io.binnacle.apimachinery.codec.ObjectSource;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -11,6 +12,7 @@ public final class TestWriteContext {
   private TestWriteContext() {}
 
   public static WriteContext of(UserInfo user, ObjectKey key, Instant now, boolean dryRun) {
-    return new WriteContext(user, "update", "", key, now, dryRun, _ -> {}, ObjectValue.empty());
+    return new WriteContext(
+        user, "update", "", key, now, dryRun, _ -> {}, ObjectValue.empty(), ObjectSource.NONE);
   }
 }

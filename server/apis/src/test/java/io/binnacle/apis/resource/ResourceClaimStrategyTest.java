@@ -40,6 +40,7 @@ class ResourceClaimStrategyTest {
           TestClusterLookups.empty().allocations(),
           "marked"::equals,
           this::refusal,
+          (_, _) -> Optional.empty(),
           (_, _) -> Optional.empty());
 
   private final Strategy strategy =

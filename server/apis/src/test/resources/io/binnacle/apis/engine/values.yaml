@@ -40,9 +40,9 @@ a template whose limits are written otherwise has not changed:
 
 what is kept as JSON keeps its numbers:
 - send: POST /apis/apps/v1/namespaces/default/controllerrevisions
-  body: '{"metadata":{"name":"a"},"revision":1,"data":{"id":12345678901234567890,"share":1.50,"e":[1e3]}}'
+  body: '{"metadata":{"name":"a"},"revision":1,"data":{"e":[1e3],"id":12345678901234567890,"share":1.50}}'
   code: 201
-  has: {data/json: &data '{"id":12345678901234567890,"share":1.50,"e":[1e3]}'}
+  has: {data/json: &data '{"e":[1e3],"id":12345678901234567890,"share":1.50}'}
 - {send: GET /apis/apps/v1/namespaces/default/controllerrevisions/a, code: 200, has: {data/json: *data}}
 - {send: PATCH /apis/apps/v1/namespaces/default/controllerrevisions/a, type: merge, body: '{"data":{"id":12345678901234567890}}', code: 200, again: true}
 - {send: PATCH /apis/apps/v1/namespaces/default/controllerrevisions/a, type: merge, body: '{"data":{"id":12345678901234567891}}', code: 422}

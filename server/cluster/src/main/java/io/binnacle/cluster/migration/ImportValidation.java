@@ -1,5 +1,6 @@
 package io.binnacle.cluster.migration;
 
+import io.binnacle.apimachinery.codec.ObjectSource;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
@@ -88,7 +89,8 @@ public final class ImportValidation {
         now,
         /* dryRun= */ true,
         _ -> {},
-        ObjectValue.empty());
+        ObjectValue.empty(),
+        ObjectSource.NONE);
   }
 
   public List<FieldError> ofCustom(ObjectValue definition, ObjectValue object) {

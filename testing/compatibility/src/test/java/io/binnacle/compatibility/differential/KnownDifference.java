@@ -2,7 +2,6 @@ package io.binnacle.compatibility.differential;
 
 import com.google.gson.JsonElement;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -48,20 +47,6 @@ enum KnownDifference {
     boolean explains(Difference difference, Sequence sequence) {
       return sequence.target().resource().equals("ipaddresses")
           && difference.binnacle().replaceAll("\\$suffix\\d+", "").equals(difference.kubernetes());
-    }
-  },
-
-  /// A message can show the keys of a ControllerRevision's `data` in another order.
-  KEY_ORDER_IN_MESSAGE {
-    @Override
-    boolean explains(Difference difference, Sequence sequence) {
-      return sequence.target().resource().equals("controllerrevisions")
-          && difference.path().endsWith(".message")
-          && sortedParts(difference.binnacle()).equals(sortedParts(difference.kubernetes()));
-    }
-
-    private static List<String> sortedParts(String message) {
-      return Arrays.stream(message.split("[{},]")).sorted().toList();
     }
   },
 

@@ -64,16 +64,6 @@ class KnownDifferenceTest {
     assertThat(explain(suffix, "pods")).isEmpty();
   }
 
-  @Test
-  void keysMayBeInAnotherOrderButNotHaveOtherValues() {
-    String path = "response.message";
-
-    assertThat(explain(new Difference(path, "{b:1,a:2}", "{a:2,b:1}"), "controllerrevisions"))
-        .contains(KnownDifference.KEY_ORDER_IN_MESSAGE);
-    assertThat(explain(new Difference(path, "{b:1,a:2}", "{a:1,b:2}"), "controllerrevisions"))
-        .isEmpty();
-  }
-
   /// @param writes the objects that kube-apiserver admitted and stored, one for each step
   private static Optional<KnownDifference> explain(
       Difference difference, String resource, String... writes) {

@@ -1,20 +1,20 @@
 package io.binnacle.apimachinery.schema;
 
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.spi.value.TextValue;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import io.binnacle.apimachinery.value.ObjectRewriter;
 import io.binnacle.apimachinery.value.ListRewriter;
+import io.binnacle.apimachinery.value.ObjectRewriter;
 import io.binnacle.apimachinery.value.Subtrees;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
 import java.util.Optional;
 
 /// Finds the quantities that a client wrote in another notation than the stored one, such as `0.5`
 /// for `500m`. Upstream's field manager compares the items of an atomic list as Go structs, where a
 /// quantity keeps its notation, so such a quantity changes the list. Pure.
-public final class SentQuantities {
-  private SentQuantities() {}
+public final class QuantityNotation {
+  private QuantityNotation() {}
 
   /// Returns an object with the notation that the client used for the quantities in atomic lists.
   ///
