@@ -1,13 +1,13 @@
 package io.binnacle.compatibility.differential;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.binnacle.compatibility.differential.ApiClient.Response;
 import io.binnacle.compatibility.differential.Webhooks.Reviewed;
 import io.binnacle.testing.Polling;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,7 +136,11 @@ final class Session implements AutoCloseable {
       return observed;
     }
     if (mayOnlyChangeTime(step)) {
-      awaitLaterSecond();
+      awaitLaterSecond("time", "metadata", "managedFields");
+    }
+    if (step.isWrite()) {
+      // Each write sets this time in a CSR anew, which is a change only in a later second.
+      awaitLaterSecond("lastUpdateTime", "status", "conditions");
     }
     previous = Optional.of(step.withoutMutation());
     String auditId = AuditLog.ID_PREFIX + name + "-" + steps++;
@@ -167,11 +171,10 @@ final class Session implements AutoCloseable {
         && (target.isCustomResource() || previous.equals(Optional.of(step.withoutMutation())));
   }
 
-  private void awaitLaterSecond() {
+  /// Waits until the time in a field of each item of a stored list has passed.
+  private void awaitLaterSecond(String field, String... list) {
     List<String> times =
-        Json.items(stored, "metadata", "managedFields").stream()
-            .map(entry -> Json.text(entry, "time"))
-            .toList();
+        Json.items(stored, list).stream().map(item -> Json.text(item, field)).toList();
     Polling.eventually(
         "a later second than " + times,
         () -> !times.contains(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()));
