@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
 import io.binnacle.kernel.catalog.KindSchemas;
@@ -262,12 +263,11 @@ public final class AdmissionObjectConverter {
     }
     NormalizedObject decoded = resource.get().decodeWithoutPruning(document, ObjectValue.empty());
     beforeDefaults.accept(decoded.object());
-    scope
-        .onDecoded()
-        .accept(decoded.object(), resource.get().omittedEmptyFields(document, decoded.object()));
+    OmittedEmptyFields emptyFields = resource.get().omittedEmptyFields(document, decoded.object());
+    scope.onDecoded().accept(decoded.object(), emptyFields);
     ObjectValue timed = resource.get().strategy().withTimeDefaults(decoded.object(), scope.now());
     return new NormalizedObject(
-        resource.get().normalize(resource.get().withDefaults(timed)),
+        resource.get().normalize(resource.get().withDefaults(emptyFields.restoreIn(timed))),
         resource.get().goType().isEmpty() ? List.of() : decoded.unknownFields());
   }
 

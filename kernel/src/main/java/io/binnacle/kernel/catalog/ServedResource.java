@@ -55,7 +55,7 @@ public interface ServedResource extends ObjectCompleter {
   /// @param validated the object that validation has accepted
   /// @param readBack the same object as clients read it
   default ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
-    return readBack;
+    return storageConversion().storedForm(validated, readBack);
   }
 
   /// Returns the object without the fields of disabled features.

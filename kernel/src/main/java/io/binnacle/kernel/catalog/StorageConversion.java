@@ -49,6 +49,11 @@ public interface StorageConversion {
     return false;
   }
 
+  /// See [ServedResource#storedForm].
+  default ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
+    return readBack;
+  }
+
   /// Returns the top-level fields that a lossy conversion does not serve, and that updates keep.
   default List<String> hiddenFields() {
     return List.of();

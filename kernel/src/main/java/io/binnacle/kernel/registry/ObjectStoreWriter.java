@@ -179,8 +179,15 @@ final class ObjectStoreWriter {
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }
+    boolean differsFromCached = !written.equals(object.value());
     if (!object.mayBeOutdated()) {
-      return !written.equals(object.value());
+      return differsFromCached;
+    }
+    // Upstream first compares with the cached object, so fields that reading drops are always new.
+    StorageConversion conversion = conversion(resource);
+    if (differsFromCached
+        && !conversion.toStorage(written).equals(conversion.toStorage(object.value()))) {
+      return true;
     }
     // The cache has only the served form. If the object has changed since, the write conflicts.
     Optional<Entry> stored =

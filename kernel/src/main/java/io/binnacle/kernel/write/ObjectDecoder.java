@@ -158,6 +158,7 @@ public final class ObjectDecoder {
       }
     }
     ObjectValue object = withManagedFieldsReset(document, normalized.object());
+    SubmittedObject submitted = submittedObject(target, object, view, shared, normalized);
     target
         .request()
         .audit()
@@ -165,9 +166,9 @@ public final class ObjectDecoder {
             object,
             () ->
                 view.hasStoredType()
-                    ? withDefaults(target, object)
+                    ? withDefaults(target, submitted)
                     : target.resource().withDefaults(view.schema(), object));
-    SubmittedObject submitted = submittedObject(target, object, view, shared, normalized);
+
     return submitted.withSource(ObjectSource.of(body::read), submitted.emptyFields());
   }
 
@@ -178,10 +179,15 @@ public final class ObjectDecoder {
         : ObjectValue.empty();
   }
 
-  private ObjectValue withDefaults(RequestTarget target, ObjectValue object) {
+  private ObjectValue withDefaults(RequestTarget target, SubmittedObject submitted) {
     Strategy strategy = target.strategy();
+    ObjectValue object = strategy.withTimeDefaults(submitted.object(), now.get());
+    ObjectValue complete =
+        target.resource().withDefaults(submitted.emptyFields().restoreIn(object));
     return strategy.normalize(
-        target.resource().withDefaults(strategy.withTimeDefaults(object, now.get())));
+        submitted.emptyFields().isEmpty()
+            ? complete
+            : withManagedFieldsReset(object, target.resource().normalize(complete)));
   }
 
   /// Checks the type of an object without a Go type. Upstream decodes a wrong kind too, and refuses

@@ -1,18 +1,18 @@
 package io.binnacle.structural;
 
-import io.binnacle.apimachinery.schema.NumberNormalizer;
-import io.binnacle.apimachinery.value.Subtrees;
-import java.util.stream.IntStream;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.JsonTypeName;
 import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
 import io.binnacle.apimachinery.schema.StructSchema;
+import io.binnacle.apimachinery.value.Subtrees;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.stream.IntStream;
 
 /// Decodes `metadata` as Go's `metav1.ObjectMeta`. Pure.
 final class ObjectMeta {
@@ -51,8 +51,8 @@ final class ObjectMeta {
     };
   }
 
-  /// Returns decoded metadata, or a part of it, with the empty and unknown fields that decoding has
-  /// dropped. Returns the same instance if there are none.
+  /// Returns decoded metadata, or a part of it, with the nulls and the empty and unknown fields
+  /// that decoding has dropped. Returns the same instance if there are none.
   static Value withDroppedFields(Value decoded, Value sent) {
     if (decoded.equals(sent)) {
       return decoded;
@@ -60,8 +60,10 @@ final class ObjectMeta {
     if (decoded instanceof ObjectValue kept && sent instanceof ObjectValue all) {
       ObjectValue.Builder members = ObjectValue.builder(all.size());
       for (int i = 0; i < kept.size(); i++) {
-        Value original = Subtrees.memberCounterpart(kept, i, all);
-        members.append(kept.nameAt(i), withDroppedFields(kept.valueAt(i), original));
+        Value original = all.get(kept.nameAt(i)).orElse(kept.valueAt(i));
+        members.append(
+            kept.nameAt(i),
+            original == NullValue.NULL ? original : withDroppedFields(kept.valueAt(i), original));
       }
       for (int i = 0; i < all.size(); i++) {
         if (!kept.has(all.nameAt(i))) {

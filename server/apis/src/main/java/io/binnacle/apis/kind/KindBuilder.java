@@ -236,8 +236,8 @@ public final class KindBuilder {
     return this;
   }
 
-  /// Corrects objects whenever they are read, such as those that an earlier release stored wrongly.
-  /// Not for kinds with a [#conversion].
+  /// Corrects objects whenever they are read, such as those that an earlier release stored wrongly,
+  /// or hides stored fields. Not for kinds with a [#conversion].
   public KindBuilder repair(StorageConversion onReading) {
     repair = onReading;
     return this;

@@ -17,9 +17,7 @@ final class ExcludedSteps {
           "\\S+ /apis/autoscaling/v1/.* mutated: .*",
           ".*/customresourcedefinitions.* mutated: .*\"versions\".*",
           // Binnacle's type check then writes the status, which no webhook can prevent.
-          ".*/validatingadmissionpolicies.*observedGeneration.*",
-          // kube-apiserver stores it empty, and sets the default when it reads the Node.
-          ".*/nodes\\b.*\"allocatable\":\\{}.*");
+          ".*/validatingadmissionpolicies.*observedGeneration.*");
 
   private ExcludedSteps() {}
 

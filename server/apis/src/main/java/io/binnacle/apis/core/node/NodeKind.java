@@ -45,6 +45,7 @@ public final class NodeKind {
         .storagePath("minions")
         .traits(KindTraits.plain().withStatus(StatusRule.SEPARATE_AFTER_CREATE, StatusMetadata.ALL))
         .strategy(traits -> new NodeStrategy(traits, features))
+        .repair(new EmptyAllocatableMark())
         .defaults(
             computed("core.v1.NodeSpec", NodeKind::withMatchingPodCidrs),
             computed("core.v1.NodeStatus", NodeKind::withAllocatable))

@@ -1,0 +1,26 @@
+package io.binnacle.apis.core.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import org.junit.jupiter.api.Test;
+
+class EmptyAllocatableMarkTest {
+  /// A sample of the stored format, which must never change.
+  private static final Bytes STORED =
+      Bytes.utf8("{\"status\":{\"allocatable\":{\"cpu\":\"2\"}},\"emptyAllocatable\":true}");
+
+  @Test
+  void theMarkIsStoredButNotServed() {
+    EmptyAllocatableMark mark = new EmptyAllocatableMark();
+    ObjectValue served = mark.toServed(JsonReader.readStored(STORED.unsafeArray()));
+
+    assertThat(served.names()).containsExactly("status");
+    assertThat(mark.mayChange(STORED)).isTrue();
+    assertThat(mark.mayChange(Bytes.utf8(served.toJson()))).isFalse();
+    assertThat(mark.storedForm(ObjectValue.empty(), served).toJson()).isEqualTo(STORED.utf8());
+    assertThat(mark.storedForm(served, served)).isSameAs(served);
+  }
+}
