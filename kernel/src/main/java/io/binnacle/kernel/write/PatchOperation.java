@@ -26,6 +26,7 @@ import io.binnacle.kernel.operation.WriteResult;
 import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.kernel.write.WriteOptions.FieldValidation;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
@@ -147,9 +148,13 @@ public final class PatchOperation implements Operation {
           yield new Patch((object, _) -> patch.apply(object), strictErrors, "");
         }
         case STRATEGIC_MERGE_PATCH -> {
-          ObjectValue patch = StrategicMergePatch.parse(NumberNormalizer.normalize(parsed.value()));
+          // As a merge key, `80.0` does not match `80`.
+          Value typed = NumberNormalizer.normalizeKeepingTypes(parsed.value(), NullValue.NULL);
+          ObjectValue patch = StrategicMergePatch.parse(typed);
           yield new Patch(
-              (object, schema) -> StrategicMergePatch.apply(object, patch, schema),
+              (object, schema) ->
+                  NumberNormalizer.normalize(
+                      StrategicMergePatch.apply(object, patch, schema), object),
               strictErrors,
               GoValues.format(patch));
         }

@@ -38,14 +38,21 @@ public final class ObjectNormalizer {
 
   private record MapKey(String text) {}
 
-  /// Whether to only look for the first value of a wrong type, in the order of the document.
-  private final boolean searchesOnly;
+  private enum Mode {
+    NORMALIZE,
+    /// Only looks for the first value of a wrong type, in the order of the document.
+    FIND_ERROR,
+    /// Does the same for types with their own `UnmarshalJSON`, whose errors end Go's decoding.
+    FIND_FATAL_ERROR
+  }
+
+  private final Mode mode;
 
   private final StructSchema root;
 
-  private ObjectNormalizer(StructSchema root, boolean searchesOnly) {
+  private ObjectNormalizer(StructSchema root, Mode mode) {
     this.root = root;
-    this.searchesOnly = searchesOnly;
+    this.mode = mode;
   }
 
   /// Normalizes an object.
@@ -66,13 +73,14 @@ public final class ObjectNormalizer {
     if (Subtrees.isSame(object, counterpart)) {
       return new NormalizedObject(object, List.of());
     }
-    ObjectNormalizer normalizer = new ObjectNormalizer(schema, /* searchesOnly= */ false);
+    ObjectNormalizer normalizer = new ObjectNormalizer(schema, Mode.NORMALIZE);
     try {
       ObjectValue normalized = normalizer.normalizeStruct(object, schema, counterpart);
       return new NormalizedObject(normalized, normalizer.unknown);
     } catch (IllTypedException illTyped) {
       // This is the first error in the order of the schema. Go reports the first in the document.
-      new ObjectNormalizer(schema, /* searchesOnly= */ true).throwFirstIllTyped(object, schema);
+      new ObjectNormalizer(schema, Mode.FIND_FATAL_ERROR).throwFirstIllTyped(object, schema);
+      new ObjectNormalizer(schema, Mode.FIND_ERROR).throwFirstIllTyped(object, schema);
       throw illTyped;
     }
   }
@@ -85,7 +93,7 @@ public final class ObjectNormalizer {
 
   private ObjectValue normalizeStruct(ObjectValue object, StructSchema schema, Value known)
       throws IllTypedException {
-    if (searchesOnly) {
+    if (mode != Mode.NORMALIZE) {
       throwFirstIllTyped(object, schema);
       return object;
     }
@@ -188,7 +196,8 @@ public final class ObjectNormalizer {
 
   private Value normalizeValue(Value input, Schema schema, StructSchema owner, Value known)
       throws IllTypedException {
-    if (Subtrees.isSame(input, known)) {
+    if (Subtrees.isSame(input, known)
+        || (mode == Mode.FIND_FATAL_ERROR && !mayHaveFatalError(input, schema))) {
       return input;
     }
     return switch (schema) {
@@ -211,6 +220,19 @@ public final class ObjectNormalizer {
                 : NumberNormalizer.normalize(input);
         yield Subtrees.share(normalized, input);
       }
+    };
+  }
+
+  private static boolean mayHaveFatalError(Value input, Schema schema) {
+    return switch (schema) {
+      case ScalarSchema(ScalarType type) ->
+          switch (type) {
+            case QUANTITY, INT_OR_STRING, TIME, MICRO_TIME, DURATION -> true;
+            case STRING, BOOLEAN, INT32, INT64, DOUBLE, BYTES -> false;
+          };
+      case StructSchema _, MapSchema _ -> input instanceof ObjectValue;
+      case ListSchema _ -> input instanceof ListValue;
+      case AnySchema _ -> false;
     };
   }
 

@@ -145,7 +145,9 @@ public final class OmittedEmptyFields {
         continue;
       }
       Optional<Field> field = schema.field(sent.nameAt(i));
-      if (field.isPresent() && !JsonSchemaPropsUnions.isUnion(schema, field.get())) {
+      if (field.isPresent()
+          && (isEmptyMap(sent.valueAt(i), field.get())
+              || !JsonSchemaPropsUnions.isUnion(schema, field.get()))) {
         boolean omitsEmpty = field.get().presence() == JsonPresence.OMIT_EMPTY;
         Value emptyFields =
             emptyFieldsIn(sent.valueAt(i), field.get().schema(), omitsEmpty, counterpart);
@@ -155,6 +157,10 @@ public final class OmittedEmptyFields {
       }
     }
     return found.build();
+  }
+
+  private static boolean isEmptyMap(Value value, Field field) {
+    return field.schema() instanceof MapSchema && value.equals(ObjectValue.empty());
   }
 
   /// Returns the tree of the empty fields in a value; a JSON null if there are none.

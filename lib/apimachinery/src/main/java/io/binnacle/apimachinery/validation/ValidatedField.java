@@ -275,6 +275,11 @@ public final class ValidatedField extends FieldContent {
     return new ValidatedField(validation, path, Optional.of(newValue));
   }
 
+  /// This field with another value, which error messages print differently.
+  public ValidatedField withValue(Value newValue, Value newShown) {
+    return new ValidatedField(validation, path, Optional.of(newValue), Optional.of(newShown));
+  }
+
   public String path() {
     return path.toString();
   }

@@ -12,7 +12,7 @@ public final class CustomResourceDefinitionRules implements KindRules {
 
   @Override
   public void validateCreate(ValidatedField object) {
-    ValidatedField internal = object.withValue(InternalCrd.of(object.object()));
+    ValidatedField internal = InternalCrd.of(object);
     checkName(internal);
     new CrdSpecRules(
             SchemaValidationOptions.forCreate(), ConversionRules.forCreate(), ObjectValue.empty())
@@ -24,7 +24,7 @@ public final class CustomResourceDefinitionRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    ValidatedField internal = object.withValue(InternalCrd.of(object.object()));
+    ValidatedField internal = InternalCrd.of(object);
     ObjectValue before = InternalCrd.of(old);
     ValidatedField spec = internal.field("spec");
     new CrdSpecRules(

@@ -24,7 +24,11 @@ record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
   public ObjectValue normalize(ObjectValue object) {
     ObjectValue webhook =
         object.object("spec", "conversion", "webhook").orElse(ObjectValue.empty());
-    return webhook.has("clientConfig") || !webhook.items("conversionReviewVersions").isEmpty()
+    return webhook.has("clientConfig")
+            || webhook
+                .get("conversionReviewVersions")
+                .filter(ListValue.class::isInstance)
+                .isPresent()
         ? object
         : object.withoutAt("spec", "conversion", "webhook");
   }

@@ -1,5 +1,7 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
@@ -30,6 +32,18 @@ final class InternalCrd {
   }
 
   private InternalCrd() {}
+
+  /// Keeps the empty fields that the client sent, unless they make equal versions differ.
+  static ValidatedField of(ValidatedField crd) {
+    ObjectValue internal = of(crd.object());
+    if (Subtrees.isSame(crd.object(), crd.shownObject())) {
+      return crd.withValue(internal);
+    }
+    ObjectValue shown = of(crd.shownObject());
+    boolean isAlike =
+        shown.at("spec", "validation").isPresent() == internal.at("spec", "validation").isPresent();
+    return crd.withValue(internal, isAlike ? shown : internal);
+  }
 
   static ObjectValue of(ObjectValue crd) {
     ObjectValue spec = crd.object("spec").orElse(ObjectValue.empty());

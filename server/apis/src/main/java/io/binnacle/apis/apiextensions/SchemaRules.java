@@ -102,7 +102,8 @@ final class SchemaRules {
     Optional<ValidatedCrdSchemas.Key> key =
         isNewCrd
             ? Optional.of(
-                ValidatedCrdSchemas.Key.of(schema.features(), options, hasStatus, schema.object()))
+                ValidatedCrdSchemas.Key.of(
+                    schema.features(), options, hasStatus, schema.shownObject()))
             : Optional.empty();
     if (key.filter(ValidatedCrdSchemas::contains).isPresent()) {
       return;
@@ -213,7 +214,7 @@ final class SchemaRules {
   }
 
   private static boolean hasOnlyCommonKeywords(ValidatedField schema) {
-    ObjectValue keywords = schema.object();
+    ObjectValue keywords = schema.shownObject();
     boolean onlyCommon = !schema.field("type").is("null") && !SubSchemas.hasPositionalItems(schema);
     for (int i = 0; onlyCommon && i < keywords.size(); i++) {
       onlyCommon = COMMON_KEYWORDS.contains(keywords.nameAt(i));
@@ -268,7 +269,7 @@ final class SchemaRules {
     for (String member : UNSUPPORTED_KEYWORDS) {
       ValidatedField part = schema.field(member);
       boolean map = member.equals("patternProperties") || member.equals("definitions");
-      if (map ? part.size() > 0 : part.isPresent()) {
+      if (map ? part.size() > 0 : part.isNotNil()) {
         part.reportForbidden(member + " is not supported");
       }
     }

@@ -12,6 +12,7 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
 import io.binnacle.apis.defaults.MissingFields;
+import io.binnacle.apis.kind.DefaultOnReadMark;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
@@ -51,6 +52,7 @@ public final class JobKind {
         .when(
             !VersionChange.SINGLE_JOB_VALIDATION.isIn(features),
             job -> job.metadataChecks("", AS_NEW, AS_CHANGED))
+        .repair(new DefaultOnReadMark("metadata", "labels", /* marksNewObjects= */ false))
         .rules(new JobRules())
         .warnings(
             new WorkloadWarnings(

@@ -2,6 +2,7 @@ package io.binnacle.apis.certificates;
 
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.x509.IssuedCertificateCheck;
 import java.util.Base64;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ record CertificateSigningRequestStatusRules(ValidatedField old) {
       boolean onlyTrue = type.isOneOf("Approved", "Denied", "Failed");
       status.checkRequiredEnum(onlyTrue ? List.of("True") : List.of("False", "True", "Unknown"));
       if (!allowApprovedAndDenied
+          && !request.has(VersionChange.DECLARED_ERRORS)
           && ((type.is("Approved") && seen.contains("Denied"))
               || (type.is("Denied") && seen.contains("Approved")))) {
         conditions.reportInvalid(EXCLUSIVE, FieldError.quote(type.text()));
@@ -48,6 +50,15 @@ record CertificateSigningRequestStatusRules(ValidatedField old) {
       }
     }
     checkCertificate(request.field("status", "certificate"));
+    if (!allowApprovedAndDenied
+        && request.has(VersionChange.DECLARED_ERRORS)
+        && seen.containsAll(List.of("Approved", "Denied"))) {
+      String approved = "conditions[{\"type\": \"Approved\"}]";
+      String denied = "conditions[{\"type\": \"Denied\"}]";
+      conditions.reportInvalid(
+          "must specify at most one of: `%s`, `%s`".formatted(approved, denied),
+          FieldError.quote("{%s, %s}".formatted(approved, denied)));
+    }
   }
 
   private void checkCertificate(ValidatedField certificate) {

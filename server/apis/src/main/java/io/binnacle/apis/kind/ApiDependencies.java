@@ -1,6 +1,5 @@
 package io.binnacle.apis.kind;
 
-import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.apis.allocation.NodePortRange;
@@ -15,6 +14,7 @@ import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.clients.http.Proxy;
 import io.binnacle.kernel.engine.ResourceEngine;
+import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;

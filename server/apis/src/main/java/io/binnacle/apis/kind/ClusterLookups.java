@@ -1,15 +1,15 @@
 package io.binnacle.apis.kind;
 
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.GroupVersionResource;
-import java.util.function.BiFunction;
 import io.binnacle.apis.allocation.AllocationSources;
 import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.allocation.ServiceIpRange;
 import io.binnacle.spi.authorization.AccessRequest.ResourceAccess;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;

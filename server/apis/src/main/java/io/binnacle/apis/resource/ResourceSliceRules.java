@@ -1,6 +1,7 @@
 package io.binnacle.apis.resource;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -53,7 +54,12 @@ final class ResourceSliceRules implements KindRules {
     checkNodeSelection(spec);
     boolean hasCounterSlices = spec.has(VersionChange.DRA_SEPARATE_COUNTER_SLICES);
     ValidatedField devices = spec.field("devices");
-    if (hasCounterSlices && spec.field("sharedCounters").isNotNil() && devices.isNotNil()) {
+    // The disabled gate also drops an empty list.
+    boolean hasCounters =
+        spec.isEnabled(FeatureGate.DRA_PARTITIONABLE_DEVICES)
+            ? spec.field("sharedCounters").isNotNil()
+            : spec.field("sharedCounters").isPresent();
+    if (hasCounterSlices && hasCounters && devices.isNotNil()) {
       spec.reportInvalid(
           "only one of `sharedCounters` or `devices` is allowed", ValidatedField.NO_VALUE);
     }

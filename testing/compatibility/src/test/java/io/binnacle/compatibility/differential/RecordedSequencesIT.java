@@ -26,7 +26,9 @@ class RecordedSequencesIT {
   @Test
   void theKindsThatKubernetes137AddsOrChangesBehaveAsTheyDoThere(@TempDir Path folder)
       throws Exception {
-    play(table("kinds-1.37.jsonl.gz"), "1.37", folder);
+    List<Sequence> sequences = new ArrayList<>(table("kinds-1.37.jsonl.gz"));
+    sequences.addAll(table("regressions-1.37.jsonl.gz"));
+    play(sequences, "1.37", folder);
   }
 
   private static void play(List<Sequence> sequences, String version, Path folder) throws Exception {

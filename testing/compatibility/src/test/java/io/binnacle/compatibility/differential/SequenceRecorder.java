@@ -1,11 +1,13 @@
 package io.binnacle.compatibility.differential;
 
 import static java.net.HttpURLConnection.HTTP_OK;
-import java.util.function.BiFunction;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /// Generates sequences while it plays them on kube-apiserver. Thread-safe.
 record SequenceRecorder(ObservedServer reference, ExclusionBudget exclusions) {
@@ -107,9 +109,23 @@ record SequenceRecorder(ObservedServer reference, ExclusionBudget exclusions) {
   private static JsonElement play(Session session, Step step) {
     JsonObject observed = session.play(step);
     if (observed.has("reviews")) {
-      observed.add(
-          "reviews", Json.of(Json.items(observed, "reviews").stream().distinct().toList()));
+      observed.add("reviews", Json.of(withoutRepeatedAttempts(Json.items(observed, "reviews"))));
     }
     return observed;
+  }
+
+  /// A reinvocation is no repetition, even if placeholders make it look like the first call.
+  private static List<JsonElement> withoutRepeatedAttempts(List<JsonElement> reviews) {
+    record Call(JsonElement review, boolean startsAttempt) {}
+    return IntStream.range(0, reviews.size())
+        .mapToObj(
+            i ->
+                new Call(
+                    reviews.get(i),
+                    i + 1 < reviews.size()
+                        && Json.text(reviews.get(i + 1), "webhook").equals("mutating")))
+        .distinct()
+        .map(Call::review)
+        .toList();
   }
 }

@@ -136,11 +136,13 @@ final class Session implements AutoCloseable {
       return observed;
     }
     if (mayOnlyChangeTime(step)) {
-      awaitLaterSecond("time", "metadata", "managedFields");
+      awaitLaterSecond("time");
     }
     if (step.isWrite()) {
-      // Each write sets this time in a CSR anew, which is a change only in a later second.
-      awaitLaterSecond("lastUpdateTime", "status", "conditions");
+      // A write can set these anew in CSRs and device taints, which is a change only in a later
+      // second.
+      awaitLaterSecond("lastUpdateTime");
+      awaitLaterSecond("timeAdded");
     }
     previous = Optional.of(step.withoutMutation());
     String auditId = AuditLog.ID_PREFIX + name + "-" + steps++;
@@ -171,13 +173,13 @@ final class Session implements AutoCloseable {
         && (target.isCustomResource() || previous.equals(Optional.of(step.withoutMutation())));
   }
 
-  /// Waits until the time in a field of each item of a stored list has passed.
-  private void awaitLaterSecond(String field, String... list) {
-    List<String> times =
-        Json.items(stored, list).stream().map(item -> Json.text(item, field)).toList();
+  /// Waits until no stored field with this name has the current time.
+  private void awaitLaterSecond(String field) {
+    String json = stored.toString();
     Polling.eventually(
-        "a later second than " + times,
-        () -> !times.contains(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()));
+        "a later second than " + field,
+        () ->
+            !json.contains("\"" + field + "\":\"" + Instant.now().truncatedTo(ChronoUnit.SECONDS)));
   }
 
   /// Whether a request without effect was stored because its manager's new time changed the order

@@ -12,6 +12,7 @@ import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.kind.DefaultOnReadMark;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
@@ -45,7 +46,7 @@ public final class NodeKind {
         .storagePath("minions")
         .traits(KindTraits.plain().withStatus(StatusRule.SEPARATE_AFTER_CREATE, StatusMetadata.ALL))
         .strategy(traits -> new NodeStrategy(traits, features))
-        .repair(new EmptyAllocatableMark())
+        .repair(new DefaultOnReadMark("status", "allocatable", /* marksNewObjects= */ true))
         .defaults(
             computed("core.v1.NodeSpec", NodeKind::withMatchingPodCidrs),
             computed("core.v1.NodeStatus", NodeKind::withAllocatable))

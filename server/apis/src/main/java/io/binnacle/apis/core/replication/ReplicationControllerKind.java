@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.WorkloadWarnings;
+import io.binnacle.apis.kind.DefaultOnReadMark;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -45,6 +46,7 @@ public final class ReplicationControllerKind {
         .when(
             !VersionChange.SINGLE_UPDATE_VALIDATION.isIn(features),
             kind -> kind.metadataChecks("", Check.AS_NEW, Check.AS_CHANGED))
+        .repair(new DefaultOnReadMark("metadata", "labels", /* marksNewObjects= */ true))
         .rules(new ReplicationControllerRules())
         .warnings(
             new WorkloadWarnings(

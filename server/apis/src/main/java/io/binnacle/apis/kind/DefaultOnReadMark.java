@@ -1,4 +1,4 @@
-package io.binnacle.apis.core.node;
+package io.binnacle.apis.kind;
 
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.spi.value.Bytes;
@@ -7,22 +7,25 @@ import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Marks a stored Node that was written with an empty `allocatable`. Upstream stores it like that
-/// and sets the default on reading, so a write that empties or fills the field is a change although
-/// clients see none. The default is stored here, because earlier releases do not set it on reading.
-record EmptyAllocatableMark() implements StorageConversion {
-  private static final String NAME = "emptyAllocatable";
+/// Marks a stored object that was written without a field that has a default. Upstream stores it
+/// like that and sets the default on reading, so a write that empties or fills the field is a
+/// change although clients see none. The default is stored too, because earlier releases expect it.
+///
+/// @param marksNewObjects false if most new objects lack the field: see
+///   [io.binnacle.kernel.strategy.Strategy#lacksDefaultWhenCreated]
+public record DefaultOnReadMark(String parent, String field, boolean marksNewObjects)
+    implements StorageConversion {
+  private static final String NAME = "defaultedOnRead";
   private static final byte[] ENDING = (NAME + "\":true}").getBytes(StandardCharsets.US_ASCII);
 
   @Override
   public ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
-    return hasAllocatable(readBack) && !hasAllocatable(validated)
+    boolean isDefaulted =
+        validated.at(parent, field).isEmpty() && readBack.at(parent, field).isPresent();
+    boolean isUpdate = validated.at("metadata", "resourceVersion").isPresent();
+    return isDefaulted && (isUpdate || marksNewObjects)
         ? readBack.with(NAME, Value.of(true))
         : readBack;
-  }
-
-  private static boolean hasAllocatable(ObjectValue node) {
-    return node.at("status", "allocatable").isPresent();
   }
 
   @Override

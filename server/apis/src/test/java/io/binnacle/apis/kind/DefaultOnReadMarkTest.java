@@ -1,4 +1,4 @@
-package io.binnacle.apis.core.node;
+package io.binnacle.apis.kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,14 +7,15 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import org.junit.jupiter.api.Test;
 
-class EmptyAllocatableMarkTest {
+class DefaultOnReadMarkTest {
   /// A sample of the stored format, which must never change.
   private static final Bytes STORED =
-      Bytes.utf8("{\"status\":{\"allocatable\":{\"cpu\":\"2\"}},\"emptyAllocatable\":true}");
+      Bytes.utf8("{\"status\":{\"allocatable\":{\"cpu\":\"2\"}},\"defaultedOnRead\":true}");
 
   @Test
   void theMarkIsStoredButNotServed() {
-    EmptyAllocatableMark mark = new EmptyAllocatableMark();
+    DefaultOnReadMark mark =
+        new DefaultOnReadMark("status", "allocatable", /* marksNewObjects= */ true);
     ObjectValue served = mark.toServed(JsonReader.readStored(STORED.unsafeArray()));
 
     assertThat(served.names()).containsExactly("status");
