@@ -49,7 +49,8 @@ final class StorageClassRules implements KindRules {
       object.field("reclaimPolicy").requireUnchangedEnum(before.field("reclaimPolicy"));
     } else {
       for (String member : List.of("parameters", "provisioner", "reclaimPolicy")) {
-        if (!object.field(member).value().equals(before.field(member).value())) {
+        // An empty map differs from an absent one here.
+        if (!object.field(member).shownValue().equals(before.field(member).shownValue())) {
           object.field(member).reportForbidden("updates to " + member + " are forbidden.");
         }
       }

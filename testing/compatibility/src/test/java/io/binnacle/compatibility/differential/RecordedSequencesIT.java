@@ -31,6 +31,11 @@ class RecordedSequencesIT {
     play(sequences, "1.37", folder);
   }
 
+  @Test
+  void rulesThatLaterVersionsChangeApplyOnKubernetes135(@TempDir Path folder) throws Exception {
+    play(table("regressions-1.35.jsonl.gz"), "1.35", folder);
+  }
+
   private static void play(List<Sequence> sequences, String version, Path folder) throws Exception {
     Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
 
