@@ -3,7 +3,7 @@ package io.binnacle.kernel.access;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
-import io.binnacle.apimachinery.error.ImpersonatedUserFormatter;
+import io.binnacle.apimachinery.error.ImpersonationMessages;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
@@ -33,15 +33,9 @@ public enum ImpersonationFilter {
   /// Returns the error for a target that has groups, a UID or extra values, but no name.
   ApiException missingUser(UserInfo target) {
     if (this == CONSTRAINED) {
-      return ApiErrors.badRequest(
-          "requested "
-              + ImpersonatedUserFormatter.goSyntax(target)
-              + " without impersonating a user name");
+      return ApiErrors.badRequest(ImpersonationMessages.missingUserName(target));
     }
-    String message =
-        "requested "
-            + ImpersonatedUserFormatter.references(target)
-            + " without impersonating a user";
+    String message = ImpersonationMessages.missingUser(target);
     return this == LEGACY
         ? ApiErrors.badRequest(message)
         : new ApiException(Status.failure(500, "InternalError", message), FailureSource.FILTER);

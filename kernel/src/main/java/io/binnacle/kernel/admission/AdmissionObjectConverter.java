@@ -192,7 +192,7 @@ public final class AdmissionObjectConverter {
   AdmissionRequest patch(
       AdmissionRequest request,
       byte[] patch,
-      PatchScope scope,
+      AdmissionPatchContext scope,
       Consumer<ObjectValue> beforeDefaults)
       throws SpiException {
     JsonPatch operations;
@@ -227,7 +227,7 @@ public final class AdmissionObjectConverter {
   private ObjectValue decodePatched(
       AdmissionRequest request,
       ObjectValue patched,
-      PatchScope scope,
+      AdmissionPatchContext scope,
       Consumer<ObjectValue> beforeDefaults)
       throws SpiException {
     ObjectValue document =
@@ -246,7 +246,7 @@ public final class AdmissionObjectConverter {
   NormalizedObject decode(
       AdmissionRequest request,
       ObjectValue document,
-      PatchScope scope,
+      AdmissionPatchContext scope,
       Consumer<ObjectValue> beforeDefaults)
       throws IllTypedException {
     ResourceCatalog served = catalog.get();

@@ -1,6 +1,5 @@
 package io.binnacle.kernel.admission;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.apimachinery.schema.IllTypedException;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +128,7 @@ final class RequestAdmission {
     public NormalizedObject decode(AdmissionRequest request, ObjectValue document)
         throws IllTypedException {
       wasPatched.set(true);
-      return objects.decode(request, document, scope.patches(), _ -> {});
+      return objects.decode(request, document, scope.patchContext(), _ -> {});
     }
 
     @Override
@@ -153,7 +153,7 @@ final class RequestAdmission {
       return objects.patch(
           request,
           patch,
-          scope.patches(),
+          scope.patchContext(),
           decoded -> differedBeforeDefaults = !request.object().equals(Optional.of(decoded)));
     }
 
@@ -162,7 +162,7 @@ final class RequestAdmission {
       boolean isFirst = !wasPatched.getAndSet(true);
       return !patched.object().equals(request.object())
           || differedBeforeDefaults
-          || (isFirst && scope.patches().hasPreciseTime().getAsBoolean());
+          || (isFirst && scope.patchContext().hasPreciseTime().getAsBoolean());
     }
 
     @Override

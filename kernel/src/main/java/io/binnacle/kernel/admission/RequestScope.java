@@ -14,10 +14,10 @@ public record RequestScope(
     Consumer<String> warnings,
     BiConsumer<String, String> auditAnnotations,
     Deadline deadline,
-    PatchScope patches) {
+    AdmissionPatchContext patchContext) {
 
   public RequestScope(
       Consumer<String> warnings, BiConsumer<String, String> auditAnnotations, Deadline deadline) {
-    this(warnings, auditAnnotations, deadline, PatchScope.NONE);
+    this(warnings, auditAnnotations, deadline, AdmissionPatchContext.NONE);
   }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.kernel.admission.PatchScope;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.value.ObjectValue;
@@ -16,7 +16,7 @@ public interface AdmissionControl {
   /// @param origin the client's request, which collects warnings and audit annotations
   /// @throws io.binnacle.apimachinery.error.ApiException when the request is denied
   Optional<ObjectValue> mutate(
-      AdmissionRequest request, OperationRequest origin, PatchScope patches);
+      AdmissionRequest request, OperationRequest origin, AdmissionPatchContext patches);
 
   /// Runs validating admission.
   ///

@@ -13,7 +13,7 @@ import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.apimachinery.schema.QuantityNotation;
 import io.binnacle.apimachinery.thread.ClientThreadLimit;
 import io.binnacle.apimachinery.value.Subtrees;
-import io.binnacle.kernel.admission.PatchScope;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
 import io.binnacle.kernel.catalog.ObjectUpdate;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.DeleteOptions;
@@ -194,8 +194,8 @@ public final class WriteSteps {
       Metadata.checkName(object, target.key().name());
     }
     AtomicReference<WriteRequest> patched = new AtomicReference<>(write);
-    PatchScope patches =
-        new PatchScope(
+    AdmissionPatchContext patches =
+        new AdmissionPatchContext(
             write.now(),
             (result, emptyFields) -> patched.set(write.afterPatch(result, emptyFields)),
             () -> !target.view().isUnstructured() && setsManagerTime(write, written));
@@ -252,7 +252,10 @@ public final class WriteSteps {
   /// Returns the object as the mutating plugins change it. Restores its field managers if a plugin
   /// made them invalid.
   private ObjectValue runMutatingAdmission(
-      AdmissionRequest request, ObjectValue object, OperationRequest origin, PatchScope patches) {
+      AdmissionRequest request,
+      ObjectValue object,
+      OperationRequest origin,
+      AdmissionPatchContext patches) {
     ObjectValue mutated = admission.mutate(request, origin, patches).orElse(object);
     if (Subtrees.isSame(mutated, object)) {
       return object;
@@ -450,7 +453,8 @@ public final class WriteSteps {
             object);
     AdmissionRequest request = creationOfUnstored(target, create.options(), object);
     boolean hasManagers = !ManagedFields.entries(object).isEmpty();
-    PatchScope patches = new PatchScope(now(), (_, _) -> {}, () -> hasManagers);
+    AdmissionPatchContext patches =
+        new AdmissionPatchContext(now(), (_, _) -> {}, () -> hasManagers);
     return Metadata.withDistinctOwnersAfterAdmission(
         runMutatingAdmission(request, object, target.request(), patches), target.warnings());
   }
@@ -478,7 +482,7 @@ public final class WriteSteps {
             .withName(target.request().name())
             .admissionRequest(
                 Operation.DELETE, Optional.empty(), old, options.toValue(), options.dryRun());
-    admission.mutate(request, target.request(), PatchScope.NONE);
+    admission.mutate(request, target.request(), AdmissionPatchContext.NONE);
     admission.validate(request, target.request());
   }
 

@@ -1,16 +1,14 @@
 package io.binnacle.kernel.engine;
 
-import java.time.Duration;
-import io.binnacle.kernel.admission.PatchScope;
-import java.net.InetAddress;
-import io.binnacle.kernel.audit.AuditTrail;
-import io.binnacle.kernel.exchange.RequestBody;
-import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
+import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.operation.OperationDispatcher;
@@ -25,7 +23,9 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +185,7 @@ public abstract class EngineClient {
   public static class OpenAdmission implements AdmissionControl {
     @Override
     public Optional<ObjectValue> mutate(
-        AdmissionRequest request, OperationRequest origin, PatchScope patches) {
+        AdmissionRequest request, OperationRequest origin, AdmissionPatchContext patches) {
       return request.object();
     }
 

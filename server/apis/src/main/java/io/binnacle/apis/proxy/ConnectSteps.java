@@ -1,8 +1,8 @@
 package io.binnacle.apis.proxy;
 
-import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -96,7 +96,7 @@ public record ConnectSteps(
             Optional.empty(),
             ObjectValue.empty(),
             /* dryRun= */ false);
-    admission.mutate(connection, request, PatchScope.NONE);
+    admission.mutate(connection, request, AdmissionPatchContext.NONE);
     admission.validate(connection, request);
   }
 

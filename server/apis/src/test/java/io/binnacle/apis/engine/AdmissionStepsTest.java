@@ -1,17 +1,17 @@
 package io.binnacle.apis.engine;
 
-import io.binnacle.kernel.write.AdmissionControl;
-import java.time.Duration;
-import io.binnacle.kernel.admission.PatchScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
 import io.binnacle.kernel.engine.EngineClient;
 import io.binnacle.kernel.operation.OperationRequest;
+import io.binnacle.kernel.write.AdmissionControl;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ class AdmissionStepsTest {
   private final class RecordingAdmission extends EngineClient.OpenAdmission {
     @Override
     public Optional<ObjectValue> mutate(
-        AdmissionRequest request, OperationRequest origin, PatchScope patches) {
+        AdmissionRequest request, OperationRequest origin, AdmissionPatchContext patches) {
       return newName.isEmpty()
           ? request.object()
           : request.object().map(o -> o.withAt(Value.of(newName), "metadata", "name"));

@@ -1,12 +1,12 @@
 package io.binnacle.apis.engine;
 
-import io.binnacle.kernel.admission.PatchScope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.schema.ObjectCompleter;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.KubernetesApi;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.engine.EngineClient;
@@ -114,7 +114,7 @@ public final class EnginePair implements AutoCloseable {
 
     @Override
     public Optional<ObjectValue> mutate(
-        AdmissionRequest request, OperationRequest origin, PatchScope patches) {
+        AdmissionRequest request, OperationRequest origin, AdmissionPatchContext patches) {
       return request
           .object()
           .map(

@@ -1,9 +1,9 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.kernel.admission.PatchScope;
 import io.binnacle.apis.rbac.EscalationCheck;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.admission.AdmissionChain;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
 import io.binnacle.kernel.admission.RequestScope;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.write.AdmissionControl;
@@ -28,7 +28,7 @@ final class DispatcherAdapters {
     return new AdmissionControl() {
       @Override
       public Optional<ObjectValue> mutate(
-          AdmissionRequest request, OperationRequest origin, PatchScope patches) {
+          AdmissionRequest request, OperationRequest origin, AdmissionPatchContext patches) {
         Optional<ObjectValue> object = chain.mutate(request, scope(origin, patches));
         object.ifPresent(mutated -> escalation.check(request, mutated));
         return object;
@@ -37,12 +37,12 @@ final class DispatcherAdapters {
       @Override
       public void validate(AdmissionRequest request, OperationRequest origin) {
         checks.forEach(check -> check.accept(request));
-        chain.validate(request, scope(origin, PatchScope.NONE));
+        chain.validate(request, scope(origin, AdmissionPatchContext.NONE));
       }
     };
   }
 
-  private static RequestScope scope(OperationRequest request, PatchScope patches) {
+  private static RequestScope scope(OperationRequest request, AdmissionPatchContext patches) {
     return new RequestScope(
         request.warnings()::add, request.audit()::annotate, request.deadline(), patches);
   }

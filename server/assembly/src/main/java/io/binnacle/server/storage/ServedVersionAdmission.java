@@ -1,6 +1,6 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.kernel.admission.PatchScope;
+import io.binnacle.kernel.admission.AdmissionPatchContext;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.OperationRequest;
@@ -18,7 +18,7 @@ record ServedVersionAdmission(AdmissionControl next, Supplier<ResourceCatalog> c
 
   @Override
   public Optional<ObjectValue> mutate(
-      AdmissionRequest request, OperationRequest origin, PatchScope patches) {
+      AdmissionRequest request, OperationRequest origin, AdmissionPatchContext patches) {
     Optional<Hidden> hidden = hidden(request);
     if (hidden.isEmpty()) {
       return next.mutate(request, origin, patches);

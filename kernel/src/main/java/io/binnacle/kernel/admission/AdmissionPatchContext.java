@@ -13,10 +13,11 @@ import java.util.function.BooleanSupplier;
 /// @param onDecoded gets each patched object and its empty fields, which decoding drops
 /// @param hasPreciseTime whether upstream's object has a time with nanoseconds, which the first
 ///   patch drops by passing the object through JSON
-public record PatchScope(
+public record AdmissionPatchContext(
     Instant now,
     BiConsumer<ObjectValue, OmittedEmptyFields> onDecoded,
     BooleanSupplier hasPreciseTime) {
   /// For requests that write no object.
-  public static final PatchScope NONE = new PatchScope(Instant.EPOCH, (_, _) -> {}, () -> false);
+  public static final AdmissionPatchContext NONE =
+      new AdmissionPatchContext(Instant.EPOCH, (_, _) -> {}, () -> false);
 }

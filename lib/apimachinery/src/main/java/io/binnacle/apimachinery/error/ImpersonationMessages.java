@@ -6,14 +6,23 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Prints an impersonated user as kube-apiserver's errors do. Pure.
-public final class ImpersonatedUserFormatter {
+/// kube-apiserver's messages for impersonation headers without a user. Pure.
+public final class ImpersonationMessages {
   private static final String AUTHENTICATION = "authentication.k8s.io/v1";
 
-  private ImpersonatedUserFormatter() {}
+  private ImpersonationMessages() {}
+
+  public static String missingUser(UserInfo target) {
+    return "requested " + references(target) + " without impersonating a user";
+  }
+
+  /// The message with constrained impersonation.
+  public static String missingUserName(UserInfo target) {
+    return "requested " + goSyntax(target) + " without impersonating a user name";
+  }
 
   /// Prints each part of a user as Go prints an ObjectReference.
-  public static String references(UserInfo user) {
+  private static String references(UserInfo user) {
     List<String> parts = new ArrayList<>();
     user.groups().forEach(group -> parts.add(reference("Group", group, "", "")));
     new TreeMap<>(user.extra())
@@ -32,7 +41,7 @@ public final class ImpersonatedUserFormatter {
   }
 
   /// Prints a user without a name as Go prints a `user.DefaultInfo`.
-  public static String goSyntax(UserInfo user) {
+  private static String goSyntax(UserInfo user) {
     String extra =
         user.extra().isEmpty()
             ? "(nil)"
