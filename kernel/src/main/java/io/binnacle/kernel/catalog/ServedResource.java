@@ -69,8 +69,7 @@ public interface ServedResource extends ObjectCompleter {
   /// @param updated the object of an update, without the parts that the request cannot change
   ObjectValue alignNotation(ObjectValue stored, ObjectValue updated);
 
-  /// Returns whether equal values are always written alike, so that [#alignNotation] changes
-  /// nothing.
+  /// Returns whether equal values are always written alike, and need no [#alignNotation].
   boolean hasOneNotation();
 
   /// Validates a new object.

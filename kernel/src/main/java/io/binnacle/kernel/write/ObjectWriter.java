@@ -365,12 +365,12 @@ public final class ObjectWriter {
   }
 
   /// Checks the object's resourceVersion and replaces it by that of the stored object. A new object
-  /// has none.
+  /// keeps the client's until it is stored.
   private static ObjectValue withStoredVersion(WriteRequest write, ObjectValue object) {
     RequestTarget target = write.target();
     long version = ResourceVersionParser.ofObject(Metadata.text(object, "resourceVersion"));
     if (write.creates()) {
-      return ObjectVersion.withoutResourceVersion(object);
+      return object;
     }
     String stored = Metadata.text(write.old(), "resourceVersion");
     boolean specified = version != 0;

@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.schema.SchemaFile;
 import io.binnacle.apimachinery.schema.SchemaSet;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.schema.VersionRange;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.Map;
@@ -30,7 +31,8 @@ public final class BuiltInSchemas {
         _ ->
             SchemaFile.parse(
                 JarResource.text(BuiltInSchemas.class, "api-facts.txt"),
-                line -> VersionRange.includes(line, version)));
+                line -> VersionRange.includes(line, version),
+                VersionChange.EMBEDDED_STRUCTS_IN_ERRORS.isIn(version)));
   }
 
   /// Returns the schema of a kind in a version.

@@ -19,20 +19,24 @@ public final class SchemaFile {
   private final Map<String, StructSchema> structs = new HashMap<>();
 
   private final Predicate<String> applies;
+  private final boolean namesEmbeddedStructs;
 
-  private SchemaFile(Predicate<String> applies) {
+  private SchemaFile(Predicate<String> applies, boolean namesEmbeddedStructs) {
     this.applies = applies;
+    this.namesEmbeddedStructs = namesEmbeddedStructs;
   }
 
   public static SchemaSet parse(String text) {
-    return parse(text, _ -> true);
+    return parse(text, _ -> true, /* namesEmbeddedStructs= */ true);
   }
 
   /// Finds the structs. The lines of their fields are read when these are first needed.
   ///
   /// @param applies selects the lines of structs and fields
-  public static SchemaSet parse(String text, Predicate<String> applies) {
-    SchemaFile file = new SchemaFile(applies);
+  /// @param namesEmbeddedStructs whether the paths in decoding errors include embedded Go structs
+  public static SchemaSet parse(
+      String text, Predicate<String> applies, boolean namesEmbeddedStructs) {
+    SchemaFile file = new SchemaFile(applies, namesEmbeddedStructs);
     int start = text.startsWith("#") ? text.indexOf("\nT ") + 1 : 0;
     while (start < text.length()) {
       int next = text.indexOf("\nT ", start);
@@ -87,7 +91,7 @@ public final class SchemaFile {
         facts.list("en="),
         facts.has("gr"),
         facts.value("de="),
-        facts.text("em="));
+        namesEmbeddedStructs ? facts.text("em=") : "");
   }
 
   private static List<Integer> numbers(String path) {

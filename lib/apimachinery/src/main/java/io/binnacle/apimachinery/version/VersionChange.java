@@ -32,6 +32,8 @@ public enum VersionChange {
   /// Errors say "label key" instead of "qualified name", and give the lengths of labels in bytes.
   LABEL_KEY_MESSAGES(1, 35),
 
+  /// The path in a decoding error includes embedded Go structs.
+  EMBEDDED_STRUCTS_IN_ERRORS(1, 35),
   /// A set in a label selector can end with an even number of commas.
   SELECTOR_TRAILING_COMMAS(1, 35),
 

@@ -12,6 +12,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plays sequences that the differential test recorded on kube-apiserver.
 class RecordedSequencesIT {
@@ -31,9 +33,10 @@ class RecordedSequencesIT {
     play(sequences, "1.37", folder);
   }
 
-  @Test
-  void rulesThatLaterVersionsChangeApplyOnKubernetes135(@TempDir Path folder) throws Exception {
-    play(table("regressions-1.35.jsonl.gz"), "1.35", folder);
+  @ParameterizedTest
+  @ValueSource(strings = {"1.34", "1.35"})
+  void earlierVersionsKeepTheirOwnRules(String version, @TempDir Path folder) throws Exception {
+    play(table("regressions-" + version + ".jsonl.gz"), version, folder);
   }
 
   private static void play(List<Sequence> sequences, String version, Path folder) throws Exception {
