@@ -141,7 +141,12 @@ public final class ServerJvm {
     return arguments.length == 0
         || arguments[0].startsWith("-")
         || arguments[0].equals("dev")
-        || arguments[0].equals("server");
+        || arguments[0].equals("server")
+        || validates(arguments);
+  }
+
+  private static boolean validates(String... arguments) {
+    return arguments.length > 1 && arguments[0].equals("validate");
   }
 
   /**
@@ -263,6 +268,7 @@ public final class ServerJvm {
   public boolean isShortLived(String... arguments) {
     List<String> argumentList = Arrays.asList(arguments);
     return hostsTests(arguments)
+        || validates(arguments)
         || argumentList.contains("--ephemeral")
         || argumentList.contains("--ephemeral=true")
         || ("true".equalsIgnoreCase(environment.get("BINNACLE_EPHEMERAL"))

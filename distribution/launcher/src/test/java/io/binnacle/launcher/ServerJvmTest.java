@@ -56,6 +56,8 @@ class ServerJvmTest {
     "envtest --help,false",
     "with-cluster --nodes 2 -- helm --help,true",
     "with-cluster --help,false",
+    "validate -,true",
+    "validate --help,false",
     "kubeconfig,false"
   })
   void serversAreRecognized(String arguments, boolean isServer) {

@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.manifests.ManifestLoader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -228,6 +229,12 @@ public final class BinnacleServer implements AutoCloseable {
   /// Handles a request of the program that runs the server, as the administrator.
   public Response handleAsAdmin(RawRequest request) {
     return parts.frontend().requests().handleAsAdmin(request);
+  }
+
+  /// Returns a ready server as the target of further manifests.
+  public ManifestLoader.Target manifestTarget() {
+    return Startup.manifestTarget(
+        parts.options(), parts.api(), parts.store(), parts.openStore().get().orElseThrow());
   }
 
   /// Returns the administrator's kubeconfig for the server's [#address].

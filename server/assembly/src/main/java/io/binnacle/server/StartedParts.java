@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.ServerLifecycle;
 import io.binnacle.server.lifecycle.StallWatchdog;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 record StartedParts(
     ServerOptions options,
     ServerRuntime runtime,
+    LoopbackApi api,
     ServerKeys keys,
     StorageComponents store,
     Frontend frontend,

@@ -131,7 +131,7 @@ final class Startup {
     }
     runtime.hooks().markFinished(PostStartHook.FRONT_PROXY_CERTIFICATE);
     listening.open(frontend);
-    return new StartedParts(options, runtime, keys, store, frontend, openStore::current);
+    return new StartedParts(options, runtime, api, keys, store, frontend, openStore::current);
   }
 
   /// Starts the store and everything that needs it. The server is ready when this returns.
@@ -318,14 +318,7 @@ final class Startup {
     store.newlyEnforced().log(api.client());
     api.objects().awaitSynced();
     // After the server's own controllers, which serve CRDs, and before those of plugins.
-    ManifestLoader.load(
-        options.manifests(),
-        new ManifestLoader.Target(
-            api::enabledCatalog,
-            api.objects(),
-            open.requests()::handleAsServer,
-            store.backend(),
-            options.controllers().includes(ControllerOptions.SERVICE_ACCOUNTS)));
+    ManifestLoader.load(options.manifests(), manifestTarget(options, api, store, open));
     Optional<ControllerManager> created = bootstrap.createControllerManager();
     if (created.isPresent()) {
       ControllerManager manager = created.get();
@@ -338,6 +331,16 @@ final class Startup {
       }
     }
     return bootstrap.clientCas()::publish;
+  }
+
+  static ManifestLoader.Target manifestTarget(
+      ServerOptions options, LoopbackApi api, StorageComponents store, OpenStore open) {
+    return new ManifestLoader.Target(
+        api::enabledCatalog,
+        api.objects(),
+        open.requests()::handleAsServer,
+        store.backend(),
+        options.controllers().includes(ControllerOptions.SERVICE_ACCOUNTS));
   }
 
   private void closeAt(ShutdownStage stage, AutoCloseable part) {

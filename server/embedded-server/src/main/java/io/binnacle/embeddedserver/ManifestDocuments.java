@@ -90,6 +90,8 @@ final class ManifestDocuments {
   }
 
   private static void logWarning(String warning) {
-    LOG.atWarn().addKeyValue("warning", warning).log("manifests read with a warning");
+    LOG.atWarn()
+        .addKeyValue("warning", warning)
+        .log("manifests read with a warning; check the files that the test loads");
   }
 }

@@ -77,7 +77,7 @@ final class AdmissionManifests {
     try {
       decoded = resource.decode(object.forApply());
     } catch (IllTypedException e) {
-      throw ManifestCheck.illTyped(object, String.valueOf(e.getMessage()));
+      throw TypeErrors.first(resource, object, e);
     }
     if (!decoded.unknownFields().isEmpty()) {
       String field = decoded.unknownFields().getFirst();

@@ -66,12 +66,12 @@ final class ClusterDump {
     return objects;
   }
 
-  private static boolean isWebhookConfiguration(ManifestObject object) {
+  static boolean isWebhookConfiguration(ManifestObject object) {
     return object.is("MutatingWebhookConfiguration.admissionregistration.k8s.io")
         || object.is("ValidatingWebhookConfiguration.admissionregistration.k8s.io");
   }
 
-  private static boolean isAggregatedApi(ManifestObject object) {
+  static boolean isAggregatedApi(ManifestObject object) {
     return object.is("APIService.apiregistration.k8s.io")
         && object.value().object("spec", "service").isPresent();
   }
@@ -130,17 +130,14 @@ final class ClusterDump {
 
   /// Stores the objects in the version in which they were exported, which needs no conversion.
   private ObjectValue withoutConversionWebhook(ManifestObject crd, ObjectValue value) {
-    if (!value.hasTextAt("Webhook", "spec", "conversion", "strategy")) {
+    if (!crd.hasConversionWebhook()) {
       return value;
     }
     warnings.accept(
         crd + " is loaded without its conversion webhook, which belongs to the original cluster");
     ObjectValue unconverted =
         value.withAt(ObjectValue.of("strategy", Value.of("None")), "spec", "conversion");
-    String kind =
-        value.text("spec", "names", "kind").orElse("")
-            + "."
-            + value.text("spec", "group").orElse("");
+    String kind = crd.definedKind();
     return written.stream()
         .filter(object -> object.is(kind))
         .findFirst()

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// A directory with a kustomization file. Its other files are not its objects: the kustomization
 /// selects, changes and generates those.
@@ -30,12 +29,12 @@ record Kustomization(Path directory) {
   /// Returns what `kubectl kustomize` prints.
   ///
   /// @param kubectl the program
-  ManifestText render(String kubectl, Consumer<String> warnings) throws ManifestException {
+  ManifestText render(String kubectl, ManifestProblem.Handler problems) throws ManifestException {
     try {
       // A second pipe could fill up while the first is read.
       Path messages = Files.createTempFile("binnacle-kustomize", ".log");
       try {
-        return render(start(kubectl, messages), messages, warnings);
+        return render(start(kubectl, messages), messages, problems);
       } finally {
         DurableFile.delete(messages);
       }
@@ -60,16 +59,19 @@ record Kustomization(Path directory) {
     }
   }
 
-  private ManifestText render(Process process, Path messages, Consumer<String> warnings)
+  private ManifestText render(Process process, Path messages, ManifestProblem.Handler problems)
       throws IOException, InterruptedException, ManifestException {
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     int status = process.waitFor();
     String message = new String(Files.readAllBytes(messages), StandardCharsets.UTF_8).strip();
     if (status != 0) {
-      throw error("kubectl kustomize failed: " + message);
+      problems.report(error("kubectl kustomize failed: " + message).problem());
+      return new ManifestText(directory.toString(), "");
     }
-    message.lines().forEach(line -> warnings.accept(directory + ": " + line));
+    for (String line : message.lines().toList()) {
+      problems.report(ManifestProblem.warning(directory, line));
+    }
     return new ManifestText(directory + " (output of kubectl kustomize)", output);
   }
 

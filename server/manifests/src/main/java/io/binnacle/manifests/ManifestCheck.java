@@ -26,12 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Finds the mistakes in manifests that show without a cluster. Confined to one thread.
 final class ManifestCheck {
-  private static final Pattern ILL_TYPED_FIELD = Pattern.compile("struct field \\w*\\.(\\S+)");
 
   private final ResourceCatalog builtIn;
   private final ImportValidation validation;
@@ -60,11 +57,9 @@ final class ManifestCheck {
   private void check(ManifestObject object) throws ManifestException {
     Optional<ServedResource> resource =
         builtIn.ofKind(object.type()).flatMap(found -> builtIn.findServed(found.address()));
-    String group = object.type().group();
-    // The group of a CRD has a dot.
     if (resource.isEmpty()
         && !crds.containsKey(object.groupKind())
-        && (builtIn.isBuiltIn(group) || !group.contains("."))) {
+        && !mayBeCustom(object, builtIn)) {
       throw unknownKind(object, builtIn);
     }
     if (object.name().isEmpty() && Metadata.text(object.value(), "generateName").isEmpty()) {
@@ -79,6 +74,12 @@ final class ManifestCheck {
       // The cluster or a plugin may have the CRD.
       var _ = needsValidation(object, /* isNamespaced= */ true);
     }
+  }
+
+  /// Whether a CRD could define the object's kind. The group of a CRD has a dot.
+  static boolean mayBeCustom(ManifestObject object, ResourceCatalog catalog) {
+    String group = object.type().group();
+    return group.contains(".") && !catalog.isBuiltIn(group);
   }
 
   static ManifestException unknownKind(ManifestObject object, ResourceCatalog catalog) {
@@ -143,7 +144,7 @@ final class ManifestCheck {
     try {
       decoded = resource.decode(asCreated(object, isNamespaced));
     } catch (IllTypedException e) {
-      throw illTyped(object, String.valueOf(e.getMessage()));
+      throw TypeErrors.first(resource, object, e);
     }
     // Another version of Kubernetes may have exported fields that this one lacks.
     if (!object.isExported() && !decoded.unknownFields().isEmpty()) {
@@ -153,24 +154,9 @@ final class ManifestCheck {
     if (needsValidation(object, isNamespaced)) {
       throwIfAny(object, validation.ofNewBuiltIn(resource, decoded.object()));
       if (object.isCrd()) {
-        ObjectValue spec = decoded.object().object("spec").orElseThrow();
-        crds.put(
-            spec.text("names", "kind").orElseThrow() + "." + spec.text("group").orElseThrow(),
-            decoded.object());
+        crds.put(object.definedKind(), decoded.object());
       }
     }
-  }
-
-  static ManifestException illTyped(ManifestObject object, String message) {
-    Matcher found = ILL_TYPED_FIELD.matcher(message);
-    String field = found.find() ? found.group(1) : "";
-    Optional<String> unquoted =
-        message.endsWith("of type string") && !field.isEmpty()
-            ? UnquotedFieldFinder.find(object.value(), field)
-            : Optional.empty();
-    return unquoted
-        .map(path -> object.error(path, path + " must be a string; put the value in quotes"))
-        .orElseGet(() -> object.error(field, message));
   }
 
   private void checkCustom(ManifestObject object, ObjectValue crd) throws ManifestException {
@@ -218,13 +204,20 @@ final class ManifestCheck {
         && value.object("spec").filter(spec -> !spec.has("serviceAccountName")).isPresent()) {
       value = value.withAt(Value.of("default"), "spec", "serviceAccountName");
     }
+    return inNamespace(value, isNamespaced, object.namespace());
+  }
+
+  /// Gives an object a namespace if it needs one and has none, and removes one that it must not
+  /// have.
+  static ObjectValue inNamespace(ObjectValue value, boolean isNamespaced, String namespace) {
     if (!isNamespaced) {
       return value.withoutAt("metadata", "namespace");
     }
-    boolean isIllTyped =
-        value.at("metadata", "namespace").orElse(NullValue.NULL) != NullValue.NULL
-            && value.text("metadata", "namespace").isEmpty();
-    return isIllTyped ? value : value.withAt(Value.of(object.namespace()), "metadata", "namespace");
+    Value written = value.at("metadata", "namespace").orElse(NullValue.NULL);
+    boolean isMissing =
+        value.object("metadata").isPresent()
+            && (written == NullValue.NULL || written.equals(Value.of("")));
+    return isMissing ? value.withAt(Value.of(namespace), "metadata", "namespace") : value;
   }
 
   static void throwIfAny(ManifestObject object, List<FieldError> errors) throws ManifestException {

@@ -27,6 +27,7 @@ final class ManifestClient {
 
   private final LoopbackClient plain;
   private final LoopbackClient strict;
+  private final LoopbackClient dryRun;
   private final LoopbackClient restoring;
   private final List<String> warnings = new ArrayList<>();
 
@@ -35,15 +36,22 @@ final class ManifestClient {
     plain = new LoopbackClient(objects, FIELD_MANAGER, pipeline);
     strict =
         new LoopbackClient(
-            objects, FIELD_MANAGER, request -> noting.apply(withStrictValidation(request)));
+            objects,
+            FIELD_MANAGER,
+            request -> noting.apply(withParameter(request, "fieldValidation", "Strict")));
+    dryRun =
+        new LoopbackClient(
+            objects,
+            FIELD_MANAGER,
+            request -> noting.apply(withParameter(request, "dryRun", "All")));
     restoring =
         new LoopbackClient(
             objects, FIELD_MANAGER, request -> Restoration.during(() -> noting.apply(request)));
   }
 
-  private static RawRequest withStrictValidation(RawRequest request) {
+  private static RawRequest withParameter(RawRequest request, String name, String value) {
     Map<String, List<String>> parameters = new HashMap<>(request.query().byName());
-    parameters.put("fieldValidation", List.of("Strict"));
+    parameters.put(name, List.of(value));
     return new RawRequest(
         request.method(),
         request.path(),
@@ -57,7 +65,8 @@ final class ManifestClient {
   private Response noteWarnings(Response response) {
     for (Header header : response.headers()) {
       if (header.name().equals("Warning")) {
-        warnings.add(header.value().replaceFirst("^299 - \"(.*)\"$", "$1").replace("\\\"", "\""));
+        warnings.add(
+            header.value().replaceFirst("^299 - \"(.*)\"$", "$1").replaceAll("\\\\(.)", "$1"));
       }
     }
     return response;
@@ -78,6 +87,23 @@ final class ManifestClient {
   /// Stores an exported object with its UID, generation, timestamps and status.
   ObjectValue restore(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
     return restoring.create(resource, Metadata.text(object, "namespace"), object);
+  }
+
+  ObjectValue create(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
+    return strict.create(resource, Metadata.text(object, "namespace"), object);
+  }
+
+  /// Checks an object as a new one, whether or not it exists, and stores nothing.
+  ObjectValue dryRunCreate(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
+    try {
+      return dryRun.create(resource, Metadata.text(object, "namespace"), object);
+    } catch (ApiFailure e) {
+      // The server finds this out last.
+      if (e.status().reason().equals("AlreadyExists")) {
+        return object;
+      }
+      throw e;
+    }
   }
 
   /// Applies an object on the server side, or creates it if it has only a `generateName`.

@@ -1,16 +1,27 @@
 package io.binnacle.manifests;
 
+import io.binnacle.manifests.ManifestProblem.Place;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 
 /// Reports a manifest that cannot be read or applied. The message begins with `FILE:LINE:`.
 public final class ManifestException extends SpiException {
-  /// @param place the file, and the line if it is known
-  ManifestException(ErrorKind kind, String place, String problem) {
-    super(kind, "MANIFEST", place + ": " + problem);
+  private final ManifestProblem problem;
+
+  ManifestException(ErrorKind kind, ManifestProblem problem) {
+    super(kind, "MANIFEST", problem.toString());
+    this.problem = problem;
   }
 
-  ManifestException(String place, String problem) {
-    this(ErrorKind.CALLER, place, problem);
+  ManifestException(Place place, String message) {
+    this(ErrorKind.CALLER, ManifestProblem.error(place, message));
+  }
+
+  ManifestException(String file, String message) {
+    this(Place.of(file), message);
+  }
+
+  ManifestProblem problem() {
+    return problem;
   }
 }

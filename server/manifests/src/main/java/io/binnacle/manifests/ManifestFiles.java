@@ -1,5 +1,7 @@
 package io.binnacle.manifests;
 
+import java.net.URL;
+import io.binnacle.manifests.ManifestProblem.Place;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
@@ -12,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,40 +21,48 @@ import java.util.stream.Stream;
 ///
 /// @param standardInput what the path `-` stands for
 /// @param kubectl the program that renders kustomizations
-record ManifestFiles(InputStream standardInput, String kubectl) {
+/// @param argument what messages call a path on the command line
+record ManifestFiles(InputStream standardInput, String kubectl, String argument) {
   private static final Pattern EXTENSION = Pattern.compile("(?i).*\\.(ya?ml|json)");
 
   /// As a path, a URL has lost its second slash.
   private static final Pattern URL = Pattern.compile("(?is)https?:/.*");
 
+  ManifestFiles(InputStream standardInput, String kubectl) {
+    this(standardInput, kubectl, "--manifests");
+  }
+
   /// Returns the objects of a file or a kustomization, or of the files below a directory in the
   /// order of their paths.
-  List<ManifestObject> read(Path path, Consumer<String> warnings) throws SpiException {
+  ///
+  /// @param problems receives what is wrong with the content
+  /// @throws SpiException if the path cannot be read
+  List<ManifestObject> read(Path path, ManifestProblem.Handler problems) throws SpiException {
     if (path.toString().equals(StartupManifests.STANDARD_INPUT)) {
-      return text("standard input", standardInput::readAllBytes).parse(warnings);
+      return objects("standard input", standardInput::readAllBytes, problems);
     }
     if (URL.matcher(path.toString()).matches() && !Files.exists(path)) {
       throw new ManifestException(
-          "--manifests",
-          "does not download files; run \"curl -fsSL URL -o FILE\" and specify the file");
+          argument, "does not download files; run \"curl -fsSL URL -o FILE\" and specify the file");
     }
     Optional<Kustomization> kustomization = Kustomization.at(path);
     if (kustomization.isPresent()) {
-      return kustomization.get().render(kubectl, warnings).parse(warnings);
+      ManifestText rendered = kustomization.get().render(kubectl, problems);
+      return ManifestReader.read(rendered.source(), rendered.text(), problems);
     }
     List<ManifestObject> objects = new ArrayList<>();
     for (Path file :
-        Files.isDirectory(path) ? filesBelow(path, new HashSet<>(), warnings) : List.of(path)) {
-      objects.addAll(text(file).parse(warnings));
+        Files.isDirectory(path) ? filesBelow(path, new HashSet<>(), problems) : List.of(path)) {
+      objects.addAll(objects(file.toString(), () -> Files.readAllBytes(file), problems));
     }
     return objects;
   }
 
   /// See [ManifestText#readAll].
-  List<ManifestText> readOneLevel(Path path, Consumer<String> warnings) throws SpiException {
+  List<ManifestText> readOneLevel(Path path, ManifestProblem.Handler problems) throws SpiException {
     Optional<Kustomization> kustomization = Kustomization.at(path);
     if (kustomization.isPresent()) {
-      return List.of(kustomization.get().render(kubectl, warnings));
+      return List.of(kustomization.get().render(kubectl, problems));
     }
     List<ManifestText> texts = new ArrayList<>();
     for (Path file : Files.isDirectory(path) ? filesIn(path) : List.of(path)) {
@@ -66,14 +75,14 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     return texts;
   }
 
-  private static List<Path> filesIn(Path directory) throws ManifestException {
+  private List<Path> filesIn(Path directory) throws ManifestException {
     return entries(directory).stream()
         .filter(entry -> hasManifestExtension(entry) && !Files.isDirectory(entry))
         .toList();
   }
 
   /// Returns the entries of a directory of manifests in the order of their names.
-  private static List<Path> entries(Path directory) throws ManifestException {
+  private List<Path> entries(Path directory) throws ManifestException {
     requirePlainFiles(directory);
     try (Stream<Path> listed = Files.list(directory)) {
       // Hidden entries are .git, editors' files, and the second copy in a mounted ConfigMap.
@@ -89,7 +98,7 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
   /// Follows symlinks, and reads each directory once, however many of them lead to it.
   ///
   /// @param visited the real paths of the directories that have been read or are being read
-  private static List<Path> filesBelow(Path directory, Set<Path> visited, Consumer<String> warnings)
+  private List<Path> filesBelow(Path directory, Set<Path> visited, ManifestProblem.Handler problems)
       throws ManifestException {
     Path real = realPath(directory);
     if (!visited.add(real)) {
@@ -98,13 +107,17 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     List<Path> files = new ArrayList<>();
     for (Path entry : entries(directory)) {
       if (Files.isDirectory(entry) && real.startsWith(realPath(entry))) {
-        warnings.accept(entry + ": skipped, because it links to a directory that contains it");
+        problems.report(
+            ManifestProblem.warning(
+                entry, "skipped, because it links to a directory that contains it"));
       } else if (Files.isDirectory(entry)) {
-        files.addAll(filesBelow(entry, visited, warnings));
+        files.addAll(filesBelow(entry, visited, problems));
       } else if (hasManifestExtension(entry)) {
         files.add(entry);
       } else if (Files.isSymbolicLink(entry) && !Files.exists(entry)) {
-        warnings.accept(entry + ": skipped, because the target of this symlink does not exist");
+        problems.report(
+            ManifestProblem.warning(
+                entry, "skipped, because the target of this symlink does not exist"));
       }
     }
     return files;
@@ -122,13 +135,14 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
     return EXTENSION.matcher(String.valueOf(file.getFileName())).matches();
   }
 
-  private static void requirePlainFiles(Path directory) throws ManifestException {
+  private void requirePlainFiles(Path directory) throws ManifestException {
     // It may be a base, or one of several overlays that exclude each other.
     if (Kustomization.at(directory).isPresent()) {
       throw new ManifestException(
           directory.toString(),
           "is a kustomization within a directory of manifests; specify each kustomization that"
-              + " you want with its own --manifests");
+              + " you want with its own "
+              + argument);
     }
     if (Files.isRegularFile(directory.resolve("Chart.yaml"))) {
       throw new ManifestException(
@@ -142,12 +156,30 @@ record ManifestFiles(InputStream standardInput, String kubectl) {
   }
 
   private static ManifestText text(Path file) throws SpiException {
-    return text(file.toString(), () -> Files.readAllBytes(file));
+    String name = file.toString();
+    return new ManifestText(
+        name, TextFile.decode(name, bytes(name, () -> Files.readAllBytes(file))));
   }
 
-  private static ManifestText text(String name, Content content) throws SpiException {
+  private static List<ManifestObject> objects(
+      String name, Content content, ManifestProblem.Handler problems) throws ManifestException {
+    byte[] bytes = bytes(name, content);
+    String text;
     try {
-      return new ManifestText(name, TextFile.decode(name, content.read()));
+      text = TextFile.decode(name, bytes);
+    } catch (SpiException notText) {
+      // The message is "NAME:LINE: PROBLEM" or "NAME: PROBLEM".
+      String[] parts = String.valueOf(notText.getMessage()).substring(name.length()).split(": ", 2);
+      int line = parts[0].isEmpty() ? 0 : Integer.parseInt(parts[0].substring(1));
+      problems.report(ManifestProblem.error(new Place(name, line, ""), parts[1]));
+      return List.of();
+    }
+    return ManifestReader.read(name, text, problems);
+  }
+
+  private static byte[] bytes(String name, Content content) throws ManifestException {
+    try {
+      return content.read();
     } catch (IOException e) {
       throw unreadable(name, e);
     }

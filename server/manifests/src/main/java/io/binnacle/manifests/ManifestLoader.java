@@ -2,7 +2,6 @@ package io.binnacle.manifests;
 
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.Metadata;
@@ -198,7 +197,7 @@ public final class ManifestLoader {
       apply(object, resource, value);
     }
     if (object.isCrd()) {
-      awaitServed(object, resource, deadline);
+      new CrdReadiness(client, catalog).awaitServed(object, resource, deadline);
     }
   }
 
@@ -298,50 +297,6 @@ public final class ManifestLoader {
           resource.address(), value.withAt(Value.of(Metadata.name(stored)), "metadata", "name"));
     }
     written++;
-  }
-
-  private void awaitServed(ManifestObject crd, ResourceDefinition crds, Deadline deadline)
-      throws SpiException, InterruptedException {
-    while (true) {
-      ObjectValue stored =
-          client
-              .requests()
-              .fetch(crds.address(), new ObjectKey("", crd.name()), "")
-              .orElseThrow(() -> crd.error("", "was deleted while it was loaded"));
-      if (isServed(stored)) {
-        return;
-      }
-      for (ObjectValue condition : stored.objects("status", "conditions")) {
-        if (condition.hasTextAt("NamesAccepted", "type")
-            && condition.hasTextAt("False", "status")) {
-          throw crd.error("spec.names", "is not served: " + condition.text("message").orElse(""));
-        }
-      }
-      if (deadline.passed()) {
-        throw crd.error(ErrorKind.UNAVAILABLE, "", "is not served yet; start the server again");
-      }
-      Thread.sleep(PAUSE);
-    }
-  }
-
-  private boolean isServed(ObjectValue crd) {
-    String group = crd.text("spec", "group").orElse("");
-    String plural = crd.text("spec", "names", "plural").orElse("");
-    return crd.objects("spec", "versions").stream()
-        .filter(version -> version.flag("served"))
-        .map(version -> new GroupVersionResource(group, version.text("name").orElse(""), plural))
-        .allMatch(
-            address ->
-                catalog
-                    .get()
-                    .findServed(address)
-                    .flatMap(ServedResource::customResourceDefinition)
-                    .filter(served -> generation(served.withoutSchemas()) >= generation(crd))
-                    .isPresent());
-  }
-
-  private static long generation(ObjectValue object) {
-    return object.integer("metadata", "generation").orElse(0L);
   }
 
   private void warn(ManifestObject object, String warning) {

@@ -1,5 +1,7 @@
 package io.binnacle.manifests;
 
+import io.binnacle.manifests.ManifestProblem.Place;
+import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.ErrorKind;
@@ -55,6 +57,17 @@ public final class ManifestObject {
     return is("CustomResourceDefinition.apiextensions.k8s.io");
   }
 
+  boolean hasConversionWebhook() {
+    return isCrd() && value.hasTextAt("Webhook", "spec", "conversion", "strategy");
+  }
+
+  /// The [#groupKind] of a CRD's objects.
+  String definedKind() {
+    return value.text("spec", "names", "kind").orElse("")
+        + "."
+        + value.text("spec", "group").orElse("");
+  }
+
   String name() {
     return Metadata.name(value);
   }
@@ -69,8 +82,7 @@ public final class ManifestObject {
     return !Metadata.uid(value).isEmpty() && !Metadata.text(value, "creationTimestamp").isEmpty();
   }
 
-  /// Returns `FILE:LINE` of the object.
-  String place() {
+  Place place() {
     return location.of("");
   }
 
@@ -80,7 +92,11 @@ public final class ManifestObject {
   }
 
   ManifestException error(ErrorKind kind, String field, String problem) {
-    return new ManifestException(kind, location.of(field), this + ": " + problem);
+    return new ManifestException(kind, problem(Severity.ERROR, field, problem));
+  }
+
+  ManifestProblem problem(Severity severity, String field, String message) {
+    return new ManifestProblem(severity, location.of(field), toString(), field, message);
   }
 
   @Override

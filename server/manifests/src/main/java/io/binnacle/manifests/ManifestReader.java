@@ -1,5 +1,6 @@
 package io.binnacle.manifests;
 
+import io.binnacle.manifests.ManifestProblem.Place;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
@@ -14,13 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads the objects in the text of a manifest: YAML documents, JSON values, and Lists of objects.
-public final class ManifestReader {
+final class ManifestReader {
   static final String RENDER_WITH_HELM =
       "render it with \"helm template\", and specify a file with the output";
 
@@ -30,7 +30,7 @@ public final class ManifestReader {
   private static final Pattern TEMPLATE_ACTION = Pattern.compile("\\{\\{-?\\s*+[.$/a-z]");
   private static final Pattern YAML_SEPARATOR = Pattern.compile("(?m)^---(?=[\\s#]|$)");
   private static final Pattern NO_CONTENT = Pattern.compile("(?m)\\A(\\s|#.*$)*+\\z");
-  private static final Pattern LINE_IN_MESSAGE = Pattern.compile("line (\\d+): ");
+  private static final Pattern LINE_IN_MESSAGE = Pattern.compile("line (\\d{1,9}): ");
 
   private enum Mode {
     /// As kube-apiserver reads its own files.
@@ -41,13 +41,13 @@ public final class ManifestReader {
 
   private final String file;
   private final Mode mode;
-  private final Consumer<String> warnings;
+  private final ManifestProblem.Handler problems;
   private final List<ManifestObject> objects = new ArrayList<>();
 
-  private ManifestReader(String file, Mode mode, Consumer<String> warnings) {
+  private ManifestReader(String file, Mode mode, ManifestProblem.Handler problems) {
     this.file = file;
     this.mode = mode;
-    this.warnings = warnings;
+    this.problems = problems;
   }
 
   /// Returns the objects in the order of the text. Accepts what `kubectl apply` accepts, unless an
@@ -55,14 +55,16 @@ public final class ManifestReader {
   /// text after the end of a document. Of other duplicate keys, the last one counts.
   ///
   /// @param file the name for messages
-  public static List<ManifestObject> read(String file, String text, Consumer<String> warnings)
+  static List<ManifestObject> read(String file, String text, ManifestProblem.Handler problems)
       throws ManifestException {
-    return new ManifestReader(file, Mode.CHECKED, warnings).readAll(text);
+    return new ManifestReader(file, Mode.CHECKED, problems).readAll(text);
   }
 
   /// Like [#read], but rejects all duplicate keys, and documents that are `null`.
   static List<ManifestObject> readStrictly(String file, String text) throws ManifestException {
-    return new ManifestReader(file, Mode.STRICT, _ -> {}).readAll(text);
+    return new ManifestReader(
+            file, Mode.STRICT, ManifestProblem.Handler.failingAtFirstError(_ -> {}))
+        .readAll(text);
   }
 
   private List<ManifestObject> readAll(String text) throws ManifestException {
@@ -70,7 +72,11 @@ public final class ManifestReader {
     for (String part : YAML_SEPARATOR.split(BYTE_ORDER_MARK.matcher(text).replaceAll(""), -1)) {
       for (String document : isJson(part) ? JsonStream.split(part) : List.of(part)) {
         if (!NO_CONTENT.matcher(document).find()) {
-          readDocument(new SourceLocation(file, document, line, ""));
+          try {
+            readDocument(new SourceDocument(file, document, line));
+          } catch (ManifestException e) {
+            problems.report(e.problem());
+          }
         }
         line += lineBreaks(document);
       }
@@ -78,16 +84,20 @@ public final class ManifestReader {
     return objects;
   }
 
-  private void readDocument(SourceLocation location) throws ManifestException {
-    ParsedDocument parsed = parse(location.text(), location.firstLine());
+  private void readDocument(SourceDocument document) throws ManifestException {
+    SourceLocation location = new SourceLocation(document, "");
+    ParsedDocument parsed = parse(document);
     List<String> duplicates = parsed.duplicates();
     if (!duplicates.isEmpty()) {
-      warnings.accept(
-          "%s: %s is set more than once%s; the last value counts"
-              .formatted(
-                  location.of(duplicates.getFirst()),
-                  duplicates.getFirst(),
-                  duplicates.size() == 1 ? "" : " (1 of " + duplicates.size() + " repeated keys)"));
+      problems.report(
+          ManifestProblem.warning(
+              location.of(duplicates.getFirst()),
+              "%s is set more than once%s; the last value counts"
+                  .formatted(
+                      duplicates.getFirst(),
+                      duplicates.size() == 1
+                          ? ""
+                          : " (1 of " + duplicates.size() + " repeated keys)")));
     }
     // Templates print null for an object that is disabled.
     if (parsed.value() != NullValue.NULL || mode == Mode.STRICT) {
@@ -100,7 +110,8 @@ public final class ManifestReader {
     return text.stripLeading().startsWith("{");
   }
 
-  private ParsedDocument parse(String document, int firstLine) throws ManifestException {
+  private ParsedDocument parse(SourceDocument source) throws ManifestException {
+    String document = source.text();
     Optional<ParsedDocument> json = isJson(document) ? parseJson(document) : Optional.empty();
     if (json.isPresent()) {
       return json.get();
@@ -108,7 +119,7 @@ public final class ManifestReader {
     try {
       return parseYaml(document);
     } catch (MalformedException e) {
-      throw syntaxError(document, firstLine, e);
+      throw syntaxError(source, e);
     }
   }
 
@@ -153,7 +164,9 @@ public final class ManifestReader {
   }
 
   /// Parses the document again at its place in the file, so that messages have the file's lines.
-  private ManifestException syntaxError(String document, int firstLine, MalformedException error) {
+  private ManifestException syntaxError(SourceDocument source, MalformedException error) {
+    String document = source.text();
+    int firstLine = source.firstLine();
     String message = String.valueOf(error.getMessage());
     try {
       var _ = parseYaml("\n".repeat(firstLine - 1) + document);
@@ -162,7 +175,7 @@ public final class ManifestReader {
     }
     Matcher line = LINE_IN_MESSAGE.matcher(message);
     boolean hasLine = line.find();
-    String place = file + ":" + (hasLine ? line.group(1) : firstLine);
+    Place place = source.place(hasLine ? Integer.parseInt(line.group(1)) : firstLine);
     Matcher action = TEMPLATE_ACTION.matcher(document);
     if (!action.find()) {
       return new ManifestException(place, message);
@@ -172,7 +185,7 @@ public final class ManifestReader {
     return hasLine
         ? new ManifestException(place, message + hint)
         : new ManifestException(
-            file + ":" + (firstLine + lineBreaks(document.substring(0, action.start()))),
+            source.place(firstLine + lineBreaks(document.substring(0, action.start()))),
             "is not valid YAML" + hint);
   }
 
@@ -221,7 +234,11 @@ public final class ManifestReader {
                 .with("apiVersion", list.get("apiVersion").orElseThrow())
                 .with("kind", Value.of(kind));
       }
-      add(item, location.item(i));
+      try {
+        add(item, location.item(i));
+      } catch (ManifestException e) {
+        problems.report(e.problem());
+      }
     }
   }
 }

@@ -15,7 +15,8 @@ public record ManifestText(String source, String text) {
   /// the data of other cases.
   public static List<ManifestText> readAll(Path path, Consumer<String> warnings)
       throws SpiException {
-    return new ManifestFiles(InputStream.nullInputStream(), "kubectl").readOneLevel(path, warnings);
+    return new ManifestFiles(InputStream.nullInputStream(), "kubectl")
+        .readOneLevel(path, ManifestProblem.Handler.failingAtFirstError(warnings));
   }
 
   /// Whether this is a kustomization's own file, which has no objects.
@@ -24,6 +25,6 @@ public record ManifestText(String source, String text) {
   }
 
   public List<ManifestObject> parse(Consumer<String> warnings) throws ManifestException {
-    return ManifestReader.read(source, text, warnings);
+    return ManifestReader.read(source, text, ManifestProblem.Handler.failingAtFirstError(warnings));
   }
 }

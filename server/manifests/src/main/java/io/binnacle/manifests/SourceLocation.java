@@ -1,63 +1,61 @@
 package io.binnacle.manifests;
 
-import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.apimachinery.codec.YamlReader;
-import io.binnacle.apimachinery.yaml.YamlDocument;
 import io.binnacle.apimachinery.yaml.YamlNode;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.binnacle.manifests.ManifestProblem.Place;
 
-/// Where an object is written. Lines are looked up only for errors, by parsing the text again: the
-/// syntax tree of a whole cluster is too large to keep.
+/// Where an object is written. Lines are looked up only for problems.
 ///
-/// @param text the document that contains the object
-/// @param firstLine the line of the file where the text begins, counted from 1
 /// @param path the object's place in a List, such as `items[3].`; empty for the whole document
-record SourceLocation(String file, String text, int firstLine, String path) {
+record SourceLocation(SourceDocument document, String path) {
+  private static final Pattern INDEX = Pattern.compile("\\[(\\d{1,9})]");
+
   SourceLocation item(int index) {
-    return new SourceLocation(file, text, firstLine, path + "items[" + index + "].");
+    return new SourceLocation(document, path + "items[" + index + "].");
   }
 
-  /// Returns `FILE:LINE` of a field, or of its nearest parent that the manifest has.
+  /// Returns the place of a field, or of its nearest parent that the manifest has.
   ///
   /// @param field such as `spec.ports[0].name`; empty for the object
-  String of(String field) {
-    Optional<YamlDocument> document;
-    try {
-      document = YamlReader.firstDocument(text.getBytes(StandardCharsets.UTF_8));
-    } catch (MalformedException jsonThatIsNotYaml) {
-      document = Optional.empty();
-    }
-    return file + ":" + (firstLine + document.map(found -> line(found.root(), field)).orElse(0));
+  Place of(String field) {
+    int line = document.tree().map(root -> line(root, "." + path + field, root.line())).orElse(0);
+    return document.place(document.firstLine() + line);
   }
 
-  private int line(YamlNode root, String field) {
-    YamlNode node = root;
-    int line = root.line();
-    for (String step : (path + field).split("[.\\[\\]]+", -1)) {
-      if (node instanceof YamlNode.Sequence list
-          && step.matches("\\d{1,9}")
-          && Integer.parseInt(step) < list.items().size()) {
-        node = list.items().get(Integer.parseInt(step));
-        line = node.line();
-        continue;
-      }
-      Optional<YamlNode.Member> member = member(node, step);
-      if (member.isEmpty()) {
-        break;
-      }
-      node = member.get().value();
-      line = member.get().key().line();
+  /// @param rest the path below the node, in which keys may contain dots
+  private static int line(YamlNode node, String rest, int lineOfNode) {
+    Matcher index = INDEX.matcher(rest);
+    if (node instanceof YamlNode.Sequence list
+        && index.lookingAt()
+        && Integer.parseInt(index.group(1)) < list.items().size()) {
+      YamlNode item = list.items().get(Integer.parseInt(index.group(1)));
+      return line(item, rest.substring(index.end()), item.line());
     }
-    return line;
+    if (!(node instanceof YamlNode.Mapping mapping)) {
+      return lineOfNode;
+    }
+    return mapping.members().stream()
+        .filter(member -> stepLength(member, rest) > 0)
+        .max(Comparator.comparingInt(member -> stepLength(member, rest)))
+        .map(
+            member ->
+                line(member.value(), rest.substring(stepLength(member, rest)), member.key().line()))
+        .orElse(lineOfNode);
   }
 
-  private static Optional<YamlNode.Member> member(YamlNode node, String name) {
-    return node instanceof YamlNode.Mapping mapping
-        ? mapping.members().stream()
-            .filter(
-                member -> member.key() instanceof YamlNode.Scalar key && key.text().equals(name))
-            .findFirst()
-        : Optional.empty();
+  /// Returns the length of the `.KEY` or `[KEY]` with which a path begins; 0 if it has another key.
+  private static int stepLength(YamlNode.Member member, String path) {
+    if (!(member.key() instanceof YamlNode.Scalar key)) {
+      return 0;
+    }
+    return Stream.of("." + key.text(), "[" + key.text() + "]")
+        .filter(
+            step -> path.equals(step) || path.startsWith(step + ".") || path.startsWith(step + "["))
+        .mapToInt(String::length)
+        .findFirst()
+        .orElse(0);
   }
 }

@@ -46,7 +46,8 @@ public final class StartupManifests {
     List<String> warnings = new ArrayList<>();
     List<ManifestObject> written = new ArrayList<>();
     for (Path path : paths) {
-      List<ManifestObject> found = files.read(path, warnings::add);
+      List<ManifestObject> found =
+          files.read(path, ManifestProblem.Handler.failingAtFirstError(warnings::add));
       if (found.isEmpty()) {
         warnings.add(path + ": contains no objects");
       }

@@ -65,7 +65,7 @@ public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
         .toList();
   }
 
-  /// Returns the words of [Parameter#remainingWords].
+  /// Returns the words of [Parameter#remainingWords] or [Parameter#oneOrMore].
   public List<String> words(String name) {
     return List.of(get(name).split(WORD_SEPARATOR, -1));
   }
@@ -74,8 +74,13 @@ public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
   ///
   /// @throws ConfigurationException when no file can have that name
   public Path path(String name) throws ConfigurationException {
+    return parsePath(name, get(name));
+  }
+
+  /// As [#path], for one of several values.
+  public static Path parsePath(String name, String value) throws ConfigurationException {
     try {
-      return PathParser.parse(get(name));
+      return PathParser.parse(value);
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException(name, String.valueOf(e.getMessage()));
     }

@@ -7,7 +7,8 @@ import java.util.Optional;
 /// argument.
 ///
 /// @param name the flag, such as `--ttl`, or the placeholder of an argument, such as `FILE`
-/// @param label the placeholder for a flag's value; empty for an argument or a toggle
+/// @param label the placeholder for a flag's value; empty for a toggle, and for an argument other
+///   than [#oneOrMore]
 /// @param defaultValue a flag's default; empty for none
 /// @param repeatable whether the flag may be given several times
 /// @param shortName another name of the flag, such as `-o`
@@ -57,8 +58,14 @@ public record Parameter(
     return new Parameter(name, noLabel, description, NO_DEFAULT, /* repeatable= */ true);
   }
 
+  /// Returns a last argument that takes several words, which flags may follow. [Arguments#words]
+  /// returns them.
+  public static Parameter oneOrMore(String name, String description) {
+    return new Parameter(name, "...", description, NO_DEFAULT, /* repeatable= */ true);
+  }
+
   public boolean takesRemainingWords() {
-    return repeatable && !isFlag();
+    return repeatable && !isFlag() && label.isEmpty();
   }
 
   public Parameter withShortName(String other) {

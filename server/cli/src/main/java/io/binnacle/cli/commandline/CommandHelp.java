@@ -21,7 +21,7 @@ record CommandHelp(String path, CommandDefinition definition) {
       String arguments =
           definition.parameters().stream()
               .filter(parameter -> !parameter.isFlag())
-              .map(parameter -> " " + parameter.name())
+              .map(parameter -> " " + parameter.name() + parameter.label())
               .collect(Collectors.joining());
       String flags = definition.listedSettings().isPresent() ? " [FLAGS]" : "";
       forms.add(

@@ -137,7 +137,7 @@ final class CommandParser {
         if (parsed.hasMatchedOption(parameter.name())) {
           explicitFlags.add(parameter.name());
         }
-      } else if (parameter.takesRemainingWords()) {
+      } else if (parameter.repeatable()) {
         List<String> words = parsed.matchedPositionalValue(position++, List.<String>of());
         values.put(parameter.name(), String.join(Arguments.WORD_SEPARATOR, words));
       } else {

@@ -43,8 +43,8 @@ final class CommandSpecs {
     int position = spec.positionalParameters().size();
     PositionalParamSpec.Builder argument =
         PositionalParamSpec.builder().required(true).paramLabel(parameter.name());
-    if (parameter.takesRemainingWords()) {
-      spec.parser().stopAtPositional(true);
+    if (parameter.repeatable()) {
+      spec.parser().stopAtPositional(parameter.takesRemainingWords());
       argument.index(position + "..*").type(List.class).auxiliaryTypes(String.class).arity("1..*");
     } else {
       argument.index(Integer.toString(position)).type(String.class).arity("1");

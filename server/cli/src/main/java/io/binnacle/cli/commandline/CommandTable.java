@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import io.binnacle.cli.command.server.ValidateCommand;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
@@ -35,6 +36,7 @@ final class CommandTable {
     all.addAll(DataCommandTable.backups());
     all.addAll(DataCommandTable.moves());
     all.add(KubernetesCommandTable.kubernetes());
+    all.add(validate());
     all.add(config());
     all.add(plugins());
     all.add(aotCache());
@@ -85,6 +87,18 @@ final class CommandTable {
                 "Join it with the output of \"binnacle member token\"",
                 "binnacle server --name b --bind-address 10.0.0.2 --join URL --token TOKEN"
                     + " --ca-hash HASH"));
+  }
+
+  private static CommandDefinition validate() {
+    return command(
+            "validate",
+            "Check manifests as an API server would, without a cluster. --kubernetes-version can be a comma-separated list or all. Exits with 1 if there are errors.",
+            new CommandSettings(ValidateCommand.SETTINGS),
+            ValidateCommand::run,
+            ValidateCommand.PARAMETERS)
+        .withExample(
+            "Check a Helm chart", "helm template web ./chart --include-crds | binnacle validate -")
+        .withExample("Check an upgrade", "binnacle validate new.yaml --from old.yaml");
   }
 
   private static CommandDefinition plugins() {

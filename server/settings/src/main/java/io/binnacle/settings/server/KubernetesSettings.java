@@ -1,5 +1,7 @@
 package io.binnacle.settings.server;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.binnacle.apimachinery.features.FlagProblems;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
@@ -52,6 +54,24 @@ public final class KubernetesSettings {
         configuration.text(Setting.KUBERNETES_VERSION),
         Path.of(""),
         new FlagProblems(source, isLenient(configuration), warnings));
+  }
+
+  /// Returns the versions of a list or of `all`, in their order and each once; the default if none
+  /// is specified.
+  public static List<KubernetesRelease> releases(Configuration configuration) throws SpiException {
+    // Never lenient: a command must not report success for a version that it has skipped.
+    FlagProblems problems =
+        new FlagProblems(
+            configuration.sourceOf(Setting.KUBERNETES_VERSION), /* isLenient= */ false, _ -> {});
+    Set<KubernetesRelease> releases = new LinkedHashSet<>();
+    for (String item : configuration.text(Setting.KUBERNETES_VERSION).split(",", -1)) {
+      if (item.strip().equals("all")) {
+        releases.addAll(KubernetesRelease.ALL);
+      } else {
+        KubernetesVersionFlag.parse(item, Path.of(""), problems).ifPresent(releases::add);
+      }
+    }
+    return releases.isEmpty() ? List.of(KubernetesRelease.DEFAULT) : List.copyOf(releases);
   }
 
   /// Reports what cannot be honored, before anything is written.

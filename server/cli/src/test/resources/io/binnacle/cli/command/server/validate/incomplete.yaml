@@ -1,0 +1,47 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: db
+  namespace: shop # unchecked: assuming that Namespace "shop" exists
+  annotations:
+spec:
+  selector: {matchLabels: {app: db}}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      serviceAccountName: db # unchecked: assuming that ServiceAccount "db" exists
+      priorityClassName: high # unchecked: assuming that PriorityClass "high" exists
+      runtimeClassName: gvisor # unchecked: assuming that RuntimeClass "gvisor" exists
+      containers:
+        - {name: db, image: db, volumeMounts: [{name: data, mountPath: /data}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: test}
+spec:
+  serviceAccountName: test
+  containers:
+    - name: test
+      image: test
+      env:
+        - {name: A, value: a}
+        - {name: A, value: b} # warning: hides previous definition of "A"
+---
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: test, annotations: {helm.sh/hook: test}}}
+---
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: test, annotations: {helm.sh/hook: pre-delete}}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: default, labels: {a: b}}}
+---
+{apiVersion: v1, kind: ResourceQuota, metadata: {name: a}, spec: {hard: {pods: 5}}} # unchecked: not counted
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor # unchecked: the input has no CRD for ServiceMonitor.monitoring.coreos.com
+metadata: {name: db}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute # unchecked: the input has no CRD
+metadata: {name: db}

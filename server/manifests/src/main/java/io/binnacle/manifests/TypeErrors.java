@@ -1,0 +1,99 @@
+package io.binnacle.manifests;
+
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.NullValue;
+import java.util.function.Function;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.spi.value.ListValue;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.spi.value.Value;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.manifests.ManifestProblem.Severity;
+
+/// Finds all values of an object that do not fit their fields' types. The decoder stops at the
+/// first, and its message has neither the indexes of lists nor the keys of maps, so this class
+/// decodes one part at a time.
+final class TypeErrors {
+  private final ServedResource resource;
+  private final ManifestObject object;
+  private final List<ManifestProblem> errors = new ArrayList<>();
+  private boolean lacksOnlyQuotes = true;
+
+  /// @param repaired the object with missing quotes added, and with null for the other wrong values
+  record Result(List<ManifestProblem> errors, ObjectValue repaired, boolean lacksOnlyQuotes) {}
+
+  private TypeErrors(ServedResource resource, ManifestObject object) {
+    this.resource = resource;
+    this.object = object;
+  }
+
+  static Result find(ServedResource resource, ManifestObject object) {
+    TypeErrors search = new TypeErrors(resource, object);
+    ObjectValue repaired = search.repairMembers(object.value(), "", ObjectValue.class::cast);
+    return new Result(List.copyOf(search.errors), repaired, search.lacksOnlyQuotes);
+  }
+
+  /// Returns the error for the first wrong value.
+  static ManifestException first(
+      ServedResource resource, ManifestObject object, IllTypedException failure) {
+    return find(resource, object).errors().stream()
+        .findFirst()
+        .map(error -> new ManifestException(ErrorKind.CALLER, error))
+        .orElseGet(() -> object.error("", String.valueOf(failure.getMessage())));
+  }
+
+  /// @param alone returns an object that has nothing but a value at this path
+  private Value repair(Value value, String path, Function<Value, ObjectValue> alone) {
+    Optional<String> error = decodingError(alone.apply(value));
+    if (error.isEmpty()) {
+      return value;
+    }
+    if (value instanceof ObjectValue map
+        && decodingError(alone.apply(ObjectValue.empty())).isEmpty()) {
+      return repairMembers(map, path + ".", alone);
+    }
+    if (value instanceof ListValue list && decodingError(alone.apply(ListValue.of())).isEmpty()) {
+      List<Value> items = new ArrayList<>();
+      for (Value item : list.items()) {
+        items.add(
+            repair(item, path + "[" + items.size() + "]", part -> alone.apply(ListValue.of(part))));
+      }
+      return new ListValue(items);
+    }
+    if ((value instanceof NumberValue || value instanceof BoolValue)
+        && error.get().endsWith("of type string")) {
+      errors.add(
+          object.problem(
+              Severity.ERROR, path, path + " must be a string; put the value in quotes"));
+      return Value.of(value.toJson());
+    }
+    errors.add(object.problem(Severity.ERROR, path, error.get()));
+    lacksOnlyQuotes = false;
+    return NullValue.NULL;
+  }
+
+  private ObjectValue repairMembers(
+      ObjectValue map, String prefix, Function<Value, ObjectValue> alone) {
+    ObjectValue.Builder repaired = ObjectValue.builder();
+    for (String name : map.names()) {
+      Value member = map.get(name).orElseThrow();
+      repaired.put(
+          name, repair(member, prefix + name, part -> alone.apply(ObjectValue.of(name, part))));
+    }
+    return repaired.build();
+  }
+
+  private Optional<String> decodingError(ObjectValue part) {
+    try {
+      var _ = resource.decode(part);
+      return Optional.empty();
+    } catch (IllTypedException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+}
