@@ -57,7 +57,8 @@ public final class TargetServer {
     return configuration.isSet(Setting.KUBECONFIG) || configuration.isSet(Setting.CONTEXT);
   }
 
-  private static KubeconfigFiles kubeconfig(
+  /// Returns the kubeconfig that [#client] uses.
+  public static KubeconfigFiles kubeconfig(
       Configuration configuration, CommandEnvironment environment) throws SpiException {
     if (configuration.isSet(Setting.CONTEXT)) {
       return withContext(configuration, environment);
@@ -104,18 +105,40 @@ public final class TargetServer {
         return selected.get();
       }
     }
-    for (String cluster :
-        List.of(name, name.replaceFirst("^" + NamedClusters.CONTEXT_PREFIX, ""))) {
-      Optional<Path> own = NamedClusters.adminKubeconfig(cluster, environment);
-      if (own.isPresent()) {
-        return KubeconfigFiles.readGenerated(own.get());
-      }
+    Optional<Path> own = namedClusterKubeconfig(name, environment);
+    if (own.isPresent()) {
+      return KubeconfigFiles.readGenerated(own.get());
     }
     throw new ConfigurationException(
         source,
         quoted(name)
             + " is neither a context nor a named cluster; list them with \"kubectl config"
             + " get-contexts\" and \"binnacle cluster list\"");
+  }
+
+  private static Optional<Path> namedClusterKubeconfig(
+      String context, CommandEnvironment environment) throws SpiException {
+    Optional<Path> own = NamedClusters.adminKubeconfig(context, environment);
+    return own.isPresent()
+        ? own
+        : NamedClusters.adminKubeconfig(
+            context.replaceFirst("^" + NamedClusters.CONTEXT_PREFIX, ""), environment);
+  }
+
+  /// Returns the data directory of the named cluster that `--context` selects; empty if it selects
+  /// another server.
+  public static Optional<Path> namedClusterData(
+      Configuration configuration, CommandEnvironment environment) throws SpiException {
+    Optional<String> server =
+        withContext(configuration, environment).currentCluster().text("server");
+    Optional<Path> own = namedClusterKubeconfig(configuration.text(Setting.CONTEXT), environment);
+    return own.isPresent()
+            && KubeconfigFiles.readGenerated(own.get())
+                .currentCluster()
+                .text("server")
+                .equals(server)
+        ? own.map(Path::getParent)
+        : Optional.empty();
   }
 
   /// Closes the client if it is for another server than `--name` specifies.

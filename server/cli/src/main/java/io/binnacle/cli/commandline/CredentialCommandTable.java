@@ -30,8 +30,8 @@ final class CredentialCommandTable {
             .withSubcommands(
                 command(
                         "create",
-                        "Create a kubeconfig with a client certificate for a user.",
-                        CommandSettings.FILES,
+                        "Create a kubeconfig for a user or a service account.",
+                        CommandSettings.CLIENT,
                         CreateKubeconfigCommand::run,
                         CreateKubeconfigCommand.PARAMETERS)
                     .withExample(
@@ -39,9 +39,8 @@ final class CredentialCommandTable {
                         "binnacle kubeconfig create --user ann --group devs --output"
                             + " ann.kubeconfig")
                     .withExample(
-                        "Give access for a day, through a load balancer",
-                        "binnacle kubeconfig create --user ann --duration 24h --server"
-                            + " https://api.example.com:6443"),
+                        "Act as a service account of a named cluster for a day",
+                        "binnacle kubeconfig create --context demo --service-account shop/operator --duration 24h"),
                 command(
                         "add-nodes",
                         "Add a context for each server of the cluster to a kubeconfig.",

@@ -1,5 +1,10 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.command.NamedClusters;
+import java.nio.file.Path;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.Configuration;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
@@ -12,13 +17,15 @@ import io.binnacle.tls.UserKubeconfig;
 import java.util.List;
 import java.util.Optional;
 
-/// Creates a kubeconfig for a person, with a client certificate from the cluster's CA.
+/// Creates a kubeconfig for a person, with a client certificate from the cluster's CA, or for a
+/// ServiceAccount.
 public final class CreateKubeconfigCommand {
   public static final List<Parameter> PARAMETERS =
       List.of(
-          Parameter.flag("--user", "NAME", "Username; required."),
+          Parameter.flag("--user", "NAME", "User to issue a client certificate for."),
           Parameter.repeatable("--group", "NAME", "Group of the user."),
-          DurationFlag.of("How long the certificate is valid.", "8760h"),
+          ServiceAccountName.PARAMETER,
+          DurationFlag.of("How long the certificate or token is valid.", "8760h"),
           Parameter.flag(
               "--server",
               "URL",
@@ -29,16 +36,30 @@ public final class CreateKubeconfigCommand {
 
   public static int run(CommandCall call) throws SpiException {
     Arguments arguments = call.arguments();
-    String user = arguments.get("--user");
-    if (user.isBlank()) {
-      throw new ConfigurationException("--user", "is required; specify the username");
-    }
-    List<String> groups = arguments.list("--group");
+
     Optional<String> server = Optional.of(arguments.get("--server")).filter(url -> !url.isEmpty());
     if (server.isPresent() && !server.get().matches("https://[^\\s/]+/?")) {
       throw new ConfigurationException(
           "--server", "\"" + server.get() + "\" is not https://HOST:PORT");
     }
+    boolean forAccount = arguments.isGiven(ServiceAccountName.FLAG);
+    if (forAccount && (arguments.isGiven("--user") || arguments.isGiven("--group"))) {
+      throw new ConfigurationException(
+          ServiceAccountName.FLAG, "cannot be combined with --user or --group");
+    }
+    OutputFlag.write(
+        forAccount ? ServiceAccountKubeconfig.create(call, server) : forUser(call, server), call);
+    return ExitStatus.CLEAN;
+  }
+
+  private static String forUser(CommandCall call, Optional<String> server) throws SpiException {
+    Arguments arguments = call.arguments();
+    String user = arguments.get("--user");
+    if (user.isBlank()) {
+      throw new ConfigurationException(
+          "--user", "is required; specify the username, or use --service-account");
+    }
+    List<String> groups = arguments.list("--group");
     if (groups.contains(UserInfo.MASTERS)) {
       call.warn(
           "--group: members of "
@@ -46,15 +67,23 @@ public final class CreateKubeconfigCommand {
               + " have unrestricted access, and only a CA rotation can revoke it before the"
               + " certificate expires");
     }
-    OutputFlag.write(
-        UserKubeconfig.create(
-            DirectoryTrust.dataDirectory(call.configuration()),
-            user,
-            groups,
-            DurationFlag.read(arguments),
-            server,
-            call.clock()),
-        call);
-    return ExitStatus.CLEAN;
+    return UserKubeconfig.create(
+        dataDirectory(call), user, groups, DurationFlag.read(arguments), server, call.clock());
+  }
+
+  /// Returns the directory with the CA's key. A context in the environment does not select it,
+  /// since that is meant for commands that send requests.
+  private static Path dataDirectory(CommandCall call) throws SpiException {
+    Configuration configuration = call.configuration();
+    if (!configuration.isFlag(Setting.CONTEXT)) {
+      NamedClusters.rejectNameFlag(configuration, call.environment());
+      return DirectoryTrust.dataDirectory(configuration);
+    }
+    return TargetServer.namedClusterData(configuration, call.environment())
+        .orElseThrow(
+            () ->
+                configuration.error(
+                    Setting.CONTEXT,
+                    "is not a named cluster, and --user needs the CA's key; use --data-dir instead"));
   }
 }

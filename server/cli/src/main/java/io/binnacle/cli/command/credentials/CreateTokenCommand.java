@@ -1,6 +1,6 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.apimachinery.value.TextLists;
+import java.time.Duration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
@@ -8,23 +8,19 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.util.List;
 
 /// Creates a token: for a service account by the API, or for a person in the file of static tokens.
 public final class CreateTokenCommand {
-  private static final String ACCOUNT = "--service-account";
+  private static final String ACCOUNT = ServiceAccountName.FLAG;
   private static final String AUDIENCE = "--audience";
   private static final String USER = "--user";
   private static final String GROUP = "--group";
 
   public static final List<Parameter> PARAMETERS =
       List.of(
-          Parameter.flag(
-              ACCOUNT,
-              "NAMESPACE/NAME",
-              "Service account to request a token for. Requires a running server."),
+          ServiceAccountName.PARAMETER,
           DurationFlag.of("How long a service account token is valid.", "1h"),
           Parameter.repeatable(
               AUDIENCE, "NAME", "Audience of a service account token. Defaults to the API server."),
@@ -70,31 +66,10 @@ public final class CreateTokenCommand {
   }
 
   private static String requestToken(CommandCall call) throws SpiException {
-    String account = call.arguments().get(ACCOUNT);
-    if (!account.matches("[a-z0-9.-]+/[a-z0-9.-]+")) {
-      throw new ConfigurationException(ACCOUNT, "\"" + account + "\" is not NAMESPACE/NAME");
-    }
-    String namespace = account.substring(0, account.indexOf('/'));
-    String name = account.substring(account.indexOf('/') + 1);
-    ObjectValue.Builder spec =
-        ObjectValue.builder()
-            .put("expirationSeconds", DurationFlag.read(call.arguments()).toSeconds());
-    List<String> audiences = call.arguments().list(AUDIENCE);
-    if (!audiences.isEmpty()) {
-      spec.put("audiences", TextLists.of(audiences));
-    }
-    ObjectValue request =
-        ObjectValue.builder()
-            .put("apiVersion", "authentication.k8s.io/v1")
-            .put("kind", "TokenRequest")
-            .put("spec", spec.build())
-            .build();
+    ServiceAccountName account = ServiceAccountName.read(call.arguments());
+    Duration life = DurationFlag.read(call.arguments());
     try (ApiClient client = call.client()) {
-      return client
-          .post("/api/v1/namespaces/" + namespace + "/serviceaccounts/" + name + "/token", request)
-          .object()
-          .text("status", "token")
-          .orElse("");
+      return account.requestToken(client, life, call.arguments().list(AUDIENCE));
     }
   }
 }

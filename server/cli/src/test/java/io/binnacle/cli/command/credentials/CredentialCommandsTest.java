@@ -1,5 +1,8 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.spi.value.Value;
+import io.binnacle.cli.ServerHere;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
@@ -57,6 +60,40 @@ class CredentialCommandsTest {
   }
 
   @Test
+  void aContextSelectsTheClusterOfAServiceAccountOrAUser() throws Exception {
+    try (ServerHere server =
+        ServerHere.start(data.resolve(".local/share/binnacle/clusters/demo/data"))) {
+      ObjectValue account = ObjectValue.empty().withAt(Value.of("operator"), "metadata", "name");
+      var _ =
+          server.admin().post("/api/v1/namespaces/kube-public/serviceaccounts", account).object();
+
+      assertIdentity(
+          "--context demo --service-account kube-public/operator",
+          "system:serviceaccount:kube-public:operator",
+          "kube-public");
+      assertIdentity("--context binnacle-demo --user ann", "ann", "default");
+      assertThat(run("kubeconfig create --context demo --service-account default/x").err())
+          .contains("\"x\" not found");
+      assertThat(
+              run("kubeconfig create --kubeconfig DATA/kc --context ann@binnacle --user a").err())
+          .contains("is not a named cluster");
+    }
+  }
+
+  private void assertIdentity(String flags, String user, String namespace) throws Exception {
+    assertThat(run("kubeconfig create --output DATA/kc " + flags))
+        .isEqualTo(new CommandRun(ExitStatus.CLEAN, "", ""));
+    try (ApiClient client = ApiClient.of(data.resolve("kc"))) {
+      ObjectValue review =
+          client
+              .post("/apis/authentication.k8s.io/v1/selfsubjectreviews", ObjectValue.empty())
+              .object();
+      assertThat(review.text("status", "userInfo", "username")).contains(user);
+      assertThat(client.namespace()).isEqualTo(namespace);
+    }
+  }
+
+  @Test
   void aMissingKubeconfigSuggestsNamedClustersUnlessADirectoryIsSet() {
     assertThat(run("kubeconfig").err()).endsWith("run \"binnacle cluster kubeconfig\"\n");
     assertThat(run("kubeconfig --data-dir DATA/other").err()).endsWith("at first startup\n");
@@ -79,7 +116,8 @@ class CredentialCommandsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "kubeconfig create --data-dir DATA | --user: is required; specify the username",
+        "kubeconfig create --data-dir DATA | --user: is required; specify the username, or use --service-account",
+        "kubeconfig create --service-account a/b --group c | --service-account: cannot be combined with --user or --group",
         "kubeconfig create --data-dir DATA/x --user a | DATA/x has no admin.kubeconfig;"
             + " the server creates it when it first starts",
         "kubeconfig create --data-dir DATA --user a --duration 1 | --duration: \"1\" is not a"
