@@ -61,6 +61,21 @@ class GoTestPackageIT {
         .contains("--- PASS: TestStatus", "--- PASS: TestBackup", "--- PASS: TestEnvtest");
   }
 
+  @Test
+  void aProjectWithTheKitWorksInAnotherDirectory() throws Exception {
+    Path project = Files.createDirectory(directory.resolve("project"));
+    Files.writeString(project.resolve("go.mod"), "module example.com/a\n\ngo 1.23\n");
+    Files.writeString(
+        project.resolve("a_test.go"), "package a\n\nimport _ \"binnacle.io/binnacletest\"\n");
+    List<String> command = new ArrayList<>(JarServer.command());
+    command.addAll(List.of("kit", "go"));
+    run(project, command, Map.of());
+
+    Path checkout = Files.move(project, directory.resolve("checkout"));
+
+    assertThat(run(checkout, GO_TEST, Map.of("GOPROXY", "off"))).contains("PASS");
+  }
+
   private static String run(Path module, List<String> command, Map<String, String> variables)
       throws Exception {
     GoProgram.require();

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Installs the pytest plugin, and runs its example and its own tests with plain `pytest -n 2`. One
-/// run covers both, so that only one host starts.
+/// Installs the pytest plugin's wheel, and runs its example and its own tests with plain `pytest -n
+/// 2`. One run covers both, so that only one host starts.
 @Tag(Tier.FULL)
 class PytestPluginIT {
   private static final Path PLUGIN = Checkout.resolve("testing/clients/python");
@@ -31,6 +31,9 @@ class PytestPluginIT {
   void theExampleAndTheTestsOfThePluginPass() throws Exception {
     new Tool("python3", "the pytest plugin").require();
     run("python3", "-m", "venv", VENV.toString());
+    String wheel = run(launcher().toString(), "kit", "python", "--out-dir=" + folder).strip();
+    // pip would keep the files of an earlier run, which have the same version.
+    run(VENV.resolve("bin/pip").toString(), "uninstall", "--yes", "pytest-binnacle");
     run(
         VENV.resolve("bin/pip").toString(),
         "install",
@@ -39,7 +42,7 @@ class PytestPluginIT {
         "--no-compile",
         "--no-deps",
         "--requirement=tests/requirements.txt",
-        ".");
+        wheel);
 
     String output =
         run(

@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import io.binnacle.cli.command.server.ValidateCommand;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.KubernetesSettings;
 import java.util.HashSet;
@@ -73,6 +74,9 @@ record CommandSettings(Set<Setting<?>> listed) {
 
   /// For commands that select a Kubernetes version, but run no server of their own.
   static final CommandSettings KUBERNETES = new CommandSettings(Set.copyOf(KubernetesSettings.ALL));
+
+  /// For the command that checks manifests.
+  static final CommandSettings VALIDATE = new CommandSettings(Set.copyOf(ValidateCommand.SETTINGS));
 
   /// For commands that need no setting.
   static final CommandSettings NONE = of();

@@ -1,5 +1,7 @@
 package io.binnacle.cli.commandline;
 
+import io.binnacle.cli.command.kit.GoKitCommand;
+import io.binnacle.cli.command.kit.PythonKitCommand;
 import io.binnacle.cli.command.server.ValidateCommand;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
@@ -40,6 +42,7 @@ final class CommandTable {
     all.add(config());
     all.add(plugins());
     all.add(aotCache());
+    all.add(kit());
     all.addAll(TestCommandTable.commands());
     all.add(
         CommandDefinition.withoutSettings(
@@ -93,7 +96,7 @@ final class CommandTable {
     return command(
             "validate",
             "Check manifests as an API server would, without a cluster. --kubernetes-version can be a comma-separated list or all. Exits with 1 if there are errors.",
-            new CommandSettings(ValidateCommand.SETTINGS),
+            CommandSettings.VALIDATE,
             ValidateCommand::run,
             ValidateCommand.PARAMETERS)
         .withExample(
@@ -124,6 +127,26 @@ final class CommandTable {
             AotCacheCommand.OUTPUT)
         .withExample("Build the cache for dev and server", "binnacle aot-cache")
         .withExample("Build the cache for tests", "binnacle aot-cache --ephemeral");
+  }
+
+  private static CommandDefinition kit() {
+    return group(
+        "kit",
+        "Add the Go package or the pytest plugin to a project.",
+        command(
+                "go",
+                "Copy the package binnacletest into a Go module, and add it to go.mod.",
+                CommandSettings.NONE,
+                GoKitCommand::run,
+                GoKitCommand.PARAMETERS)
+            .withExample("Add or upgrade the Go package", "binnacle kit go"),
+        command(
+                "python",
+                "Write the wheel of the pytest plugin, and print its path.",
+                CommandSettings.NONE,
+                PythonKitCommand::run,
+                PythonKitCommand.OUT_DIR)
+            .withExample("Write the wheel to ./wheels", "binnacle kit python --out-dir wheels"));
   }
 
   private static CommandDefinition config() {

@@ -67,8 +67,7 @@ final class HelpScreen {
   private void addBody(CommandHelp help, List<HelpSection> sections) {
     addWrapped("", help.definition().description());
     if (help.isRoot()) {
-      // The list of commands needs the line.
-      addLine("");
+      // The list of commands needs the lines.
       addLine("Usage: " + help.usage().getFirst());
     } else {
       addHeading("Usage");
@@ -90,7 +89,9 @@ final class HelpScreen {
       addLine(INDENT + "# " + example.purpose());
       addLine(INDENT + example.line());
     }
-    addLine("");
+    if (!help.isRoot()) {
+      addLine("");
+    }
   }
 
   private void addEntry(HelpEntry entry, int termWidth) {

@@ -1,6 +1,5 @@
 package io.binnacle.cli.command.server;
 
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import io.binnacle.spi.SpiException;
 import io.binnacle.settings.Setting;
@@ -10,7 +9,6 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.manifests.ManifestValidation;
 import io.binnacle.manifests.StartupManifests;
-import java.util.Set;
 import java.util.Optional;
 import io.binnacle.manifests.ValidationInput;
 import java.util.ArrayList;
@@ -41,9 +39,8 @@ public final class ValidateCommand {
               .withShortName("-n"),
           FormatFlag.PARAMETER);
 
-  public static final Set<Setting<?>> SETTINGS =
-      Stream.concat(KubernetesSettings.ALL.stream(), ManifestDryRun.KEPT.stream())
-          .collect(Collectors.toUnmodifiableSet());
+  public static final List<Setting<?>> SETTINGS =
+      Stream.concat(KubernetesSettings.ALL.stream(), ManifestDryRun.KEPT.stream()).toList();
 
   private ValidateCommand() {}
 
