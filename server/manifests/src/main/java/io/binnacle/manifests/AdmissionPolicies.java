@@ -1,5 +1,7 @@
 package io.binnacle.manifests;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.util.regex.Matcher;
 import io.binnacle.spi.value.ListValue;
 import java.util.Optional;
@@ -7,8 +9,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.regex.Pattern;
 
-/// Makes a server report every validation of a policy that fails. A binding that denies reports
-/// only the first, so each gets a copy that warns.
+/// Adapts admission policies and their bindings to the temporary server of a validation.
 final class AdmissionPolicies {
   private static final int MAX_NAME_LENGTH = 253;
   private static final String COPY_SUFFIX = ".binnacle-validate";
@@ -25,7 +26,30 @@ final class AdmissionPolicies {
         && object.type().kind().contains("AdmissionPolicy");
   }
 
-  /// Returns the copy of a binding that denies; empty for other objects.
+  /// Keeps a mutating policy from giving a CRD a conversion webhook. Leaves other objects as they
+  /// are.
+  static ObjectValue withoutMutationOfCrds(ManifestObject object) {
+    ObjectValue value = object.value();
+    if (!object.is("MutatingAdmissionPolicy.admissionregistration.k8s.io")
+        || value.object("spec", "matchConstraints").isEmpty()) {
+      return value;
+    }
+    ListValue all = ListValue.of(Value.of("*"));
+    List<Value> excluded =
+        new ArrayList<>(value.items("spec", "matchConstraints", "excludeResourceRules"));
+    excluded.add(
+        ObjectValue.builder()
+            .put("apiGroups", ListValue.of(Value.of("apiextensions.k8s.io")))
+            .put("apiVersions", all)
+            .put("resources", all)
+            .put("operations", all)
+            .build());
+    return value.withAt(
+        new ListValue(excluded), "spec", "matchConstraints", "excludeResourceRules");
+  }
+
+  /// A binding that denies reports only the first validation that fails. Returns a copy that warns
+  /// of all; empty for other objects.
   static Optional<ObjectValue> warningCopy(ManifestObject object) {
     ObjectValue value = object.value();
     String name = object.name() + COPY_SUFFIX;

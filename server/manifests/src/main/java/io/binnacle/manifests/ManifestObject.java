@@ -57,6 +57,11 @@ public final class ManifestObject {
     return is("CustomResourceDefinition.apiextensions.k8s.io");
   }
 
+  /// Whether Helm deletes the object before it creates it again, which it never does to a CRD.
+  boolean isHelmHook() {
+    return !isCrd() && value.at("metadata", "annotations", "helm.sh/hook").isPresent();
+  }
+
   boolean hasConversionWebhook() {
     return isCrd() && value.hasTextAt("Webhook", "spec", "conversion", "strategy");
   }

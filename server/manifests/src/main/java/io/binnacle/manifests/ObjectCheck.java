@@ -14,20 +14,19 @@ import java.util.Optional;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import java.util.HashMap;
 import java.util.List;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.apimachinery.schema.IllTypedException;
-import io.binnacle.spi.value.Value;
 import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.manifests.ValidationReport.Subject;
 
-/// Applies one object after another to a temporary server, and reports their problems. Stores
-/// nothing that would make the server connect to another one. Confined to one thread.
+/// Applies one object after another to a temporary server, and reports their problems. Confined to
+/// one thread.
 final class ObjectCheck {
   private final ManifestClient client;
   private final Supplier<ResourceCatalog> catalog;
   private final Scope scope;
   private final ValidationReport report;
   private final Placeholders placeholders;
+  private final ValidationWriter writer;
 
   /// By the kind that they define.
   private final Map<String, ManifestObject> crds = new HashMap<>();
@@ -52,6 +51,7 @@ final class ObjectCheck {
     scope.manifests().stream()
         .filter(ManifestObject::isCrd)
         .forEach(crd -> crds.put(crd.definedKind(), crd));
+    this.writer = new ValidationWriter(client, crds, scope.isInstalled());
   }
 
   /// Returns the object as it was sent, if the server has accepted it.
@@ -84,6 +84,9 @@ final class ObjectCheck {
 
   /// Checks an object that was applied before the policies were in force.
   void checkAgain(ManifestObject object) {
+    if (scope.isInstalled()) {
+      return;
+    }
     dryRun(Subject.of(object), object)
         .forEach(warning -> report.addWarning(Subject.of(object), warning));
   }
@@ -122,7 +125,7 @@ final class ObjectCheck {
   }
 
   private boolean isDuplicate(ManifestObject object, ResourceDefinition resource) {
-    if (object.name().isEmpty() || isHelmHook(object)) {
+    if (object.name().isEmpty() || object.isHelmHook()) {
       return false;
     }
     ManifestObject first = seen.putIfAbsent(ObjectId.of(object, resource.namespaced()), object);
@@ -134,12 +137,6 @@ final class ObjectCheck {
                   Severity.ERROR, "", "is already defined differently at " + first.place()));
     }
     return first != null;
-  }
-
-  /// Helm deletes a hook's object before it creates it again, except for a CRD.
-  private static boolean isHelmHook(ManifestObject object) {
-    return !object.isCrd()
-        && object.value().at("metadata", "annotations", "helm.sh/hook").isPresent();
   }
 
   /// Returns the object without the mistakes at which the server would stop; empty if what remains
@@ -174,7 +171,7 @@ final class ObjectCheck {
     Optional<ObjectValue> accepted = Optional.empty();
     try {
       placeholders.createFor(subject, object);
-      accepted = Optional.of(write(object, resource));
+      accepted = Optional.of(writer.write(object, resource));
     } catch (ApiFailure e) {
       report.addRejection(subject, e);
     }
@@ -211,68 +208,5 @@ final class ObjectCheck {
       report.addRejection(subject, e);
     }
     return client.takeWarnings();
-  }
-
-  private ObjectValue write(ManifestObject object, GroupVersionResource resource)
-      throws ApiFailure {
-    ObjectValue value = object.value();
-    if (ClusterDump.isAggregatedApi(object) || needsConversion(object)) {
-      return client.dryRunCreate(resource, object.forApply());
-    }
-    if (object.hasConversionWebhook()) {
-      var _ = client.dryRunCreate(resource, object.forApply());
-      value = value.withAt(ObjectValue.of("strategy", Value.of("None")), "spec", "conversion");
-    }
-    ObjectKey key = new ObjectKey(Metadata.text(value, "namespace"), object.name());
-    boolean exists =
-        !key.name().isEmpty() && client.requests().fetch(resource, key, "").isPresent();
-    if (exists && isHelmHook(object)) {
-      return client.dryRunCreate(resource, object.forApply());
-    }
-    if (scope.isInstalled()) {
-      return install(object.with(value), resource, exists);
-    }
-    ObjectValue stored = exists ? client.apply(resource, value) : client.create(resource, value);
-    Optional<ObjectValue> copy = AdmissionPolicies.warningCopy(object);
-    if (copy.isPresent() && !key.name().isEmpty()) {
-      var _ = client.apply(resource, copy.get());
-    }
-    return stored;
-  }
-
-  /// Uses server-side apply, so that the upgrade removes the fields that it omits.
-  private ObjectValue install(ManifestObject object, GroupVersionResource resource, boolean exists)
-      throws ApiFailure {
-    if (object.isExported() && !exists) {
-      return object.is("Service")
-          ? new ExportedServices(client, _ -> {}).restore(object.value())
-          : client.restore(resource, object.value());
-    }
-    ObjectValue stored = client.apply(resource, object.forApply());
-    // Only a bound claim can grow.
-    return object.is("PersistentVolumeClaim")
-        ? client
-            .requests()
-            .update(
-                resource,
-                "status",
-                stored
-                    .withAt(Value.of("Bound"), "status", "phase")
-                    .withAt(
-                        stored.at("spec", "resources", "requests").orElseThrow(),
-                        "status",
-                        "capacity"))
-        : stored;
-  }
-
-  /// Without its webhook, such an object would lose fields in the store.
-  private boolean needsConversion(ManifestObject object) {
-    ManifestObject crd = crds.get(object.groupKind());
-    return crd != null
-        && crd.hasConversionWebhook()
-        && crd.value().objects("spec", "versions").stream()
-            .noneMatch(
-                version ->
-                    version.flag("storage") && version.hasTextAt(object.type().version(), "name"));
   }
 }

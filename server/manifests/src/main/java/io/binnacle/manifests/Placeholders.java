@@ -43,7 +43,7 @@ final class Placeholders {
       assume(
           subject,
           "metadata.namespace",
-          "Namespace " + FieldError.quote(namespace) + " exists and has no Pod Security labels");
+          "Namespace " + FieldError.quote(namespace) + " exists and has no labels");
     }
     if (!object.is("Pod")) {
       return;

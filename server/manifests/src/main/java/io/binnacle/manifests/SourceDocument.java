@@ -22,7 +22,9 @@ final class SourceDocument {
 
   /// The syntax tree of a whole cluster is too large to keep, but a List with thousands of problems
   /// must not be parsed for each.
-  private volatile SoftReference<Optional<YamlNode>> tree = new SoftReference<>(null);
+  private volatile SoftReference<Tree> tree = new SoftReference<>(null);
+
+  private record Tree(Optional<YamlNode> root) {}
 
   /// @param firstLine the line of the file where the text begins, counted from 1
   SourceDocument(String file, String text, int firstLine) {
@@ -47,10 +49,10 @@ final class SourceDocument {
 
   /// Returns the syntax tree; empty for JSON that is not YAML.
   Optional<YamlNode> tree() {
-    return Objects.requireNonNullElseGet(tree.get(), this::parse);
+    return Objects.requireNonNullElseGet(tree.get(), this::parse).root();
   }
 
-  private Optional<YamlNode> parse() {
+  private Tree parse() {
     Optional<YamlNode> root;
     try {
       root =
@@ -58,7 +60,8 @@ final class SourceDocument {
     } catch (MalformedException notYaml) {
       root = Optional.empty();
     }
-    tree = new SoftReference<>(root);
-    return root;
+    Tree parsed = new Tree(root);
+    tree = new SoftReference<>(parsed);
+    return parsed;
   }
 }

@@ -57,6 +57,8 @@ metadata: {name: rules}
 spec:
   policyName: rules
   validationActions: [Deny]
+  matchResources:
+    namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]}
   paramRef: {name: limit, namespace: default, parameterNotFoundAction: Deny}
 ---
 apiVersion: admissionregistration.k8s.io/v1

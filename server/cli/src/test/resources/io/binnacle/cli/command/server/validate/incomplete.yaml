@@ -45,3 +45,19 @@ metadata: {name: db}
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute # unchecked: the input has no CRD
 metadata: {name: db}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: a}} # unchecked: no params found
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: a}
+spec:
+  paramKind: {apiVersion: v1, kind: ConfigMap}
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [secrets]}]
+  validations: [{expression: "false"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: a}
+spec: {policyName: a, validationActions: [Deny], paramRef: {name: a, parameterNotFoundAction: Deny}}
