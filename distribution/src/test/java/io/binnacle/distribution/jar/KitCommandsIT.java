@@ -1,13 +1,14 @@
 package io.binnacle.distribution.jar;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.testing.ProcessResult;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// `PytestPluginIT` and `GoTestPackageIT` use what these commands write with pip and Go.
 class KitCommandsIT {

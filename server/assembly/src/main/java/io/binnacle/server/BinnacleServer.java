@@ -1,11 +1,11 @@
 package io.binnacle.server;
 
-import io.binnacle.manifests.ManifestLoader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.manifests.ManifestLoader;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.ServerLifecycle;

@@ -1,10 +1,10 @@
 package io.binnacle.server;
 
-import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.ServerLifecycle;
 import io.binnacle.server.lifecycle.StallWatchdog;
 import io.binnacle.server.pki.ServerKeys;
+import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.OpenStore;
 import io.binnacle.server.storage.StorageComponents;

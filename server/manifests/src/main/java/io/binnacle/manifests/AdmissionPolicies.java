@@ -1,12 +1,12 @@
 package io.binnacle.manifests;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.regex.Matcher;
 import io.binnacle.spi.value.ListValue;
-import java.util.Optional;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Adapts admission policies and their bindings to the temporary server of a validation.

@@ -1,15 +1,15 @@
 package io.binnacle.manifests;
 
-import io.binnacle.spi.ErrorKind;
-import java.time.Duration;
-import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /// Waits until the server serves a CRD that has just been written.

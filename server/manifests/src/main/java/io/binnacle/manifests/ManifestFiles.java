@@ -1,12 +1,12 @@
 package io.binnacle.manifests;
 
-import java.net.URL;
-import io.binnacle.manifests.ManifestProblem.Place;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.TextFile;
+import io.binnacle.manifests.ManifestProblem.Place;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.binnacle.manifests;
 
-import io.binnacle.manifests.ManifestProblem.Place;
-import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.manifests.ManifestProblem.Place;
+import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,12 +1,12 @@
 package io.binnacle.manifests;
 
-import io.binnacle.manifests.ManifestProblem.Place;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.schema.NumberNormalizer;
+import io.binnacle.manifests.ManifestProblem.Place;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;

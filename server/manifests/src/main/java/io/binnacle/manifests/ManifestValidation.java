@@ -1,19 +1,19 @@
 package io.binnacle.manifests;
 
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.manifests.ManifestProblem.Severity;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.binnacle.spi.SpiException;
-import java.util.Map;
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import java.util.Comparator;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.storage.Deadline;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Duration;
-import java.util.function.Predicate;
-import io.binnacle.manifests.ManifestProblem.Severity;
 
 /// Applies manifests to a temporary server in an order that suits them, and collects all problems.
 /// Confined to one thread.

@@ -1,22 +1,22 @@
 package io.binnacle.manifests;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.kernel.resource.ResourceDefinition;
-import java.util.Map;
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.apimachinery.error.FieldError;
-import java.util.function.Supplier;
-import io.binnacle.kernel.catalog.ServedResource;
-import java.util.Optional;
-import io.binnacle.apimachinery.schema.NormalizedObject;
-import java.util.HashMap;
-import java.util.List;
 import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.apimachinery.schema.NormalizedObject;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.manifests.ValidationReport.Subject;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Applies one object after another to a temporary server, and reports their problems. Confined to
 /// one thread.

@@ -1,25 +1,25 @@
 package io.binnacle.manifests;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import java.util.stream.Stream;
-import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.spi.model.GroupVersionKind;
-import java.util.UUID;
-import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.apimachinery.error.FieldError;
-import java.util.function.Supplier;
-import java.util.Set;
-import java.time.Instant;
-import java.util.Optional;
-import io.binnacle.spi.model.ObjectKey;
-import java.util.HashSet;
-import io.binnacle.spi.value.Value;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.manifests.ValidationReport.Subject;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Creates the objects that admission requires and the manifests lack, since the user's cluster may
 /// have them. Confined to one thread.

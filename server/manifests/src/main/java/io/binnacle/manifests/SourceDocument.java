@@ -1,16 +1,16 @@
 package io.binnacle.manifests;
 
-import io.binnacle.apimachinery.yaml.YamlNode;
-import io.binnacle.apimachinery.yaml.YamlDocument;
-import io.binnacle.apimachinery.codec.YamlReader;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 import io.binnacle.apimachinery.codec.MalformedException;
-import java.util.Objects;
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.apimachinery.yaml.YamlDocument;
+import io.binnacle.apimachinery.yaml.YamlNode;
 import io.binnacle.manifests.ManifestProblem.Place;
 import java.lang.ref.SoftReference;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// One YAML or JSON document of a file. Thread-safe.
 final class SourceDocument {

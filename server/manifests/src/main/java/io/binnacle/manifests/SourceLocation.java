@@ -1,11 +1,11 @@
 package io.binnacle.manifests;
 
 import io.binnacle.apimachinery.yaml.YamlNode;
+import io.binnacle.manifests.ManifestProblem.Place;
 import java.util.Comparator;
-import java.util.stream.Stream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.binnacle.manifests.ManifestProblem.Place;
+import java.util.stream.Stream;
 
 /// Where an object is written. Lines are looked up only for problems.
 ///

@@ -1,19 +1,19 @@
 package io.binnacle.manifests;
 
+import io.binnacle.apimachinery.schema.IllTypedException;
+import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.value.BoolValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.NullValue;
-import java.util.function.Function;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.spi.value.ListValue;
-import java.util.Optional;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.NumberValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import io.binnacle.apimachinery.schema.IllTypedException;
-import io.binnacle.spi.value.Value;
-import io.binnacle.spi.value.NumberValue;
-import io.binnacle.manifests.ManifestProblem.Severity;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Finds all values of an object that do not fit their fields' types. The decoder stops at the
 /// first, and its message has neither the indexes of lists nor the keys of maps, so this class

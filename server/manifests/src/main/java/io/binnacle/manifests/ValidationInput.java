@@ -1,11 +1,11 @@
 package io.binnacle.manifests;
 
+import io.binnacle.spi.SpiException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import io.binnacle.spi.SpiException;
-import java.util.List;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 
 /// The objects that could be read from some paths, and what is wrong with their files.
 public record ValidationInput(List<ManifestObject> objects, List<ManifestProblem> problems) {

@@ -1,13 +1,13 @@
 package io.binnacle.manifests;
 
+import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.Status;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import io.binnacle.manifests.ManifestProblem.Severity;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Turns a server's responses into problems, each of which it keeps once. Confined to one thread.
 final class ValidationReport {

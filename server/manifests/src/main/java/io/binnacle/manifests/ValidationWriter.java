@@ -1,13 +1,13 @@
 package io.binnacle.manifests;
 
+import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.model.ObjectKey;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 
 /// Writes objects as an installation or an upgrade would, but stores nothing that makes the server
 /// connect to another one.

@@ -2,12 +2,12 @@ package io.binnacle.manifests;
 
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.value.ListValue;
-import java.util.List;
-import io.binnacle.spi.value.ObjectValue;
-import java.util.Map;
-import io.binnacle.spi.value.Value;
 import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /// A Pod as a workload's controller would create it. A server accepts a workload even if Pod

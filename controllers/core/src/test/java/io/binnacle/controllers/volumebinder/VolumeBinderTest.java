@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
-import static io.binnacle.testing.Polling.eventually;
 import static io.binnacle.controllers.cluster.TestCluster.remains;
+import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;

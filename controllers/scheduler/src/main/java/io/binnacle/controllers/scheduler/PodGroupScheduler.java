@@ -1,8 +1,5 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.controllers.scheduler.framework.Profile;
-import java.util.function.Function;
-import java.util.StringJoiner;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodGroups;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -11,6 +8,7 @@ import io.binnacle.controllers.scheduler.framework.Decision;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
 import io.binnacle.controllers.scheduler.framework.PodGroupPlacement;
 import io.binnacle.controllers.scheduler.framework.PostFilter;
+import io.binnacle.controllers.scheduler.framework.Profile;
 import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.preemption.PodGroupPreemption;
 import io.binnacle.controllers.scheduler.preemption.Preemption;
@@ -29,6 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,11 +1,6 @@
 package io.binnacle.apis.autoscaling;
 
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.apis.kind.ClusterLookups;
 import static io.binnacle.apis.autoscaling.HpaConversion.CURRENT_METRICS;
-import io.binnacle.apimachinery.schema.OmittedEmptyFields;
-import java.util.function.Consumer;
-import io.binnacle.apimachinery.value.ObjectValues;
 import static io.binnacle.apis.autoscaling.HpaConversion.SPEC_ANNOTATIONS;
 import static io.binnacle.apis.autoscaling.HpaConversion.STATUS_ANNOTATIONS;
 
@@ -13,14 +8,19 @@ import io.binnacle.apimachinery.builtin.BuiltInSchemas;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
+import io.binnacle.apimachinery.schema.OmittedEmptyFields;
+import io.binnacle.apimachinery.value.ObjectValues;
+import io.binnacle.apis.kind.ClusterLookups;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesFeatures;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The strategy for HorizontalPodAutoscalers of `autoscaling/v1`, where annotations hold a part of
 /// the spec and of the status. A write that may not change one of these may not change its

@@ -1,11 +1,9 @@
 package io.binnacle.apis.engine;
 
-import io.binnacle.apimachinery.codec.JsonWriter;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.Kinds;
 import io.binnacle.apis.kind.KindDefinition;
@@ -15,6 +13,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Writes whose outcome changed in Kubernetes 1.37, and that the tables cannot express.
 class Kubernetes137WritesTest {

@@ -1,16 +1,16 @@
 package io.binnacle.cli.commandline;
 
-import io.binnacle.cli.command.kit.GoKitCommand;
-import io.binnacle.cli.command.kit.PythonKitCommand;
-import io.binnacle.cli.command.server.ValidateCommand;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
+import io.binnacle.cli.command.kit.GoKitCommand;
+import io.binnacle.cli.command.kit.PythonKitCommand;
 import io.binnacle.cli.command.server.ConfigCommands;
 import io.binnacle.cli.command.server.DevCommand;
 import io.binnacle.cli.command.server.PluginsCommand;
 import io.binnacle.cli.command.server.ServerCommand;
 import io.binnacle.cli.command.server.ServerStarter;
+import io.binnacle.cli.command.server.ValidateCommand;
 import io.binnacle.cli.jvm.AotCacheCommand;
 import java.util.ArrayList;
 import java.util.List;

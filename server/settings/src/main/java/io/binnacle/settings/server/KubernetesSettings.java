@@ -1,7 +1,5 @@
 package io.binnacle.settings.server;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.binnacle.apimachinery.features.FlagProblems;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
@@ -13,8 +11,10 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Reads the Kubernetes version, the feature gates and the enabled APIs from the configuration.

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import java.util.Optional;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.codec.YamlLines;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A `KubeSchedulerConfiguration` file with which the scheduler can run.

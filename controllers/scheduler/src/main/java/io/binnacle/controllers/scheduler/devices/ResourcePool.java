@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import java.util.ArrayList;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
@@ -14,6 +13,7 @@ import io.binnacle.views.resource.v1.DeviceRequestAllocationResult;
 import io.binnacle.views.resource.v1.DeviceTaintRule;
 import io.binnacle.views.resource.v1.ResourceSlice;
 import io.binnacle.views.resource.v1.ResourceSliceSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.framework;
 
-import java.util.Optional;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// A plugin that tries to make a pod schedulable which fits on no node. Called by one thread at a

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler.preemption;
 
-import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -8,6 +7,7 @@ import io.binnacle.controllers.scheduler.framework.Filters;
 import io.binnacle.controllers.scheduler.framework.NodeSearch;
 import io.binnacle.controllers.scheduler.framework.PodGroupPlacement;
 import io.binnacle.controllers.scheduler.framework.Profile;
+import io.binnacle.controllers.scheduler.framework.SchedulingException;
 import io.binnacle.controllers.scheduler.framework.Trial;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.apimachinery.features.FeatureGate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;

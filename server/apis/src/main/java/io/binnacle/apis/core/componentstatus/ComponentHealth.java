@@ -1,8 +1,8 @@
 package io.binnacle.apis.core.componentstatus;
 
+import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.views.coordination.v1.Lease;
 import io.binnacle.views.coordination.v1.LeaseSpec;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.binnacle.apis.core.componentstatus;
 
-import io.binnacle.spi.model.KubernetesFeatures;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 import static io.binnacle.kernel.operation.Verb.GET;
 import static io.binnacle.kernel.operation.Verb.LIST;
@@ -8,6 +7,7 @@ import static io.binnacle.kernel.operation.Verb.LIST;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;

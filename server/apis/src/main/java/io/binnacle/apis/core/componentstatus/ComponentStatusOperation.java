@@ -1,8 +1,5 @@
 package io.binnacle.apis.core.componentstatus;
 
-import io.binnacle.spi.value.Value;
-import java.util.List;
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
@@ -13,8 +10,11 @@ import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.read.CollectionOptions;
 import io.binnacle.kernel.read.SelectionPredicate;
 import io.binnacle.kernel.rendering.Rendering;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /// GET of `componentstatuses`, which are not stored.

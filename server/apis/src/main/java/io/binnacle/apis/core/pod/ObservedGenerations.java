@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.pod;
 
-import java.util.LinkedHashMap;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 

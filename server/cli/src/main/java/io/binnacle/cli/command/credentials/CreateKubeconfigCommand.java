@@ -1,19 +1,19 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.command.TargetServer;
-import io.binnacle.cli.command.NamedClusters;
-import java.nio.file.Path;
-import io.binnacle.settings.Setting;
-import io.binnacle.settings.Configuration;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.tls.UserKubeconfig;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package io.binnacle.cli.command.credentials;
 
-import java.time.Duration;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
@@ -9,6 +8,7 @@ import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /// Creates a token: for a service account by the API, or for a person in the file of static tokens.

@@ -1,18 +1,18 @@
 package io.binnacle.cli.command.credentials;
 
-import java.util.Optional;
-import io.binnacle.spi.value.Value;
-import io.binnacle.cli.command.CommandCall;
-import java.time.Duration;
-import io.binnacle.spi.value.ObjectValue;
-import java.util.List;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.SpiException;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
 
 /// Creates a self-contained kubeconfig with a ServiceAccount's token and namespace.
 final class ServiceAccountKubeconfig {

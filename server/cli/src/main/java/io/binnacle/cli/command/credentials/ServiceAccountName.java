@@ -1,14 +1,14 @@
 package io.binnacle.cli.command.credentials;
 
-import java.time.Duration;
-import io.binnacle.cli.command.Arguments;
-import io.binnacle.spi.value.ObjectValue;
-import java.util.List;
-import io.binnacle.spi.SpiException;
-import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.client.ApiClient;
 import io.binnacle.apimachinery.value.TextLists;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cli.command.Arguments;
+import io.binnacle.cli.command.Parameter;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
+import java.util.List;
 
 /// The value of `--service-account`.
 record ServiceAccountName(String namespace, String name) {

@@ -1,20 +1,20 @@
 package io.binnacle.cli.command.kit;
 
 import io.binnacle.cli.command.CommandCall;
-import java.util.Map;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.ReadAccess;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
-import io.binnacle.cli.command.Parameter;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import io.binnacle.cluster.release.ThisRelease;
 import java.nio.file.Path;
-import java.io.IOException;
-import io.binnacle.files.ReadAccess;
-import io.binnacle.files.DurableFile;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
-import io.binnacle.cli.error.CommandErrors;
 
 /// Copies the package `binnacletest` into the Go module in the working directory. No module proxy
 /// serves it, so `go.mod` refers to the copy by a relative path, which every checkout has.

@@ -1,13 +1,13 @@
 package io.binnacle.cli.command.kit;
 
-import java.util.TreeMap;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.process.JarLocation;
 import io.binnacle.spi.SpiException;
-import io.binnacle.cli.error.CommandErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.SortedMap;
 import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 

@@ -1,15 +1,15 @@
 package io.binnacle.cli.command.kit;
 
 import io.binnacle.cli.command.CommandCall;
-import java.nio.file.Path;
+import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.files.DurableFile;
+import io.binnacle.files.ReadAccess;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
-import io.binnacle.cli.command.Parameter;
 import java.io.IOException;
-import io.binnacle.cli.error.CommandErrors;
-import io.binnacle.files.ReadAccess;
 import java.nio.file.Files;
-import io.binnacle.files.DurableFile;
+import java.nio.file.Path;
 
 /// Writes the wheel of the pytest plugin, and prints its path.
 public final class PythonKitCommand {

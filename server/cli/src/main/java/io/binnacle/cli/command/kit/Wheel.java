@@ -1,21 +1,21 @@
 package io.binnacle.cli.command.kit;
 
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
-import java.util.stream.Collectors;
-import java.io.IOException;
-import java.util.Base64;
-import java.util.List;
 import io.binnacle.apimachinery.hash.Sha256;
-import java.util.SortedMap;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import java.time.LocalDateTime;
 
 /// The pytest plugin in Python's [binary distribution
 /// format](https://packaging.python.org/specifications/binary-distribution-format/). Binnacle packs

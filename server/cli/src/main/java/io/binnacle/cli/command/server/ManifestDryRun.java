@@ -1,13 +1,11 @@
 package io.binnacle.cli.command.server;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import io.binnacle.manifests.StartupManifests;
 import io.binnacle.apis.KubernetesApi;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.embeddedserver.MemoryDirectory;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.manifests.StartupManifests;
 import io.binnacle.options.ControllerOptions;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
@@ -25,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Loads manifests into a temporary server, for the mistakes that show only in a cluster: a missing
 /// Namespace or CRD, or a rejection by admission. That server has no port, and none of the settings

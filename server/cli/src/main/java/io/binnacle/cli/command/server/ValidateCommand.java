@@ -1,28 +1,28 @@
 package io.binnacle.cli.command.server;
 
-import java.util.stream.Stream;
-import io.binnacle.spi.SpiException;
-import io.binnacle.settings.Setting;
-import io.binnacle.kernel.plugin.ConfigurationException;
-import io.binnacle.settings.server.KubernetesSettings;
-import io.binnacle.cli.command.Arguments;
-import io.binnacle.apis.BuiltInApis;
-import io.binnacle.manifests.ManifestValidation;
-import io.binnacle.manifests.StartupManifests;
-import java.util.Optional;
-import io.binnacle.manifests.ValidationInput;
-import java.util.ArrayList;
-import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.settings.Configuration;
-import java.util.List;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.KubernetesApi;
-import io.binnacle.cli.command.cluster.FormatFlag;
-import io.binnacle.process.ExitStatus;
-import java.nio.file.Path;
-import io.binnacle.process.ServerPreload;
+import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.cluster.FormatFlag;
+import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.manifests.ManifestValidation;
+import io.binnacle.manifests.StartupManifests;
+import io.binnacle.manifests.ValidationInput;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.process.ServerPreload;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.KubernetesSettings;
+import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Checks manifests against a temporary server for each selected Kubernetes version.
 public final class ValidateCommand {

@@ -1,21 +1,21 @@
 package io.binnacle.cli.command.server;
 
-import java.util.Comparator;
-import java.util.stream.Stream;
-import io.binnacle.manifests.ManifestProblem;
-import java.util.Locale;
-import java.util.LinkedHashMap;
 import io.binnacle.apimachinery.value.TextLists;
-import io.binnacle.spi.value.ListValue;
-import java.util.Map;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.cli.command.TerminalText;
-import io.binnacle.spi.value.Value;
-import java.util.LinkedHashSet;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
+import io.binnacle.manifests.ManifestProblem;
 import io.binnacle.manifests.ManifestProblem.Severity;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The problems that `validate` has found, as text or JSON. A problem that several Kubernetes
 /// versions have appears once.

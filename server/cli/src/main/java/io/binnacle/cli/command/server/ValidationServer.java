@@ -1,12 +1,12 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.options.ServerEnvironment;
-import java.util.ArrayDeque;
-import io.binnacle.spi.SpiException;
-import io.binnacle.server.BinnacleServer;
-import io.binnacle.manifests.ManifestValidation;
-import java.util.Deque;
 import io.binnacle.manifests.ManifestLoader;
+import io.binnacle.manifests.ManifestValidation;
+import io.binnacle.options.ServerEnvironment;
+import io.binnacle.server.BinnacleServer;
+import io.binnacle.spi.SpiException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /// The temporary server of `validate`. Confined to one thread.
 final class ValidationServer implements ManifestValidation.Server, AutoCloseable {

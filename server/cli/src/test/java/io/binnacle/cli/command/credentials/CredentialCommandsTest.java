@@ -1,14 +1,14 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.client.ApiClient;
-import io.binnacle.spi.value.Value;
-import io.binnacle.cli.ServerHere;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.tls.Pki;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,26 +1,27 @@
 package io.binnacle.cli.command.server;
 
-import java.util.regex.Matcher;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import io.binnacle.testing.TestResources;
-import io.binnacle.cli.command.CommandRun;
-import org.junit.jupiter.api.Test;
-import io.binnacle.process.ExitStatus;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import io.binnacle.apimachinery.codec.YamlReader;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import io.binnacle.spi.value.Value;
-import io.binnacle.spi.value.ObjectValue;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.process.ExitStatus;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.testing.TestResources;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// In the files of these tests, a comment such as `# error: TEXT` marks the line of each problem.
 class ValidateCommandTest {
