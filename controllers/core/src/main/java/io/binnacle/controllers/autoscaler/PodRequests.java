@@ -1,8 +1,8 @@
 package io.binnacle.controllers.autoscaler;
 
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesVersion;

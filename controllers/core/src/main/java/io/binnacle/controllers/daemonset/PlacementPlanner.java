@@ -1,6 +1,6 @@
 package io.binnacle.controllers.daemonset;
 
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.util.ArrayList;

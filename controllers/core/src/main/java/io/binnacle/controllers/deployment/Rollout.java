@@ -1,8 +1,8 @@
 package io.binnacle.controllers.deployment;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.deployment.ScalePlan.Resize;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.disruption;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.ListView;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.Condition;

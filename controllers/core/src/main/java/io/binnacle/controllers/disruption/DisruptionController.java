@@ -2,9 +2,9 @@ package io.binnacle.controllers.disruption;
 
 import io.binnacle.apimachinery.selector.GoLabelSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.PodsByLabel;
 import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,7 +1,8 @@
 package io.binnacle.controllers.disruption;
 
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodStatusPatch;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.ObjectKey;
@@ -72,7 +73,7 @@ final class StaleDisruption {
             .withObservedGeneration(pod.metadata().generation())
             .withLastTransitionTime(now)
             .withJson(json -> json.with("reason", NullValue.NULL).with("message", NullValue.NULL));
-    Pods.patchStatus(pod, new PodStatus().withConditions(List.of(condition)), client);
+    PodStatusPatch.send(pod, new PodStatus().withConditions(List.of(condition)), client);
     return new Result.Done();
   }
 }

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.job;
 
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.Condition;

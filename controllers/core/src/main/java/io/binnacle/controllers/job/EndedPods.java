@@ -1,6 +1,6 @@
 package io.binnacle.controllers.job;
 
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.batch.v1.JobStatus;
 import io.binnacle.views.batch.v1.UncountedTerminatedPods;
 import io.binnacle.views.core.v1.Pod;

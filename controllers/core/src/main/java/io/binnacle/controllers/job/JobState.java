@@ -1,7 +1,7 @@
 package io.binnacle.controllers.job;
 
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.batch.v1.JobSpec;
 import io.binnacle.views.batch.v1.UncountedTerminatedPods;

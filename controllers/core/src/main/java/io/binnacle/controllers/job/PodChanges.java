@@ -2,7 +2,7 @@ package io.binnacle.controllers.job;
 
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.ConcurrentCalls.Outcome;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.views.core.v1.Pod;
 import java.util.List;

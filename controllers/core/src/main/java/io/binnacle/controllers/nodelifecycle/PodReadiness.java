@@ -4,8 +4,9 @@ import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
 import static io.binnacle.controllers.common.ExpectedFailure.attempt;
 
 import io.binnacle.controllers.common.ConcurrentCalls;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodStatusPatch;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.views.client.TypedClient;
@@ -32,7 +33,7 @@ record PodReadiness(TypedClient client, Clock clock) {
             .withStatus(Conditions.FALSE)
             .withLastTransitionTime(clock.instant());
     PodStatus status = new PodStatus().withConditions(List.of(notReady));
-    if (attempt(() -> Pods.patchStatus(pod, status, client), NOT_FOUND)) {
+    if (attempt(() -> PodStatusPatch.send(pod, status, client), NOT_FOUND)) {
       client.recordEvent(pod, EventType.WARNING, "NodeNotReady", "Node is not ready");
     }
   }

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.podgc;
 
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Pod;

@@ -3,7 +3,8 @@ package io.binnacle.controllers.podgc;
 import static io.binnacle.controllers.common.ExpectedFailure.NOT_FOUND;
 
 import io.binnacle.controllers.common.pod.Disruption;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodStatusPatch;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.views.client.TypedClient;
@@ -26,7 +27,7 @@ record ForcedDeletion(TypedClient client, Clock clock) {
     }
     try {
       if (!Pods.hasEnded(pod)) {
-        Pods.patchStatus(pod, failure(pod, disruption), client);
+        PodStatusPatch.send(pod, failure(pod, disruption), client);
       }
       client.delete(pod, new DeleteOptions().withGracePeriodSeconds(0));
     } catch (ApiFailure e) {

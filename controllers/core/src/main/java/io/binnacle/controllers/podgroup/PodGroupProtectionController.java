@@ -1,7 +1,7 @@
 package io.binnacle.controllers.podgroup;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.pod.PodGroup;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

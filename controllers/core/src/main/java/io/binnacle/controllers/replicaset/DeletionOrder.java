@@ -1,7 +1,7 @@
 package io.binnacle.controllers.replicaset;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.Restarts;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.core.v1.Pod;
 import java.time.Duration;
 import java.time.Instant;

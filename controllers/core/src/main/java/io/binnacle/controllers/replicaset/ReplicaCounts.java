@@ -2,7 +2,7 @@ package io.binnacle.controllers.replicaset;
 
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.selector.LabelSelector;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Pod;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.resourceclaim;
 
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.pod.PodGroup;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

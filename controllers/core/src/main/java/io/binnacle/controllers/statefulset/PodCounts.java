@@ -1,9 +1,9 @@
 package io.binnacle.controllers.statefulset;
 
 import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.apps.v1.StatefulSet;
 import io.binnacle.views.apps.v1.StatefulSetStatus;

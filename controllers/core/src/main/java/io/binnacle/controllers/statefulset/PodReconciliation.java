@@ -1,8 +1,8 @@
 package io.binnacle.controllers.statefulset;
 
 import io.binnacle.controllers.common.ConcurrentCalls;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.history.Revision;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.core.v1.Pod;

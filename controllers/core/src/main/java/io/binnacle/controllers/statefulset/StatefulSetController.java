@@ -4,12 +4,12 @@ import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATI
 
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
 import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;

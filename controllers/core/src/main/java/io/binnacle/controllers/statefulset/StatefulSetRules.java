@@ -1,6 +1,6 @@
 package io.binnacle.controllers.statefulset;
 
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.apps.v1.StatefulSet;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.ResyncMayWrite;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.Timestamps;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.hollownode;
 
 import io.binnacle.controllers.common.pod.HostPort;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.Resources;
 import io.binnacle.kinds.pod.PodResources;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.Resources;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.core.v1.Container;

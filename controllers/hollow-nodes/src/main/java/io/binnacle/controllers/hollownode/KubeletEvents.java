@@ -1,8 +1,8 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Container;

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer.Kind;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.HostIP;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.Pod;

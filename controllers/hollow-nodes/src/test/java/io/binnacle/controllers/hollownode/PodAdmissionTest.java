@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.node.ParsedNode;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;

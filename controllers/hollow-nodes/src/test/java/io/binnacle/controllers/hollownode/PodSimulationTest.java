@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;

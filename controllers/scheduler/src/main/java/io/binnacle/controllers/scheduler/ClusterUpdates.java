@@ -2,7 +2,6 @@ package io.binnacle.controllers.scheduler;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.common.node.ParsedNode;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -15,6 +14,7 @@ import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
 import io.binnacle.controllers.scheduler.queue.QueuedPod;
 import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.kinds.pod.PodGroup;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.common.claim;
 
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.common.claim;
 
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodResourceClaim;

@@ -19,7 +19,8 @@ public record Disruption(String reason, String message) {
   /// Gives a pod the condition, unless it has it already.
   public void mark(Pod pod, TypedClient client, Instant now) throws ApiFailure {
     if (!Conditions.has(pod, Conditions.of(TYPE, Conditions.TRUE, reason, message))) {
-      Pods.patchStatus(pod, new PodStatus().withConditions(List.of(condition(pod, now))), client);
+      PodStatusPatch.send(
+          pod, new PodStatus().withConditions(List.of(condition(pod, now))), client);
     }
   }
 

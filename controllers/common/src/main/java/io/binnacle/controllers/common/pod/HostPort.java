@@ -2,6 +2,7 @@ package io.binnacle.controllers.common.pod;
 
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.hash.SeededHash;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerPort;
 import io.binnacle.views.core.v1.Pod;

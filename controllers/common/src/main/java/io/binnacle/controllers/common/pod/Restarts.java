@@ -1,6 +1,7 @@
 package io.binnacle.controllers.common.pod;
 
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.Pod;

@@ -3,7 +3,7 @@ package io.binnacle.controllers.common.service;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.controllers.common.IpText;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.IntOrString;
 import io.binnacle.views.core.v1.ContainerPort;
 import io.binnacle.views.core.v1.ObjectReference;

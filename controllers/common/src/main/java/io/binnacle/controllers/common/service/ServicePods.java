@@ -1,9 +1,9 @@
 package io.binnacle.controllers.common.service;
 
 import io.binnacle.controllers.common.SelectorIndex;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.common.pod.PodsByLabel;
 import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.MapView;
 import io.binnacle.views.client.TypedInformer;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.views.ListView;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;

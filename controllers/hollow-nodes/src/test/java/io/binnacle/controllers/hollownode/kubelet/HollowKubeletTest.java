@@ -4,8 +4,8 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.common.pod.Pods;
 import io.binnacle.controllers.hollownode.tls.ClientCertificates;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;

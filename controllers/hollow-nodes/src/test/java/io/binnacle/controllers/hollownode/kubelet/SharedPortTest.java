@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.views.core.v1.Pod;

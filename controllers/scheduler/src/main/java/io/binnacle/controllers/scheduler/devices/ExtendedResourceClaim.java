@@ -1,6 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.kinds.pod.Pods;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerExtendedResourceRequest;

@@ -2,7 +2,7 @@ package io.binnacle.controllers.scheduler.devices;
 
 import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.claim.ResourceClaims;
-import io.binnacle.controllers.common.pod.Pods;
+import io.binnacle.controllers.common.pod.PodStatusPatch;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.framework.PreBind;
 import io.binnacle.controllers.scheduler.framework.WrittenVersions;
@@ -132,7 +132,7 @@ final class ResourceClaimPreBind implements PreBind {
           new PodExtendedResourceClaimStatus()
               .withResourceClaimName(saved.name())
               .withRequestMappings(claim.mappings());
-      Pods.patchStatus(
+      PodStatusPatch.send(
           pod.object(), new PodStatus().withExtendedResourceClaimStatus(status), client);
     }
     return Optional.empty();

@@ -1,15 +1,9 @@
-package io.binnacle.controllers.common.pod;
+package io.binnacle.kinds.pod;
 
 import io.binnacle.kinds.meta.Conditions;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.spi.controller.Patch;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.Pod;
-import io.binnacle.views.core.v1.PodStatus;
 import io.binnacle.views.meta.v1.Condition;
-import io.binnacle.views.meta.v1.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,16 +66,5 @@ public final class Pods {
         .flatMap(pod -> readySince(pod).stream())
         .map(since -> Duration.between(now, since.plusSeconds(minReadySeconds)))
         .min(Duration::compareTo);
-  }
-
-  /// Changes the status of a pod; fails if another pod has its name now.
-  ///
-  /// @param status the fields to change; conditions are merged by their types
-  public static void patchStatus(Pod pod, PodStatus status, TypedClient client) throws ApiFailure {
-    Pod change =
-        Pod.of(ObjectValue.empty())
-            .withMetadata(new ObjectMeta().withUid(pod.uid()))
-            .withStatus(status);
-    client.patch(pod, "status", Patch.strategicMerge(change.json()));
   }
 }
