@@ -27,6 +27,14 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>views</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>files</artifactId>
     </dependency>
     <dependency>

@@ -35,6 +35,18 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>hollow-nodes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>views</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>json</artifactId>
     </dependency>
     <dependency>

@@ -27,6 +27,14 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>views</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>kinds</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>files</artifactId>
     </dependency>
     <dependency>

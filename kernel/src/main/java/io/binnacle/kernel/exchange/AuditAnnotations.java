@@ -1,7 +1,7 @@
 package io.binnacle.kernel.exchange;
 
-import java.lang.ScopedValue.CallableOp;
 import io.binnacle.apimachinery.thread.RequestContext;
+import java.lang.ScopedValue.CallableOp;
 import java.util.function.BiConsumer;
 
 /// Lets what works on the thread of a request annotate its audit event, where plugins are in

@@ -1,11 +1,11 @@
 package io.binnacle.cel;
 
-import java.util.HashSet;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.ast.CelMutableExpr;
 import dev.cel.common.ast.CelMutableExpr.CelMutableComprehension;
 import dev.cel.common.ast.CelMutableExprConverter;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 

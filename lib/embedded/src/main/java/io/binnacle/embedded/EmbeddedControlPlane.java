@@ -23,6 +23,13 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// The administrator's kubeconfig. Listens, as [#listen] does.
   String kubeconfig();
 
+  /// Returns a kubeconfig with a new token and the namespace of a ServiceAccount. The token is
+  /// valid for as long as the server allows. Listens, as [#listen] does. Fails if the
+  /// ServiceAccount does not exist.
+  default String serviceAccountKubeconfig(String namespace, String name) {
+    throw new UnsupportedOperationException("serviceAccountKubeconfig");
+  }
+
   /// Starts a control plane with the same objects, definitions and flags. From then on neither sees
   /// changes of the other. Its clock continues from this one's time.
   EmbeddedControlPlane fork();
@@ -81,10 +88,10 @@ public interface EmbeddedControlPlane extends AutoCloseable {
     throw new UnsupportedOperationException("webhookCertificate");
   }
 
-  /// Changes the existing admission webhook configurations and CRD conversion webhooks that refer
-  /// to a Service, so that they call `https://127.0.0.1:PORT` with the same path, and trust
-  /// [#webhookCertificate]. Returns when the change is in effect. Fails if there is no such
-  /// webhook.
+  /// Sends the calls of the admission and conversion webhooks that refer to a Service to
+  /// `https://127.0.0.1:PORT` with the same path, and trusts [#webhookCertificate] for them.
+  /// Changes no object, and replaces an earlier redirect. Forks inherit it. Fails if there is no
+  /// such webhook.
   ///
   /// @param service `NAMESPACE/NAME`, or `*` for all
   default void redirectWebhooks(String service, int port) {

@@ -27,9 +27,15 @@ final class ServerConnections {
 
   /// @param credentials the certificate that the connections present
   private record Entry(
-      RemoteApiService apiService, Credentials credentials, PersistentProxy connections) {
-    boolean isCurrent(RemoteApiService current, Credentials currentCredentials) {
-      return apiService.hasServerOf(current) && credentials.equals(currentCredentials);
+      RemoteApiService apiService,
+      Credentials credentials,
+      String caBundle,
+      PersistentProxy connections) {
+    boolean isCurrent(
+        RemoteApiService current, Credentials currentCredentials, String currentBundle) {
+      return apiService.hasServerOf(current)
+          && credentials.equals(currentCredentials)
+          && caBundle.equals(currentBundle);
     }
   }
 
@@ -48,25 +54,30 @@ final class ServerConnections {
   /// @throws SpiException if the CA certificates of the APIService cannot be used
   PersistentProxy of(RemoteApiService apiService) throws SpiException {
     Credentials credentials = identity.credentials();
+    ServicePort service = apiService.service();
+    String bundle =
+        services
+            .localProcess(service.namespace(), service.name(), service.port())
+            .map(port -> port.addCaTo(apiService.caBundle()))
+            .orElse(apiService.caBundle());
     Entry cached = byName.get(apiService.name());
-    if (cached != null && cached.isCurrent(apiService, credentials)) {
+    if (cached != null && cached.isCurrent(apiService, credentials, bundle)) {
       return cached.connections();
     }
     PersistentProxy connections =
         new PersistentProxy(
             new TlsParameters(
-                tlsClient(apiService, credentials), apiService.service().hostName(), certificates));
-    byName.put(apiService.name(), new Entry(apiService, credentials, connections));
+                tlsClient(apiService, credentials, bundle), service.hostName(), certificates));
+    byName.put(apiService.name(), new Entry(apiService, credentials, bundle, connections));
     return connections;
   }
 
-  private static TlsClient tlsClient(RemoteApiService apiService, Credentials credentials)
-      throws SpiException {
+  private static TlsClient tlsClient(
+      RemoteApiService apiService, Credentials credentials, String bundle) throws SpiException {
     Optional<Credentials> presented = Optional.of(credentials);
     if (apiService.skipsVerification()) {
       return TlsClient.unverified(presented);
     }
-    String bundle = apiService.caBundle();
     if (bundle.isEmpty()) {
       return TlsClient.verifying(Optional.empty(), presented);
     }

@@ -1,10 +1,12 @@
 package io.binnacle.server;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.manifests.ManifestLoader;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerOptions;
@@ -61,6 +63,7 @@ public final class BinnacleServer implements AutoCloseable {
   /// Wires and begins to start the parts of this server.
   private StartedParts beginParts(ServerOptions options) throws StartException {
     ServerRuntime runtime = ServerRuntime.create(options, environment, process);
+    origin.webhookRedirects().forEach(runtime.localProcesses()::redirect);
     return runtime.lifecycle().begin(new Startup(options, plugins, origin, runtime)::begin);
   }
 
@@ -113,8 +116,16 @@ public final class BinnacleServer implements AutoCloseable {
   public BinnacleServer fork(ServerEnvironment forkEnvironment)
       throws StartException, InterruptedException {
 
-    ServerOrigin copy = new ServerOrigin.Fork(parts.keys(), forkStore(forkEnvironment.time()));
+    ServerOrigin copy =
+        new ServerOrigin.Fork(
+            parts.keys(),
+            forkStore(forkEnvironment.time()),
+            HashTables.copyOf(localProcesses().redirects()));
     return start(parts.options(), plugins, forkEnvironment, copy);
+  }
+
+  public LocalProcesses localProcesses() {
+    return parts.runtime().localProcesses();
   }
 
   /// Returns a template for more clusters like this one. This must be a new cluster that is ready,

@@ -1,10 +1,9 @@
 package io.binnacle.server;
 
-import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.kernel.access.ImpersonationFilter;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.memory.MemoryBudget;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.token.IssuerDiscovery;
 import io.binnacle.audit.AuditLog;
 import io.binnacle.audit.AuditLogFactory;
@@ -23,6 +22,7 @@ import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.access.Impersonation;
+import io.binnacle.kernel.access.ImpersonationFilter;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.admission.AdmissionObjectConverter;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -45,6 +45,7 @@ import io.binnacle.server.health.ObjectStoreHealthChecks;
 import io.binnacle.server.health.ServerHealth;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.ShutdownStage;
+import io.binnacle.server.localprocess.LocalProcessHandler;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.request.CachedCollectionSizes;
 import io.binnacle.server.request.MemoryAwareDispatcher;
@@ -120,7 +121,7 @@ record RequestComponentsFactory(
             api::enabledCatalog,
             api.client(),
             keys.frontProxy(),
-            new EndpointServiceResolver(api.client(), runtime.random()),
+            new EndpointServiceResolver(api.client(), runtime.localProcesses(), runtime.random()),
             CertificateDefectReporter.ofAggregatedApis(runtime.metrics().kubernetesMeters()),
             runtime.featureMetrics().aggregation(),
             this::servesHollowMetrics,
@@ -235,6 +236,7 @@ record RequestComponentsFactory(
             .routes(),
         request -> limits.answer(request, runtime.clock()),
         runtime.process().paths(),
+        new LocalProcessHandler(runtime, api.client(), options.peers().isPresent()).routes(),
         store::answerOperatorRequest);
   }
 

@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.bootstrap.ServerBootstrap;
 import io.binnacle.server.extension.Extensions;
@@ -9,7 +10,9 @@ import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.StorageBackend;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,6 +35,11 @@ sealed interface ServerOrigin {
   /// Whether the server reloads, renews and rotates the keys in its data directory.
   default boolean ownsKeys() {
     return true;
+  }
+
+  /// The redirects with which the server starts, by Service.
+  default Map<ObjectKey, LocalPort> webhookRedirects() {
+    return Map.of();
   }
 
   /// A server with the store that its options configure.
@@ -91,7 +99,8 @@ sealed interface ServerOrigin {
   /// A copy of a running server. The original keeps its etcd port and maintains the shared keys.
   ///
   /// @param store a copy of the original's store, which already has the system objects
-  record Fork(ServerKeys keys, StorageBackend store) implements ServerOrigin {
+  record Fork(ServerKeys keys, StorageBackend store, Map<ObjectKey, LocalPort> webhookRedirects)
+      implements ServerOrigin {
     @Override
     public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) {
       return keys;

@@ -6,6 +6,8 @@ import io.binnacle.launcher.Launcher;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.lifecycle.StartException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +15,21 @@ import java.util.Map;
 /// runs the usual ones on a named cluster.
 public final class CommandAotTraining {
   private static final List<String> COMMANDS =
-      List.of("--help", "cluster list", "cluster list -o json", "status", "history node/hollow-0");
+      List.of(
+          "--help",
+          "cluster list",
+          "cluster list -o json",
+          "status",
+          "history node/hollow-0",
+          "run pod/web --no-mount-namespace --wait 2m -- true");
+
+  private static final String POD =
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec: {containers: [{name: web, image: web}]}
+      """;
 
   private CommandAotTraining() {}
 
@@ -27,7 +43,8 @@ public final class CommandAotTraining {
               throw StartException.stopped();
             });
     JvmReplacement.rehearse();
-    boolean succeeded = commands.run("cluster", "create") == 0;
+    Path pod = Files.writeString(Path.of(arguments[0], "pod.yaml"), POD);
+    boolean succeeded = commands.run("cluster", "create", "--manifests=" + pod) == 0;
     try {
       for (String command : COMMANDS) {
         succeeded &= commands.run(command.split(" ", -1)) == 0;

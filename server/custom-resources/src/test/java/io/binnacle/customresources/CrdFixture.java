@@ -15,6 +15,7 @@ import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.ObjectKey;
@@ -42,7 +43,9 @@ final class CrdFixture implements AutoCloseable {
           engine.catalog,
           store,
           new CustomResourceConverterFactory(
-              new WebhookClient(new EndpointServiceResolver(objects, new Random(7)))));
+              new WebhookClient(
+                  new EndpointServiceResolver(
+                      objects, new LocalProcesses(System::nanoTime), new Random(7)))));
   volatile boolean leads = true;
 
   /// Without resyncs, the controllers only react to changes.

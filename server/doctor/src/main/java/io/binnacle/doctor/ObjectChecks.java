@@ -5,9 +5,11 @@ import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.kernel.metrics.FailingWebhooks;
 import io.binnacle.kernel.registry.CachedObjectReader;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,16 +19,15 @@ import java.util.stream.Stream;
 
 /// Finds failing webhooks and APIServices. Reads the watch cache, so it needs no quorum.
 /// Thread-safe.
-record ObjectChecks(CachedObjectReader objects, FailingWebhooks failingWebhooks) {
+record ObjectChecks(
+    CachedObjectReader objects, LocalProcesses processes, FailingWebhooks failingWebhooks) {
   private static final String ADMISSION = "admissionregistration.k8s.io";
   private static final String REGISTRATION = "apiregistration.k8s.io";
   private static final String MUTATING = "MutatingWebhookConfiguration";
   private static final String VALIDATING = "ValidatingWebhookConfiguration";
   private static final String FIX_BACKEND =
       "fix the webhook's backend, or delete its configuration; the server's log has the cause";
-  private static final String REPLACE_HOLLOW_BACKEND =
-      "run the webhook's program on your machine and register it by url, or delete its"
-          + " configuration";
+
   private static final int MAX_REASON_LENGTH = 300;
 
   private record Webhook(Finding.ObjectReference configuration, ObjectValue content) {
@@ -34,11 +35,11 @@ record ObjectChecks(CachedObjectReader objects, FailingWebhooks failingWebhooks)
       return content.text("name").orElse("");
     }
 
-    /// Describes the hollow Pod that would get its calls.
-    Optional<String> hollowBackend(HollowBackends backends) {
+    /// Returns the hollow Pod that would get its calls.
+    Optional<Pod> hollowBackend(HollowBackends backends) {
       return content.items("rules").isEmpty()
           ? Optional.empty()
-          : content.object("clientConfig", "service").flatMap(backends::describe);
+          : content.object("clientConfig", "service").flatMap(backends::ofWebhook);
     }
 
     /// @param because follows the statement that calls fail
@@ -63,7 +64,7 @@ record ObjectChecks(CachedObjectReader objects, FailingWebhooks failingWebhooks)
   /// Returns the webhooks whose calls by this server fail, unless [#sharedFindings] has the cause.
   List<Finding> failedCalls() {
     Map<FailingWebhooks.Webhook, String> failing = failingWebhooks.current();
-    HollowBackends backends = new HollowBackends(objects);
+    HollowBackends backends = new HollowBackends(objects, processes);
     List<Finding> findings = new ArrayList<>();
     for (Webhook webhook : failing.isEmpty() ? List.<Webhook>of() : webhooks()) {
       boolean isValidating = webhook.configuration().kind().equals(VALIDATING);
@@ -82,12 +83,17 @@ record ObjectChecks(CachedObjectReader objects, FailingWebhooks failingWebhooks)
   /// Returns what all servers see alike: webhooks that cannot respond, even before their first
   /// call, and unavailable APIServices.
   List<Finding> sharedFindings() {
-    HollowBackends backends = new HollowBackends(objects);
+    HollowBackends backends = new HollowBackends(objects, processes);
     List<Finding> findings = new ArrayList<>();
     for (Webhook webhook : webhooks()) {
       webhook
           .hollowBackend(backends)
-          .ifPresent(cause -> findings.add(webhook.failure(": " + cause, REPLACE_HOLLOW_BACKEND)));
+          .ifPresent(
+              pod ->
+                  findings.add(
+                      webhook.failure(
+                          ": " + HollowBackends.cause(pod),
+                          HollowBackends.remedy(pod) + ", or delete its configuration")));
     }
     for (ObjectValue service : list(REGISTRATION, "APIService")) {
       service.objects("status", "conditions").stream()
@@ -113,19 +119,17 @@ record ObjectChecks(CachedObjectReader objects, FailingWebhooks failingWebhooks)
   private static Finding unavailable(
       ObjectValue service, ObjectValue condition, HollowBackends backends) {
     Finding.ObjectReference reference = reference(REGISTRATION, "APIService", service);
+    Optional<Pod> hollow = service.object("spec", "service").flatMap(backends::of);
     String reason =
-        service
-            .object("spec", "service")
-            .flatMap(backends::describe)
-            .or(() -> condition.text("message"))
-            .orElse("");
+        hollow.map(HollowBackends::cause).or(() -> condition.text("message")).orElse("");
     return Check.API_SERVICE
         .warning(
             "the APIService %s is unavailable: %s"
                 .formatted(
                     reference.name(),
                     reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))),
-            "fix its backend, or delete the APIService; until then, discovery is incomplete and"
+            hollow.map(HollowBackends::remedy).orElse("fix its backend")
+                + ", or delete the APIService; until then, discovery is incomplete and"
                 + " namespace deletion can hang")
         .onObject(reference);
   }

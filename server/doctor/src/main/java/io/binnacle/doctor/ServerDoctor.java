@@ -13,11 +13,12 @@ import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.options.ServerOptions;
-import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.spi.storage.StorageBackend;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -47,12 +48,13 @@ public final class ServerDoctor implements LocalServer {
       String name,
       ResourceChecks resources,
       CachedObjectReader objects,
+      LocalProcesses processes,
       PluginRegistry plugins,
       Supplier<Encryption> encryption,
       Metrics metrics) {
     this.name = name;
     this.resources = resources;
-    this.objects = new ObjectChecks(objects, metrics.admission().failingWebhooks());
+    this.objects = new ObjectChecks(objects, processes, metrics.admission().failingWebhooks());
     this.plugins = plugins;
     this.encryption = encryption;
     this.metrics = metrics;

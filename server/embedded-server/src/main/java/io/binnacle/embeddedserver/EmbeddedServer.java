@@ -10,14 +10,19 @@ import io.binnacle.embedded.HttpReply;
 import io.binnacle.embedded.Manifest;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embedded.WebhookCertificate;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.options.ServerEnvironment.IssuerClock;
+import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.options.ServerEnvironment;
+import io.binnacle.options.ServerEnvironment.IssuerClock;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.ServerTemplate;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.LoopbackCertificate;
 import io.binnacle.tls.Pki;
+import io.binnacle.tls.ServiceAccountCredentials;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -131,6 +136,23 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   }
 
   @Override
+  public String serviceAccountKubeconfig(String namespace, String name) {
+    ServiceAccountCredentials account = new ServiceAccountCredentials(namespace, name);
+    try (ContextClassLoader _ = ContextClassLoader.enter()) {
+      ObjectValue request =
+          ServiceAccountCredentials.tokenRequest(List.of(), ServiceAccountCredentials.MAX_LIFETIME);
+      String token =
+          toolRequests.post(account.tokenPath(), request).text("status", "token").orElseThrow();
+      return account.kubeconfig(
+          KubeconfigFiles.parse(Path.of("admin.kubeconfig"), kubeconfig()).currentCluster(),
+          token,
+          Optional.empty());
+    } catch (SpiException e) {
+      throw new ControlPlaneException("cannot create a kubeconfig: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
   public EmbeddedControlPlane fork() {
     return fork(/* withHistory= */ false);
   }
@@ -211,7 +233,11 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   @Override
   public void redirectWebhooks(String service, int port) {
     try (ContextClassLoader _ = ContextClassLoader.enter()) {
-      new WebhookRedirection(toolRequests, service, port, webhookCertificate()).run();
+      LocalPort local = new LocalPort(port, webhookCertificate().caPem());
+      for (ObjectKey each : new WebhookServices(toolRequests).select(service)) {
+        server.localProcesses().redirect(each, local);
+      }
+      // The webhook configurations may have just been created.
       var _ = time.awaitIdle(MAX_WAIT_FOR_CACHES);
     }
   }

@@ -16,8 +16,9 @@ import io.binnacle.kernel.rendering.StatusRendering;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
-import io.binnacle.options.ServerEnvironment.IssuerClock;
 import io.binnacle.options.ServerEnvironment;
+import io.binnacle.options.ServerEnvironment.IssuerClock;
+import io.binnacle.server.localprocess.ProcessReport;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -82,7 +83,7 @@ final class TestInstrumentation implements RequestInterceptor {
   @Override
   public Response intercept(
       UserInfo user, RequestInfo info, RawRequest request, Supplier<Response> next) {
-    if (ToolRequests.isSending()) {
+    if (ToolRequests.isSending() || request.path().equals(ProcessReport.PATH)) {
       return next.get();
     }
     Instant began = now();

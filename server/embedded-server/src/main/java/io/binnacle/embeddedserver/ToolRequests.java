@@ -29,14 +29,13 @@ record ToolRequests(RequestSender sender) {
         new HttpCall("GET", path, Map.of("Accept", List.of(mediaType)), ByteBuffer.allocate(0)));
   }
 
-  void mergePatch(String path, ObjectValue patch) {
-    var _ =
-        send(
-            new HttpCall(
-                "PATCH",
-                path + "?fieldManager=binnacle-test",
-                Map.of("Content-Type", List.of("application/merge-patch+json")),
-                ByteBuffer.wrap(JsonWriter.write(patch))));
+  ObjectValue post(String path, ObjectValue body) {
+    return send(
+        new HttpCall(
+            "POST",
+            path,
+            Map.of("Content-Type", List.of(JSON)),
+            ByteBuffer.wrap(JsonWriter.write(body))));
   }
 
   private ObjectValue send(HttpCall call) {

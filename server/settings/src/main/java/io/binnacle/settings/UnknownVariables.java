@@ -25,7 +25,9 @@ public final class UnknownVariables {
           "JAVA_HOME",
           "JAVA_OPTIONS",
           "KEEP_FAILED",
-          "VERSION");
+          "TLS_DIR",
+          "VERSION",
+          "VOLUMES");
 
   /// The variables that Kubernetes sets in every container for a Service `binnacle`.
   private static final Pattern SERVICE_LINK =

@@ -90,7 +90,7 @@ record Kubeconfig(Target server, String user, String certificate, String key) {
     return text.matches("[a-z][-\\w.:/\\[\\]]*[\\w/]") ? text : JsonWriter.text(Value.of(text));
   }
 
-  private static String base64(String text) {
+  static String base64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 

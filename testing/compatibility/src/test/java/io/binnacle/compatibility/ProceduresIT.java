@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,15 @@ class ProceduresIT {
   @MethodSource("quickStarts")
   void theQuickStartWorks(String script, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
-    run(script, folder, List.of());
+    run(script, folder, List.of(GoProgram.HELM, GoProgram.OPERATOR));
+  }
+
+  @Tag(Tier.FULL)
+  @Test
+  void localProgramsReplaceContainers(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+      throws Exception {
+    requireTools("nsenter", "python3");
+    run("local-programs", folder, List.of());
   }
 
   /// `-Donly` is a pattern for the names of the scripts.
@@ -44,7 +53,15 @@ class ProceduresIT {
   void theScriptSucceeds(String script, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
     requireTools("jq", "openssl", "prometheus");
-    run(script, folder, List.of(GoProgram.ETCDCTL, GoProgram.ETCDUTL, GoProgram.RCLONE));
+    run(
+        script,
+        folder,
+        List.of(
+            GoProgram.ETCDCTL,
+            GoProgram.ETCDUTL,
+            GoProgram.RCLONE,
+            GoProgram.HELM,
+            GoProgram.OPERATOR));
   }
 
   static Stream<String> quickStarts() throws IOException {

@@ -171,6 +171,7 @@ final class CodingRules {
                               "io.binnacle.cli.jvm..",
                               "io.binnacle.cli.envtest..",
                               "io.binnacle.cli.testrun..",
+                              "io.binnacle.cli.run..",
                               "io.binnacle.embeddedserver.control..",
                               "io.binnacle.embeddedserver.envtest..",
                               "io.binnacle.process")))
@@ -182,6 +183,7 @@ final class CodingRules {
                               .or(simpleName("Http1DisconnectMonitor"))
                               .or(simpleName("JarResource"))
                               .or(simpleName("SeparateThread"))
+                              .or(simpleName("PodConnections"))
                               // Closing the store ends a scrub.
                               .or(simpleName("ScrubHandler"))
                               .or(simpleName("DeletedRangeSweep"))

@@ -73,6 +73,7 @@ final class LibraryRules {
               "io.binnacle.dashboard..",
               "io.binnacle.embeddedserver.control..",
               "io.binnacle.etcd.consul..",
+              "io.binnacle.server.localprocess..",
               "io.binnacle.process.logging..")
           .and()
           .haveNameNotMatching(".*[.]httpserver[.]JsonResponse")

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.kinds.localprocess.LocalProcess;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -16,6 +17,17 @@ record ContainerRules(
     int exitCode,
     Optional<Double> failureProbability,
     Duration terminationDelay) {
+
+  /// Returns the rules of a container that a running local process replaces.
+  static ContainerRules of(LocalProcess process) {
+    return new ContainerRules(
+        Optional.empty(),
+        Optional.of(Duration.ZERO).filter(_ -> process.ready()),
+        Optional.empty(),
+        0,
+        Optional.empty(),
+        Duration.ZERO);
+  }
 
   /// Returns the exit code of a run that ends by itself.
   ///

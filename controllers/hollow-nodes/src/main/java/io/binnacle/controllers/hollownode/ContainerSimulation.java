@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.time.GoDuration;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
+import io.binnacle.kinds.localprocess.LocalProcess;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerState;
 import io.binnacle.views.core.v1.ContainerStateRunning;
@@ -19,8 +20,14 @@ import java.util.stream.Stream;
 /// Simulates a container of a pod: calculates its status at a given time.
 ///
 /// @param spec the container in the `spec` of the pod
+/// @param local the process that replaces the container
 record ContainerSimulation(
-    Pod pod, Container spec, Role role, ContainerRules rules, PodRuntime runtime) {
+    Pod pod,
+    Container spec,
+    Role role,
+    ContainerRules rules,
+    PodRuntime runtime,
+    Optional<LocalProcess> local) {
   static final int KILLED = 137;
   static final String ID_PREFIX = "hollow://";
   private static final String BACKOFF = "CrashLoopBackOff";
@@ -29,6 +36,11 @@ record ContainerSimulation(
   static ContainerSimulation of(PodContainer container, Role role, PodRuntime runtime) {
     Pod pod = container.pod();
     Container spec = container.spec();
+    Optional<LocalProcess> local = runtime.localProcesses().replacing(pod, spec.name());
+    if (local.isPresent()) {
+      return new ContainerSimulation(
+          pod, spec, role, ContainerRules.of(local.get()), runtime, local);
+    }
     ContainerRules rules =
         new PodRules(pod)
             .of(
@@ -37,7 +49,7 @@ record ContainerSimulation(
                 role == Role.MAIN || role == Role.EPHEMERAL
                     ? runtime.outcome(container)
                     : Optional.empty());
-    return new ContainerSimulation(pod, spec, role, rules, runtime);
+    return new ContainerSimulation(pod, spec, role, rules, runtime, local);
   }
 
   /// Returns the status of a container that has not run yet.
@@ -63,10 +75,38 @@ record ContainerSimulation(
   /// @param status the previous status
   /// @param mayStart whether the containers before it allow it to start
   ContainerStatus advance(ContainerStatus status, boolean mayStart, Instant now) {
-    ContainerStatus current = run(withChangeApplied(status, now), mayStart, now);
+    ContainerStatus current =
+        run(withChangeApplied(withLocalProcess(status, now), now), mayStart, now);
     return current.containerID().isEmpty()
         ? current.withImage(spec.image())
         : AllocatedResources.ofContainer(spec, current);
+  }
+
+  /// Lets a local process take over from the simulation, and the simulation from a process that has
+  /// ended. Neither waits for a backoff, because developers restart their programs on purpose.
+  private ContainerStatus withLocalProcess(ContainerStatus status, Instant now) {
+    String id = status.containerID();
+    if (!status.state().running().isPresent()) {
+      return local.isPresent() && status.state().waiting().reason().equals(BACKOFF)
+          ? status.withState(waiting("ContainerCreating", ""))
+          : status;
+    }
+    if (!LocalProcess.isLocal(id)) {
+      return local
+          .map(process -> status.withContainerID(process.containerId()).withState(running(now)))
+          .orElse(status);
+    }
+    if (local.filter(process -> process.containerId().equals(id)).isPresent()) {
+      return status;
+    }
+    ContainerStatus ended = ended(status, runtime.localProcesses().exitCode(id), now);
+    return ended.state().waiting().isPresent()
+        ? ended.withState(waiting("ContainerCreating", ""))
+        : ended;
+  }
+
+  private static ContainerState running(Instant start) {
+    return new ContainerState().withRunning(new ContainerStateRunning().withStartedAt(start));
   }
 
   /// Makes a container start again at once if a change of its `spec` requires that, whatever its
@@ -167,11 +207,14 @@ record ContainerSimulation(
     int restarts = status.restartCount() + (isRestart ? 1 : 0);
     ContainerImage image = ContainerImage.parse(spec.image());
     return status
-        .withState(new ContainerState().withRunning(new ContainerStateRunning().withStartedAt(now)))
+        .withState(running(now))
         .withRestartCount(restarts)
         .withImage(image.name())
         .withImageID(image.id())
-        .withContainerID(ID_PREFIX + Sha256.hex(identity(restarts)))
+        .withContainerID(
+            local
+                .map(LocalProcess::containerId)
+                .orElseGet(() -> ID_PREFIX + Sha256.hex(identity(restarts))))
         .withStarted(true);
   }
 

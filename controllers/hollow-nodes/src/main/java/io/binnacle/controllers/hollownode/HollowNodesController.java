@@ -14,6 +14,8 @@ import io.binnacle.controllers.hollownode.kubelet.KubeletAccess;
 import io.binnacle.controllers.hollownode.kubelet.Processes;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
+import io.binnacle.kinds.localprocess.LocalProcessObserver;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
@@ -47,7 +49,7 @@ import java.util.stream.Stream;
 /// Simulates the kubelets of all hollow nodes: maintains the Nodes, their Leases and the status of
 /// their pods.
 final class HollowNodesController extends QueueingController
-    implements RoleOwner, KubeletHost, Lifecycle {
+    implements RoleOwner, KubeletHost, LocalProcessObserver, Lifecycle {
 
   /// The key for finding the nodes that must be created at startup. No node can have this name.
   private static final ObjectKey MISSING_NODES = new ObjectKey("", "(missing nodes)");
@@ -106,6 +108,12 @@ final class HollowNodesController extends QueueingController
             clock);
     this.kubelet =
         new HollowKubelet(cluster, KubeletAccess.of(context, settings.clientCaFile()), clock);
+  }
+
+  @Override
+  public void observe(LocalProcesses processes) {
+    cluster.processes().setLocal(processes);
+    processes.onChange(workload -> cluster.podsOf(workload).forEach(pod -> queue.add(pod.key())));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.Reference.Lookup;
 import io.binnacle.controllers.hollownode.reference.VolumeFiles;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.Pod;
@@ -52,7 +53,11 @@ final class PodRuntime {
 
   /// Returns whether all volumes can be mounted.
   boolean mountVolumes() {
-    List<String> errors = checksReferences ? VolumeFiles.mountErrors(pod, data) : List.of();
+    List<String> errors =
+        checksReferences
+            ? VolumeFiles.mountErrors(
+                pod, data, volume -> localProcesses().suppliesVolume(pod, volume))
+            : List.of();
     if (checksReferences) {
       ignored.addAll(VolumeFiles.unsimulatedSources(pod));
     }
@@ -90,6 +95,10 @@ final class PodRuntime {
   Optional<Integer> exitCode(ContainerStatus status) {
     String id = status.containerID();
     return id.isEmpty() ? Optional.empty() : processes.exitCode(pod.key(), id);
+  }
+
+  LocalProcesses localProcesses() {
+    return processes.local();
   }
 
   /// Returns why [#mountVolumes] failed.

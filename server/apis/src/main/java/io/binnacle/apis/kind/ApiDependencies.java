@@ -66,7 +66,12 @@ public record ApiDependencies(
 
   public ProxyBackends proxyBackends() {
     return new ProxyBackends(
-        connectSteps(), kubelets(), proxySettings.ownKubelets(), families.getFirst(), random);
+        connectSteps(),
+        kubelets(),
+        proxySettings.ownKubelets(),
+        proxySettings.hollowPods(),
+        families.getFirst(),
+        random);
   }
 
   public ClusterLookups lookups() {

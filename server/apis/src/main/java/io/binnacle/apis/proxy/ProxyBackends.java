@@ -7,10 +7,13 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.clients.http.Destination;
+import io.binnacle.clients.webhook.HollowPodRoutes;
 import io.binnacle.clients.webhook.ServiceEndpoint;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kinds.localprocess.LocalPort;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -18,6 +21,7 @@ import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.tls.OutboundTls;
+import io.binnacle.views.core.v1.Pod;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -37,6 +41,7 @@ public record ProxyBackends(
     ConnectSteps steps,
     KubeletLocator kubelets,
     KubeletHost ownKubelets,
+    HollowPodRoutes hollowPods,
     IpFamily primaryFamily,
     RandomGenerator random) {
   private static final GroupVersionResource PODS = GroupVersionResource.core("pods");
@@ -90,7 +95,38 @@ public record ProxyBackends(
       throw notAllowed();
     }
     requireAllowed(address);
-    return workloadAt(backend, address, backend.port().isEmpty() ? firstPort(pod) : backend.port());
+    return routed(
+        Pod.of(pod),
+        workloadAt(backend, address, backend.port().isEmpty() ? firstPort(pod) : backend.port()));
+  }
+
+  /// Replaces the address of a hollow pod with that of its local process.
+  private Destination routed(Pod pod, Destination address) {
+    Optional<LocalPort> local = hollowPods.processes().port(pod, address.port());
+    if (local.isPresent()) {
+      return at(local.get(), address.secure());
+    }
+    try {
+      Optional<String> refusal = hollowPods.refusal(pod, address.port());
+      if (refusal.isPresent()) {
+        throw unavailable("error trying to reach service: " + refusal.get());
+      }
+      return address;
+    } catch (SpiException e) {
+      throw unavailable(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Optional<LocalPort> localProcess(ObjectKey service, String portName) {
+    try {
+      return hollowPods.toService(service, port -> port.name().equals(portName));
+    } catch (SpiException e) {
+      throw unavailable(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Destination at(LocalPort local, boolean secure) {
+    return new Destination(secure, LocalPort.HOST, local.port(), OutboundTls.Backend.WORKLOAD);
   }
 
   private static String firstPort(ObjectValue pod) {
@@ -124,6 +160,10 @@ public record ProxyBackends(
         backend.port().matches("[+-]?\\d{1,18}")
             ? portName(steps.readObject(target, target.definition().address(), key), backend)
             : backend.port();
+    Optional<LocalPort> local = localProcess(key, portName);
+    if (local.isPresent()) {
+      return at(local.get(), backend.usesHttps());
+    }
     if (VersionChange.PROXY_USES_ENDPOINT_SLICES.isIn(steps.catalog().get().features())) {
       return fromSlices(target, backend, portName);
     }
@@ -148,9 +188,8 @@ public record ProxyBackends(
             .map(ObjectVersion::value)
             .toList();
     return ServiceEndpoint.candidates(slices, portName, primaryFamily.toString(), random)
-        .filter(endpoint -> isAddressOfPod(target, endpoint.source(), endpoint.address()))
+        .flatMap(endpoint -> destination(target, backend, endpoint).stream())
         .findFirst()
-        .map(endpoint -> workloadAt(backend, endpoint.address(), Integer.toString(endpoint.port())))
         .orElseThrow(() -> noEndpoints(backend.name()));
   }
 
@@ -168,9 +207,11 @@ public record ProxyBackends(
       if (subsetPort.text("name").orElse("").equals(portName)) {
         for (ObjectValue address : shuffled(subset.objects("addresses"))) {
           String ip = address.text("ip").orElse("");
-          if (isAddressOfPod(target, address, ip)) {
-            return Optional.of(
-                workloadAt(backend, ip, Long.toString(subsetPort.integer("port").orElse(0L))));
+          int port = subsetPort.integer("port").orElse(0L).intValue();
+          Optional<Destination> found =
+              destination(target, backend, new ServiceEndpoint(ip, port, address));
+          if (found.isPresent()) {
+            return found;
           }
         }
       }
@@ -178,20 +219,26 @@ public record ProxyBackends(
     return Optional.empty();
   }
 
-  /// Whether the address is that of a pod in the namespace. Without this check, anybody who may
-  /// write Endpoints could reach any address through the server.
-  private boolean isAddressOfPod(RequestTarget target, ObjectValue address, String ip) {
+  /// Returns empty unless the address is that of a pod in the namespace. Without this check,
+  /// anybody who may write Endpoints could reach any address through the server.
+  private Optional<Destination> destination(
+      RequestTarget target, BackendName backend, ServiceEndpoint endpoint) {
+    ObjectValue address = endpoint.source();
     String namespace = target.key().namespace();
     if (!address.text("targetRef", "namespace").orElse("").equals(namespace)) {
-      return false;
+      return Optional.empty();
     }
     String name = address.text("targetRef", "name").orElse("");
     try {
       ObjectValue pod = steps.readObject(target, PODS, new ObjectKey(namespace, name));
-      return addresses(pod).contains(ip);
+      return Optional.of(endpoint.address())
+          .filter(addresses(pod)::contains)
+          .map(
+              ip ->
+                  routed(Pod.of(pod), workloadAt(backend, ip, Integer.toString(endpoint.port()))));
     } catch (ApiException unknown) {
       if (unknown.status().code() == 404) {
-        return false;
+        return Optional.empty();
       }
       throw unknown;
     }

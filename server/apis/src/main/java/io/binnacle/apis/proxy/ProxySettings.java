@@ -1,6 +1,7 @@
 package io.binnacle.apis.proxy;
 
 import io.binnacle.clients.http.Proxy;
+import io.binnacle.clients.webhook.HollowPodRoutes;
 import io.binnacle.spi.controller.KubeletHost;
 import java.util.List;
 
@@ -10,7 +11,11 @@ import java.util.List;
 /// @param authorizer checks the permission to create, which connecting to pods needs
 /// @param ownKubelets the kubelets in this process, which the proxy reaches even on loopback
 public record ProxySettings(
-    Proxy proxy, List<String> addressTypes, ConnectAuthorizer authorizer, KubeletHost ownKubelets) {
+    Proxy proxy,
+    List<String> addressTypes,
+    ConnectAuthorizer authorizer,
+    KubeletHost ownKubelets,
+    HollowPodRoutes hollowPods) {
   /// kube-apiserver's default order.
   public static final List<String> USUAL_ADDRESS_TYPES =
       List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP");

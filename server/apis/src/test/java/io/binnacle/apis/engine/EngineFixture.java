@@ -13,6 +13,7 @@ import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.apis.token.TokenSigner;
 import io.binnacle.clients.http.Proxy;
+import io.binnacle.clients.webhook.HollowPodRoutes;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
@@ -30,6 +31,7 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.write.AdmissionControl;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tck.storage.ReferenceStore;
@@ -123,7 +125,8 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                     new Proxy(TestBackendTls.get()),
                     ProxySettings.USUAL_ADDRESS_TYPES,
                     _ -> connectRefusal,
-                    (_, _) -> false),
+                    (_, _) -> false,
+                    hollowPods()),
                 Optional::empty,
                 clock,
                 random));
@@ -165,5 +168,11 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
   public void close() {
     store.close();
     backend.close();
+  }
+
+  /// Returns routes for pods that are on no node.
+  public HollowPodRoutes hollowPods() {
+    return new HollowPodRoutes(
+        new CachedObjectReader(catalog, ServerTime.system()), new LocalProcesses(System::nanoTime));
   }
 }

@@ -85,7 +85,12 @@ class ProxyBackendsTest {
             InetAddress.getLoopbackAddress(),
             List.of());
     return new ProxyBackends(
-            steps, new KubeletLocator(steps, List.of()), (_, _) -> false, primary, new Random(1))
+            steps,
+            new KubeletLocator(steps, List.of()),
+            (_, _) -> false,
+            engine.hollowPods(),
+            primary,
+            new Random(1))
         .service(
             new RequestTarget(
                 EngineClient.resolve(request),

@@ -1,7 +1,7 @@
 package io.binnacle.server.extension;
 
-import io.binnacle.clients.http.CertificateObserver;
 import io.binnacle.admissionpolicy.CompiledMatchConditions;
+import io.binnacle.clients.http.CertificateObserver;
 import io.binnacle.clients.webhook.AdmissionWebhookClient;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.clients.webhook.WebhookClient;
@@ -13,6 +13,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kinds.localprocess.LocalProcessObserver;
 import io.binnacle.options.ServerOptions;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.runtime.ServerRuntime;
@@ -129,6 +130,9 @@ public final class Extensions implements AutoCloseable {
             pluginFailures);
     if (controller instanceof KubeletHost host) {
       kubeletHosts.put(choice.name(), host);
+    }
+    if (controller instanceof LocalProcessObserver observer) {
+      observer.observe(runtime.localProcesses());
     }
     return controller;
   }
@@ -334,7 +338,8 @@ public final class Extensions implements AutoCloseable {
 
   private WebhookClient webhookClient(
       ObjectReader services, WebhookUsers users, CertificateObserver certificates) {
-    EndpointServiceResolver resolver = new EndpointServiceResolver(services, runtime.random());
+    EndpointServiceResolver resolver =
+        new EndpointServiceResolver(services, runtime.localProcesses(), runtime.random());
     return new WebhookClient(resolver, users, certificates).in(options.features());
   }
 

@@ -1,9 +1,9 @@
 package io.binnacle.server.extension;
 
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.webhook.ReviewClient;
 import io.binnacle.clients.http.CertificateObserver;
 import io.binnacle.kernel.exchange.AuditAnnotations;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.webhook.ReviewClient;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

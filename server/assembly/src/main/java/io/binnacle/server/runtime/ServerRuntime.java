@@ -9,6 +9,7 @@ import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.options.ServerNames;
 import io.binnacle.options.ServerOptions;
@@ -30,6 +31,7 @@ public record ServerRuntime(
     FileWatcher fileWatcher,
     BackgroundTasks background,
     PostStartHooks hooks,
+    LocalProcesses localProcesses,
     ServerLifecycle lifecycle) {
 
   /// [ServerLifecycle#stop] closes the result.
@@ -52,6 +54,7 @@ public record ServerRuntime(
         new FileWatcher(metrics.meters("file")),
         background,
         new PostStartHooks(),
+        new LocalProcesses(System::nanoTime),
         lifecycle);
   }
 

@@ -9,6 +9,7 @@ import io.binnacle.apis.rbac.EscalationCheck;
 import io.binnacle.apis.review.AccessReviews;
 import io.binnacle.apis.token.TokenRequests;
 import io.binnacle.clients.http.Proxy;
+import io.binnacle.clients.webhook.HollowPodRoutes;
 import io.binnacle.cluster.join.JoinTokenWriteCheck;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.release.ClusterDefault;
@@ -192,7 +193,8 @@ public record StoreLoader(
                     new Proxy(requests.keys().outboundTls()),
                     options.kubelets().addressTypes(),
                     request -> DispatcherAdapters.connectionRefusal(authorization, request),
-                    extensions::servesKubeletAt),
+                    extensions::servesKubeletAt,
+                    new HollowPodRoutes(api.client(), runtime.localProcesses())),
                 store.leadership()::quorumFailure,
                 runtime.clock(),
                 runtime.random()));

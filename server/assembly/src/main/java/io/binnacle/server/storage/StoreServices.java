@@ -51,6 +51,7 @@ public record StoreServices(
             identity.name(),
             maintenance.resourceChecks(),
             api.objects(),
+            runtime.localProcesses(),
             plugins,
             store.encryption(),
             runtime.metrics());

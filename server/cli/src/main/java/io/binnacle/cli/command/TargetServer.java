@@ -42,14 +42,19 @@ public final class TargetServer {
   /// `KUBECONFIG` to the default data directory.
   public static ApiClient userClient(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    List<Path> inVariable = kubeconfigsInVariable(environment);
-    if (inVariable.isEmpty()
-        || isExplicit(configuration)
-        || configuration.isSet(Setting.DATA_DIR)) {
-      return client(configuration, environment);
-    }
     return checked(
-        ApiClient.of(KubeconfigFiles.readMerged(inVariable)), configuration, environment);
+        ApiClient.of(userKubeconfig(configuration, environment)), configuration, environment);
+  }
+
+  /// Returns the kubeconfig that [#userClient] uses.
+  public static KubeconfigFiles userKubeconfig(
+      Configuration configuration, CommandEnvironment environment) throws SpiException {
+    List<Path> inVariable = kubeconfigsInVariable(environment);
+    return inVariable.isEmpty()
+            || isExplicit(configuration)
+            || configuration.isSet(Setting.DATA_DIR)
+        ? kubeconfig(configuration, environment)
+        : KubeconfigFiles.readMerged(inVariable);
   }
 
   /// Whether a setting selects a server regardless of the data directory.

@@ -3,7 +3,6 @@ package io.binnacle.cli.commandline;
 import io.binnacle.cli.command.Parameter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The content of a command's help, which the terminal and the reference lay out differently.
@@ -18,16 +17,16 @@ record CommandHelp(String path, CommandDefinition definition) {
   List<String> usage() {
     List<String> forms = new ArrayList<>();
     if (definition.command().isPresent()) {
-      String arguments =
-          definition.parameters().stream()
-              .filter(parameter -> !parameter.isFlag())
-              .map(parameter -> " " + parameter.name() + parameter.label())
-              .collect(Collectors.joining());
-      String flags = definition.listedSettings().isPresent() ? " [FLAGS]" : "";
-      forms.add(
-          definition.parameters().stream().anyMatch(Parameter::takesRemainingWords)
-              ? path + flags + " --" + arguments + " [ARG...]"
-              : path + arguments + flags);
+      StringBuilder form = new StringBuilder(path);
+      String program = "";
+      for (Parameter parameter : definition.parameters()) {
+        if (parameter.takesRemainingWords()) {
+          program = " -- " + parameter.name() + " [ARG...]";
+        } else if (!parameter.isFlag()) {
+          form.append(' ').append(parameter.name()).append(parameter.label());
+        }
+      }
+      forms.add(form + (definition.listedSettings().isPresent() ? " [FLAGS]" : "") + program);
     }
     if (!definition.subcommands().isEmpty()) {
       forms.add(path + (isRoot() ? " [COMMAND]" : " COMMAND") + " [FLAGS]");

@@ -35,7 +35,20 @@ final class CommandSpecs {
         option.type(List.class).auxiliaryTypes(String.class).arity("1");
       }
       if (parameter.isToggle()) {
-        option.arity("0..1").fallbackValue("true");
+        option
+            .arity("0..1")
+            .fallbackValue("true")
+            .preprocessor(
+                (words, command, _, parsed) -> {
+                  // Otherwise the toggle would take the command's next argument as its value.
+                  if (" ".equals(parsed.get("separator"))
+                      && !command.positionalParameters().isEmpty()
+                      && !words.isEmpty()
+                      && !words.peek().matches("true|false")) {
+                    words.push("true");
+                  }
+                  return false;
+                });
       }
       spec.addOption(option.build());
       return;
@@ -44,7 +57,8 @@ final class CommandSpecs {
     PositionalParamSpec.Builder argument =
         PositionalParamSpec.builder().required(true).paramLabel(parameter.name());
     if (parameter.repeatable()) {
-      spec.parser().stopAtPositional(parameter.takesRemainingWords());
+      // Flags can follow an earlier argument, so only `--` ends them there.
+      spec.parser().stopAtPositional(parameter.takesRemainingWords() && position == 0);
       argument.index(position + "..*").type(List.class).auxiliaryTypes(String.class).arity("1..*");
     } else {
       argument.index(Integer.toString(position)).type(String.class).arity("1");

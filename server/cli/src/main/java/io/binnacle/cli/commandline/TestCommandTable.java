@@ -2,7 +2,10 @@ package io.binnacle.cli.commandline;
 
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 
+import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.envtest.assets.EnvtestAssetsCommand;
+import io.binnacle.cli.run.RunCommand;
+import io.binnacle.cli.run.RunOptions;
 import io.binnacle.cli.testrun.EnvtestCommand;
 import io.binnacle.cli.testrun.TestRuns;
 import io.binnacle.cli.testrun.WithClusterCommand;
@@ -23,6 +26,18 @@ final class TestCommandTable {
 
   static List<CommandDefinition> commands() {
     return List.of(
+        command(
+                "run",
+                "Run a local program in place of a workload's container. The program gets the container's variables, volumes and ServiceAccount, and receives its webhook calls.",
+                CommandSettings.CLIENT,
+                RunCommand::run,
+                RunOptions.PARAMETERS.toArray(Parameter[]::new))
+            .withExample(
+                "Run an operator that a chart has installed",
+                "binnacle run deployment/operator -n system --append-args -- go run ./cmd")
+            .withExample(
+                "Serve the pod's port 443 on port 8443",
+                "binnacle run deployment/web --port 8443:443 -- ./web --port 8443"),
         command(
                 "with-cluster",
                 "Run a command with KUBECONFIG set to a temporary cluster. The cluster is like that of dev, but in memory."

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// Changes the environment of a test command so that its clients use the control planes of this
 /// process.
-final class ClientVariables {
+public final class ClientVariables {
   private static final String GODEBUG = "GODEBUG";
   private static final String LOOPBACK = "127.0.0.1";
 
@@ -37,7 +37,7 @@ final class ClientVariables {
   private ClientVariables() {}
 
   /// Points the clients at a kubeconfig, and away from all other clusters.
-  static void selectCluster(Map<String, String> variables, Path kubeconfig) {
+  public static void selectCluster(Map<String, String> variables, Path kubeconfig) {
     variables.keySet().removeIf(OTHER_CLUSTER.asMatchPredicate());
     KUBECONFIG_VARIABLES.forEach(name -> variables.put(name, kubeconfig.toString()));
     // kubectl would leave a directory in ~/.kube/cache for each port.
@@ -59,7 +59,7 @@ final class ClientVariables {
   }
 
   /// curl and Python would send requests for 127.0.0.1 to a proxy, with the control API's token.
-  static void bypassProxy(Map<String, String> variables) {
+  public static void bypassProxy(Map<String, String> variables) {
     boolean hasProxy =
         Stream.of("http_proxy", "https_proxy", "all_proxy")
             .flatMap(name -> Stream.of(name, name.toUpperCase(Locale.ROOT)))

@@ -1,9 +1,11 @@
 package io.binnacle.cli.testrun;
 
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.files.PathParser;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.spi.SpiException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The command of [TestRuns], as a child process with the standard streams of this one.
-final class TestCommand {
+/// The user's command, as a child process with the standard streams of this one.
+public final class TestCommand {
   // The exit statuses of a shell.
   private static final int NOT_EXECUTABLE = 126;
   private static final int NOT_FOUND = 127;
@@ -36,7 +39,12 @@ final class TestCommand {
   }
 
   /// @throws SpiException when the command would not get the words that the user typed
-  static TestCommand of(List<String> words, CommandEnvironment environment) throws SpiException {
+  public static TestCommand of(List<String> words, CommandEnvironment environment)
+      throws SpiException {
+    if (File.separatorChar != '/') {
+      throw CommandErrors.failure(
+          "this command needs shell scripts, which Windows can run only in WSL");
+    }
     if (Launcher.haveUndecodableCharacters(words.toArray(String[]::new))) {
       throw SpiException.misconfigured(
           "the command has characters that the current locale cannot encode; set LC_ALL=C.UTF-8");
@@ -45,7 +53,7 @@ final class TestCommand {
   }
 
   /// Returns the file of a program, as a shell finds it.
-  static Optional<Path> find(String program, CommandEnvironment environment) {
+  public static Optional<Path> find(String program, CommandEnvironment environment) {
     Stream<String> candidates =
         program.contains("/")
             ? Stream.of(program)
@@ -80,8 +88,10 @@ final class TestCommand {
 
   /// Runs the command, and then terminates the processes that it left running.
   ///
+  /// @param started receives the process
   /// @return its exit status, which is 128 plus the signal's number if a signal ended it
-  int run(ProcessBuilder builder, Workspace workspace) throws InterruptedException {
+  public int run(ProcessBuilder builder, Workspace workspace, Consumer<Process> started)
+      throws InterruptedException {
     SignalForwarding signals = SignalForwarding.install(this::noteSignal);
     // A signal between two runs has no child to go to.
     if (interruptStatus().isPresent()) {
@@ -99,6 +109,7 @@ final class TestCommand {
     ProcessTree tree = new ProcessTree(process.toHandle());
     workspace.setRunning(List.of(process.toHandle()));
     signals.forwardTo(process, tree::refresh);
+    started.accept(process);
     while (!process.waitFor(REFRESH_INTERVAL)) {
       workspace.setRunning(tree.refresh());
     }

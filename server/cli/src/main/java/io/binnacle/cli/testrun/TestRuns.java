@@ -18,7 +18,6 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.SpiException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -42,10 +41,6 @@ public final class TestRuns {
 
   /// @throws SpiException if the command cannot run
   TestRuns(CommandCall call, ControlPlaneProvider provider) throws SpiException {
-    if (File.separatorChar != '/') {
-      throw CommandErrors.failure(
-          "this command needs shell scripts, which Windows can run only in WSL");
-    }
     this.configuration = call.configuration();
     this.environment = call.environment();
     this.command = TestCommand.of(call.arguments().words(COMMAND.name()), call.environment());
@@ -100,9 +95,7 @@ public final class TestRuns {
 
   private TestCommandResult runOnce(TestFixture fixture, Optional<KubernetesRelease> release)
       throws SpiException, InterruptedException {
-    String configured = environment.variables().getOrDefault("TMPDIR", "");
-    Path temporary =
-        Path.of(configured.isEmpty() ? System.getProperty("java.io.tmpdir") : configured);
+    Path temporary = Workspace.parent(environment);
     KubernetesRelease served = release.orElse(KubernetesRelease.DEFAULT);
     long start = System.nanoTime();
     try (Workspace workspace = Workspace.create(temporary, environment);
@@ -115,7 +108,7 @@ public final class TestRuns {
       fixture.setUp(workspace, served, variables);
       // The log shares the terminal with the command, and tests cause warnings on purpose.
       setLogLevel(configuration, "error");
-      int status = command.run(process, workspace);
+      int status = command.run(process, workspace, _ -> {});
       boolean hasControlPlane = fixture.tearDown(status);
       return new TestCommandResult(
           status,

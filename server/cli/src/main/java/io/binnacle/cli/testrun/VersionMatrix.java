@@ -1,18 +1,13 @@
 package io.binnacle.cli.testrun;
 
-import io.binnacle.apimachinery.features.FlagProblems;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.KubernetesSelection;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.KubernetesSettings;
-import io.binnacle.settings.server.KubernetesVersionFlag;
 import io.binnacle.spi.SpiException;
-import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Reads a `--kubernetes-version` that lists several versions.
@@ -34,25 +29,14 @@ final class VersionMatrix {
     if (items.size() < 2 && !items.contains(ALL)) {
       return List.of();
     }
-    // Never lenient: the summary must not report success for a version that did not run.
-    FlagProblems problems =
-        new FlagProblems(
-            configuration.sourceOf(Setting.KUBERNETES_VERSION), /* isLenient= */ false, _ -> {});
-    Set<KubernetesRelease> releases = new LinkedHashSet<>();
-    for (String item : items) {
-      if (item.equals(ALL)) {
-        releases.addAll(KubernetesRelease.ALL);
-      } else {
-        KubernetesVersionFlag.parse(item, Path.of(""), problems).ifPresent(releases::add);
-      }
-    }
+    List<KubernetesRelease> releases = KubernetesSettings.releases(configuration);
     // Otherwise, each kube-apiserver warns of what it ignores.
     if (configuration.isSet(Setting.UNSUPPORTED_FEATURES)) {
       for (KubernetesRelease release : releases) {
         checkFeatures(configuration, release);
       }
     }
-    return List.copyOf(releases);
+    return releases;
   }
 
   private static void checkFeatures(Configuration configuration, KubernetesRelease release)

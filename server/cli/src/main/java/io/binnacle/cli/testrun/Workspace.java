@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// kubeconfig, or requests that name files that a server reads and programs that it runs.
 ///
 /// A shell process removes the directory when this object is closed or this process dies.
-final class Workspace implements AutoCloseable {
+public final class Workspace implements AutoCloseable {
   private final Path directory;
   private final Process cleaner;
   private final PrintStream cleanerInput;
@@ -28,7 +28,13 @@ final class Workspace implements AutoCloseable {
     this.cleanerInput = new PrintStream(cleaner.getOutputStream(), true, StandardCharsets.UTF_8);
   }
 
-  static Workspace create(Path parent, CommandEnvironment environment) throws IOException {
+  /// Returns the user's directory for temporary files.
+  public static Path parent(CommandEnvironment environment) {
+    String configured = environment.variables().getOrDefault("TMPDIR", "");
+    return Path.of(configured.isEmpty() ? System.getProperty("java.io.tmpdir") : configured);
+  }
+
+  public static Workspace create(Path parent, CommandEnvironment environment) throws IOException {
     Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "binnacle-run-");
     // In a session of its own, the cleaner survives a SIGKILL to the process group.
     List<String> command = new ArrayList<>(inNewSession(environment));
@@ -59,7 +65,7 @@ final class Workspace implements AutoCloseable {
         .orElse(List.of());
   }
 
-  Path resolve(String name) {
+  public Path resolve(String name) {
     return directory.resolve(name);
   }
 

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Cleans up after "binnacle envtest" or "binnacle with-cluster", even if that is killed. $1 is its temporary directory.
+# Cleans up after "binnacle envtest", "with-cluster" or "run", even if that is killed. $1 is its temporary directory.
 # Each line of the input lists the processes of the command that are running; the input ends when Binnacle does.
 trap '' HUP INT QUIT TERM
 processes=

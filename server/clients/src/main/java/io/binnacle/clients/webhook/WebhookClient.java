@@ -12,6 +12,7 @@ import io.binnacle.clients.http.TlsParameters;
 import io.binnacle.clients.webhook.WebhookClientConfig.Server;
 import io.binnacle.clients.webhook.WebhookClientConfig.Service;
 import io.binnacle.kernel.exchange.Header;
+import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.storage.Deadline;
@@ -55,7 +56,11 @@ public final class WebhookClient {
   private final boolean balancesCalls;
 
   /// The clients of the most often called servers.
-  private final BoundedCache<Server, ServerClient> clients = new BoundedCache<>(MAX_CLIENTS);
+  private final BoundedCache<Target, ServerClient> clients = new BoundedCache<>(MAX_CLIENTS);
+
+  /// @param local where the calls go instead of the server's address. Connections are not reused
+  ///   after this changes
+  private record Target(Server server, Optional<LocalPort> local) {}
 
   /// The connections to a server of webhooks, and the credentials for it.
   private record ServerClient(PersistentClient client, WebhookUser user) {}
@@ -116,7 +121,7 @@ public final class WebhookClient {
   /// @throws WebhookException if the configuration cannot be used
   Endpoint endpoint(ObjectValue clientConfig) throws WebhookException {
     WebhookClientConfig config = WebhookClientConfig.of(clientConfig);
-    ServerClient server = clientFor(config.server());
+    ServerClient server = clientFor(target(config.server()));
     return new Endpoint(server.client(), server.user(), config.path());
   }
 
@@ -147,25 +152,43 @@ public final class WebhookClient {
     }
   }
 
-  private ServerClient clientFor(Server server) throws WebhookException {
-    Optional<ServerClient> existing = clients.find(server);
+  private Target target(Server server) throws WebhookException {
+    if (server.service().isEmpty()) {
+      return new Target(server, Optional.empty());
+    }
+    Service service = server.service().get();
+    Optional<LocalPort> redirect = services.redirect(service.namespace(), service.name());
+    // The certificate of a redirect is for the loopback address, not for the Service.
+    return redirect.isPresent()
+        ? new Target(Server.onLoopback(redirect.get().port()), redirect)
+        : new Target(
+            server, services.localProcess(service.namespace(), service.name(), server.port()));
+  }
+
+  private ServerClient clientFor(Target target) throws WebhookException {
+    Optional<ServerClient> existing = clients.find(target);
     if (existing.isPresent()) {
       return existing.get();
     }
+    Server server = target.server();
+    Optional<LocalPort> local = target.local();
+    String caBundle = local.map(port -> port.addCaTo(server.caBundle())).orElse(server.caBundle());
     WebhookUser user = users.find(server.hostAndPort());
     // A Service is reported by its name, not by the address of an endpoint.
     TlsParameters tls =
-        new TlsParameters(tlsClient(server.caBundle(), user), server.host())
+        new TlsParameters(tlsClient(caBundle, user), server.host())
             .withObserver((defect, _) -> certificates.found(defect, server.host()));
     PersistentClient client =
         new PersistentClient(
             server.authority(),
             Optional.of(tls),
-            () -> address(server),
-            proxies.route(/* secure= */ true, server.address()));
+            () -> local.isPresent() ? local.get().address() : address(server),
+            local.isPresent()
+                ? Optional.empty()
+                : proxies.route(/* secure= */ true, server.address()));
     ServerClient created =
         new ServerClient(balancesCalls ? client.resolvingEachRequest() : client, user);
-    clients.put(server, created);
+    clients.put(target, created);
     return created;
   }
 

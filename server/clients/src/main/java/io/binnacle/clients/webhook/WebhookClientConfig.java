@@ -2,6 +2,7 @@ package io.binnacle.clients.webhook;
 
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.clients.http.UrlPath;
+import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.spi.value.ObjectValue;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -25,6 +26,10 @@ record WebhookClientConfig(Server server, String path) {
   ///   those of the Java runtime
   record Server(
       String authority, String host, int port, Optional<Service> service, String caBundle) {
+
+    static Server onLoopback(int port) {
+      return new Server(LocalPort.HOST + ":" + port, LocalPort.HOST, port, Optional.empty(), "");
+    }
 
     /// Returns the host, unresolved, and the port.
     InetSocketAddress address() {

@@ -3,6 +3,7 @@ package io.binnacle.clients.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -61,6 +62,9 @@ class EndpointServiceResolverTest {
   private static final class FakeObjects implements ObjectReader {
     @Override
     public Optional<ObjectValue> get(GroupVersionResource resource, ObjectKey key) {
+      if (resource.resource().equals("nodes")) {
+        return Optional.empty();
+      }
       assertThat(resource.resource()).isEqualTo("services");
       return objects(SERVICES).stream()
           .filter(service -> service.text("metadata", "name").equals(Optional.of(key.name())))
@@ -93,7 +97,8 @@ class EndpointServiceResolverTest {
       })
   void aReadyEndpointOfThePrimaryFamilyIsChosen(String name, int port, String expected) {
     EndpointServiceResolver resolver =
-        new EndpointServiceResolver(new FakeObjects(), new SplittableRandom(1));
+        new EndpointServiceResolver(
+            new FakeObjects(), new LocalProcesses(System::nanoTime), new SplittableRandom(1));
     TreeSet<String> found = new TreeSet<>();
     for (int i = 0; i < 30; i++) {
       try {

@@ -33,6 +33,8 @@ record ControlResponse(int status, String mediaType, Object body) {
 
   record Kept(String instructions) {}
 
+  record Credentials(String kubeconfig) {}
+
   record Time(Instant now) {}
 
   record Quiescence(boolean quiescent) {}

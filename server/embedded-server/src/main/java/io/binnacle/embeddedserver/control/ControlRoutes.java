@@ -80,6 +80,7 @@ final class ControlRoutes {
         post(ONE + "/quiescence", using(ControlRoutes::awaitQuiescence)),
         get(ONE + "/webhook-certificate", using((hosted, _) -> webhookCertificate(hosted))),
         post(ONE + "/webhook-redirects", using(ControlRoutes::redirectWebhooks)),
+        post(ONE + "/service-account-kubeconfigs", using(ControlRoutes::serviceAccountKubeconfig)),
         post(ONE + "/keep", using(ControlRoutes::keep)),
         get(ONE + "/history", using(ControlRoutes::history), "path"),
         get(ONE + "/report", using(ControlRoutes::report), "all"));
@@ -299,6 +300,17 @@ final class ControlRoutes {
     int port = RequestBodies.integer("port", body.port(), 1, 65_535);
     hosted.plane().redirectWebhooks(body.service().orElse("*"), port);
     return ControlResponse.NO_CONTENT;
+  }
+
+  private static ControlResponse serviceAccountKubeconfig(
+      HostedControlPlane hosted, ControlRequest request) {
+    RequestBodies.ServiceAccount body = request.json(RequestBodies.ServiceAccount.class);
+    String kubeconfig =
+        hosted
+            .plane()
+            .serviceAccountKubeconfig(
+                required("namespace", body.namespace()), required("name", body.name()));
+    return ControlResponse.json(200, new ControlResponse.Credentials(kubeconfig));
   }
 
   private static ControlResponse keep(HostedControlPlane hosted, ControlRequest request) {

@@ -33,6 +33,8 @@ final class RequestBodies {
 
   record Redirect(Optional<String> service, Optional<Value> port) {}
 
+  record ServiceAccount(Optional<String> namespace, Optional<String> name) {}
+
   static <T> T required(String field, Optional<T> value) {
     return value.orElseThrow(() -> ControlErrors.badRequest(field + ": is required"));
   }

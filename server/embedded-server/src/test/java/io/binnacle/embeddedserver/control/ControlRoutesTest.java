@@ -298,8 +298,10 @@ class ControlRoutesTest {
     client.post(redirects, "{'service': 'a/c', 'port': 9443}").expect(422, "a/c");
     client.post(redirects, "{'service': 'a/b', 'port': 9443}").expect(204);
     String object = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/checks";
+    client.post(redirects, "{'service': 'a/b', 'port': 9444}").expect(204);
     assertThat(client.get(path + "/history?path=" + object).body())
-        .contains("https://127.0.0.1:9443/check");
+        .contains("/check")
+        .doesNotContain("127.0.0.1");
     Response certificate = client.get(path + "/webhook-certificate").expect(200);
     assertThat(certificate.text("keyPem")).contains("PRIVATE KEY");
     assertThat(certificate.text("certificatePem"))

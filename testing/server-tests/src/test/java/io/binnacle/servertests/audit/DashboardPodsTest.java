@@ -246,7 +246,7 @@ class DashboardPodsTest {
   @CsvSource({
     "hollow, true, 10.128.0.5, true, 1",
     "real, false, 10.128.0.6, true, 0",
-    "unready, true, 10.128.0.7, false, 0"
+    "unready, true, 10.128.0.7, false, 1"
   })
   void doctorReportsAWebhookOnAHollowNodeBeforeAnyCall(
       String name, boolean isHollow, String address, boolean isReady, int findings)
@@ -256,11 +256,22 @@ class DashboardPodsTest {
         "{'metadata': {'name': '%s', 'annotations': {'binnacle.io/hollow': '%s'}}}"
             .formatted(name, isHollow));
     create(
+        "/api/v1/namespaces/team/pods",
+        """
+        {'metadata': {'name': '%s', 'labels': {'app': '%<s'}},
+         'spec': {'nodeName': '%<s', 'containers': [{'name': 'c', 'image': 'i'}]}}
+        """
+            .formatted(name));
+    create(
+        "/api/v1/namespaces/team/services",
+        "{'metadata': {'name': '%s'}, 'spec': {'selector': {'app': '%<s'}, 'ports': [{'port': 443}]}}"
+            .formatted(name));
+    create(
         "/apis/discovery.k8s.io/v1/namespaces/team/endpointslices",
         """
         {'metadata': {'name': '%s', 'labels': {'kubernetes.io/service-name': '%<s'}},
          'addressType': 'IPv4', 'endpoints': [{'nodeName': '%<s', 'addresses': ['%s'],
-           'conditions': {'ready': %s}, 'targetRef': {'kind': 'Pod', 'name': 'hook-0'}}]}
+           'conditions': {'ready': %s}}]}
         """
             .formatted(name, address, isReady));
     create(
@@ -278,8 +289,9 @@ class DashboardPodsTest {
       assertThat(finding.text("severity")).contains("critical");
       assertThat(finding.text("message").orElseThrow())
           .endsWith(
-              "are rejected: its Pod team/hook-0 is simulated by the hollow node hollow, and runs"
-                  + " no program");
+              "are rejected: its Pod team/%s is simulated by the hollow node %<s, and runs no program"
+                  .formatted(name));
+      assertThat(finding.toJson()).contains("binnacle run pod/" + name + " -n team");
     }
   }
 

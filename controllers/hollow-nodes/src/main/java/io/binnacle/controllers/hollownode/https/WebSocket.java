@@ -18,8 +18,8 @@ import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import org.eclipse.jetty.websocket.api.StatusCode;
 
-/// The server's side of a WebSocket, with blocking methods for one thread. Only Jetty calls the
-/// methods of the listener.
+/// The server's side of a WebSocket, with blocking methods. One thread reads, and any can write.
+/// Only Jetty calls the methods of the listener.
 public final class WebSocket implements Session.Listener, AutoCloseable {
   private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
@@ -71,7 +71,7 @@ public final class WebSocket implements Session.Listener, AutoCloseable {
   }
 
   /// Sends a binary message.
-  public void write(byte[] message) throws IOException {
+  public synchronized void write(byte[] message) throws IOException {
     Callback.Completable sent = new Callback.Completable();
     session.resultNow().sendBinary(ByteBuffer.wrap(message), sent);
     result(sent, idleTimeout);
@@ -82,11 +82,16 @@ public final class WebSocket implements Session.Listener, AutoCloseable {
     write(ByteBuffer.allocate(1 + content.length).put((byte) channel).put(content).array());
   }
 
+  /// Sends the close frame. [#read] returns empty when the client has responded.
+  public void beginClose() {
+    session.resultNow().setIdleTimeout(HANDSHAKE_TIMEOUT);
+    session.resultNow().close(StatusCode.NORMAL, "", Callback.NOOP);
+  }
+
   /// Closes the connection normally.
   @Override
   public void close() throws IOException {
-    session.resultNow().setIdleTimeout(HANDSHAKE_TIMEOUT);
-    session.resultNow().close(StatusCode.NORMAL, "", Callback.NOOP);
+    beginClose();
     while (read().isPresent()) {
       // The client's close frame follows the input that nobody has read.
     }

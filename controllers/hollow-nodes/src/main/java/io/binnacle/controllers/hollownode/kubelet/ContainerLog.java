@@ -1,24 +1,14 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
-import io.binnacle.apimachinery.memory.RequestMemory;
-import io.binnacle.controllers.hollownode.reference.PodDataLimit;
+import io.binnacle.kinds.localprocess.LocalProcess;
+import io.binnacle.kinds.localprocess.ProcessLog;
+import io.binnacle.kinds.localprocess.ProcessLog.Line;
 import io.binnacle.views.core.v1.ContainerState;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
-/// The simulated log of a container: a text that it writes when it starts, and again after each
-/// interval. The lines are generated when they are read, so that a long log takes no memory.
-///
-/// @param end when the container has ended; empty if it runs
-record ContainerLog(
-    List<String> text, Instant start, Optional<Duration> interval, Optional<Instant> end) {
-
-  private static final long BYTES_PER_LINE = 56;
-
-  /// A line with its time.
-  record Line(Instant time, String text) {}
+/// The log of one run of a container. Its lines are numbered from the start of the run.
+sealed interface ContainerLog permits SimulatedLog, ContainerLog.OfLocalProcess {
 
   /// Returns the log of the current run of a container, or of the one before.
   ///
@@ -26,66 +16,46 @@ record ContainerLog(
   /// @return empty if there was no such run
   static Optional<ContainerLog> of(
       PodContainer container, ContainerState state, Processes processes) {
-    Optional<Instant> start = state.running().startedAt().or(() -> state.terminated().startedAt());
-    return start.map(
-        time ->
-            new ContainerLog(
-                lines(text(container, time, processes)),
-                time,
-                container
-                    .annotation("log-interval-seconds")
-                    .filter(seconds -> seconds.matches("[1-9]\\d{0,5}"))
-                    .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds))),
-                state.terminated().finishedAt()));
+    String id = state.running().isPresent() ? container.id() : state.terminated().containerID();
+    Optional<Instant> end = state.terminated().finishedAt();
+    return state
+        .running()
+        .startedAt()
+        .or(() -> state.terminated().startedAt())
+        .map(
+            start ->
+                LocalProcess.isLocal(id)
+                    ? new OfLocalProcess(processes.local().output(id), end)
+                    : SimulatedLog.of(container, start, end, processes));
   }
 
-  private static List<String> lines(String text) {
-    RequestMemory.current().reserve(BYTES_PER_LINE * text.lines().count() + 2L * text.length());
-    return text.lines().toList();
-  }
+  /// When the run has ended; empty if it goes on.
+  Optional<Instant> end();
 
-  private static String text(PodContainer container, Instant start, Processes processes) {
-    return container
-        .annotation("logs")
-        .or(
-            () ->
-                container.mayRunCommand()
-                    ? processes
-                        .outcome(container, start, new PodDataLimit())
-                        .map(Processes.Outcome::output)
-                        .filter(output -> !output.isEmpty())
-                    : Optional.empty())
-        .orElseGet(
-            () ->
-                "container %s of pod %s/%s has started (simulated by a hollow node: the image does not run)"
-                    .formatted(
-                        container.name(), container.pod().namespace(), container.pod().name()));
-  }
+  /// Returns how many lines the run has written at a given time.
+  long count(Instant now);
 
-  /// Returns how many lines the log has at a given time.
-  long count(Instant now) {
-    Instant until = end.filter(time -> time.isBefore(now)).orElse(now);
-    return text.size() * (1 + repetitions(until));
-  }
+  /// Returns the number of the first line that is still kept, and not older than a time.
+  long firstSince(Instant since);
 
-  private long repetitions(Instant until) {
-    return until.isBefore(start)
-        ? 0
-        : interval.map(time -> Duration.between(start, until).dividedBy(time)).orElse(0L);
-  }
+  Line line(long index);
 
-  Line line(long index) {
-    long repetition = index / text.size();
-    Instant time = interval.map(step -> start.plus(step.multipliedBy(repetition))).orElse(start);
-    int number = (int) (index % text.size());
-    return new Line(time.plusNanos(1_000L * number), text.get(number));
-  }
-
-  /// Returns the number of the first line that is not older than a time.
-  long firstSince(Instant since) {
-    if (!since.isAfter(start)) {
-      return 0;
+  /// The real output of a program.
+  record OfLocalProcess(ProcessLog.Tail output, Optional<Instant> end) implements ContainerLog {
+    @Override
+    public long count(Instant now) {
+      return output.dropped() + output.lines().size();
     }
-    return interval.isEmpty() ? text.size() : text.size() * (repetitions(since.minusNanos(1)) + 1);
+
+    @Override
+    public long firstSince(Instant since) {
+      return output.dropped()
+          + output.lines().stream().takeWhile(line -> line.time().isBefore(since)).count();
+    }
+
+    @Override
+    public Line line(long index) {
+      return output.lines().get((int) (index - output.dropped()));
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.controllers.common.pod.PodsByNode;
+import io.binnacle.kinds.localprocess.WorkloadRef;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
@@ -56,5 +57,9 @@ public final class HollowCluster {
 
   public List<Pod> podsOn(String node) {
     return podsByNode.on(node);
+  }
+
+  public List<Pod> podsOf(WorkloadRef workload) {
+    return pods.list(workload.namespace()).stream().filter(workload::owns).toList();
   }
 }

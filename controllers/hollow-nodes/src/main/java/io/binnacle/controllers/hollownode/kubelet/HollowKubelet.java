@@ -138,11 +138,16 @@ public final class HollowKubelet implements RequestHandler {
         .build();
   }
 
-  private static void forwardPorts(HttpExchange exchange, Optional<Pod> pod) throws IOException {
+  private void forwardPorts(HttpExchange exchange, Optional<Pod> pod) throws IOException {
     if (pod.isEmpty()) {
       exchange.respond(404, PLAIN, "pod does not exist");
     } else {
-      new PortForwardRequest(exchange).serve(pod.get());
+      Pod first = pod.get();
+      try (PodConnections connections =
+          new PodConnections(
+              () -> cluster.pod(first.key()).orElse(first), cluster.processes().local())) {
+        new PortForwardRequest(exchange, connections).serve();
+      }
     }
   }
 

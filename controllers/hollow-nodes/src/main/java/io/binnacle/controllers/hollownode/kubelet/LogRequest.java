@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllers.common.Timestamps;
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.HttpRequest;
-import io.binnacle.controllers.hollownode.kubelet.ContainerLog.Line;
+import io.binnacle.kinds.localprocess.ProcessLog.Line;
 import io.binnacle.views.core.v1.ContainerStatus;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -50,6 +50,16 @@ record LogRequest(
     return latest.or(() -> ContainerLog.of(container, status.lastState(), processes));
   }
 
+  /// A container that has restarted at once has the last lines of the run in its previous log.
+  private Optional<ContainerLog> logOfRun(PodContainer container, String id) {
+    if (container.id().equals(id)) {
+      return logOf(container, /* isPrevious= */ false);
+    }
+    return container.status().lastState().terminated().containerID().equals(id)
+        ? logOf(container, /* isPrevious= */ true)
+        : Optional.empty();
+  }
+
   private static String unavailableMessage(PodContainer container, boolean isPrevious) {
     String name =
         "container \"%s\" in pod \"%s\"".formatted(container.name(), container.pod().name());
@@ -80,6 +90,7 @@ record LogRequest(
         request.parameter("limitBytes").flatMap(LogRequest::number).orElse(Long.MAX_VALUE);
     while (true) {
       long count = log.count(clock.instant());
+      next = Math.max(next, log.firstSince(Instant.MIN));
       for (; next < count && remaining > 0; next++) {
         byte[] line = format(log.line(next)).getBytes(StandardCharsets.UTF_8);
         int length = (int) Math.min(line.length, remaining);
@@ -95,10 +106,7 @@ record LogRequest(
       }
       lines.close();
       Optional<ContainerLog> later =
-          current
-              .get()
-              .filter(container -> container.id().equals(containerId))
-              .flatMap(container -> logOf(container, /* isPrevious= */ false));
+          current.get().flatMap(container -> logOfRun(container, containerId));
       if (later.isEmpty()) {
         return;
       }

@@ -2,18 +2,20 @@ package io.binnacle.controllers.hollownode.kubelet;
 
 import io.binnacle.controllers.hollownode.https.HttpExchange;
 import io.binnacle.controllers.hollownode.https.WebSocket;
-import io.binnacle.views.core.v1.Pod;
+import io.binnacle.controllers.hollownode.kubelet.PodConnections.Sink;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/// Serves `/portForward`. Nothing listens in a hollow pod, so whatever a client sends to a port
-/// gets one HTTP response that says so.
-record PortForwardRequest(HttpExchange exchange) {
+/// Serves `/portForward`.
+record PortForwardRequest(HttpExchange exchange, PodConnections connections) {
   /// SPDY in a WebSocket, which kubectl and client-go use.
   private static final String TUNNEL = "SPDY/3.1+portforward.k8s.io";
 
@@ -26,38 +28,24 @@ record PortForwardRequest(HttpExchange exchange) {
   private static final int MAX_PORT = 65_535;
   private static final Duration IDLE_TIMEOUT = Duration.ofHours(4);
 
-  void serve(Pod pod) throws IOException {
+  void serve() throws IOException {
     Optional<String> protocol = exchange.request().webSocketProtocol(List.of(TUNNEL, CHANNELS));
-    String explanation =
-        "Pod %s/%s is simulated: it is on the Binnacle hollow node %s, which runs no containers.\n"
-            .formatted(pod.namespace(), pod.name(), pod.spec().nodeName());
     if (protocol.isEmpty()) {
       exchange.respond(
           400,
           "text/plain",
-          explanation + "Hollow nodes forward ports only over WebSocket (kubectl 1.31 or later).");
+          connections.explanation()
+              + "Hollow nodes forward ports only over WebSocket (kubectl 1.31 or later).");
     } else if (protocol.get().equals(TUNNEL)) {
       try (WebSocket socket = exchange.upgrade(TUNNEL, IDLE_TIMEOUT)) {
-        new SpdyResponder(socket, httpResponse(explanation)).run();
+        new SpdyResponder(socket, connections).run();
       }
     } else {
-      serveChannels(httpResponse(explanation));
+      serveChannels();
     }
   }
 
-  private static byte[] httpResponse(String body) {
-    return String.join(
-            "\r\n",
-            "HTTP/1.1 200 OK",
-            "Content-Type: text/plain; charset=utf-8",
-            "Content-Length: " + body.getBytes(StandardCharsets.UTF_8).length,
-            "Connection: close",
-            "",
-            body)
-        .getBytes(StandardCharsets.UTF_8);
-  }
-
-  private void serveChannels(byte[] response) throws IOException {
+  private void serveChannels() throws IOException {
     List<String> ports =
         List.of(String.join(",", exchange.request().parameters("port")).split(",", -1));
     if (ports.size() > MAX_PORTS || !ports.stream().allMatch(PortForwardRequest::isPort)) {
@@ -66,27 +54,47 @@ record PortForwardRequest(HttpExchange exchange) {
       return;
     }
     try (WebSocket socket = exchange.upgrade(CHANNELS, IDLE_TIMEOUT)) {
-      Set<Byte> unanswered = new HashSet<>();
+      AtomicInteger open = new AtomicInteger(ports.size());
+      Map<Byte, Sink> byChannel = new HashMap<>();
       for (int i = 0; i < ports.size(); i++) {
         int port = Integer.parseInt(ports.get(i));
         byte[] littleEndian = {(byte) port, (byte) (port >> Byte.SIZE)};
         socket.write(2 * i, littleEndian);
         socket.write(2 * i + 1, littleEndian);
-        unanswered.add((byte) (2 * i));
-      }
-      while (!unanswered.isEmpty()) {
-        Optional<byte[]> message = socket.read();
-        if (message.isEmpty()) {
-          return;
+        Sink client = new DataChannel(socket, 2 * i, open);
+        try {
+          byChannel.put((byte) (2 * i), connections.open(port, client));
+        } catch (ConnectException e) {
+          socket.write(2 * i + 1, String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8));
+          client.end();
         }
-        if (message.get().length > 1 && unanswered.remove(message.get()[0])) {
-          socket.write(message.get()[0], response);
+      }
+      for (Optional<byte[]> next = socket.read(); next.isPresent(); next = socket.read()) {
+        byte[] message = next.get();
+        Sink pod = message.length > 1 ? byChannel.get(message[0]) : null;
+        if (pod != null) {
+          pod.write(Arrays.copyOfRange(message, 1, message.length));
         }
       }
     }
   }
 
-  private static boolean isPort(String text) {
+  /// A single channel cannot be closed, so the last one that ends closes the WebSocket.
+  private record DataChannel(WebSocket socket, int number, AtomicInteger open) implements Sink {
+    @Override
+    public void write(byte[] data) throws IOException {
+      socket.write(number, data);
+    }
+
+    @Override
+    public void end() {
+      if (open.decrementAndGet() == 0) {
+        socket.beginClose();
+      }
+    }
+  }
+
+  static boolean isPort(String text) {
     return text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= MAX_PORT;
   }
 }

@@ -6,6 +6,7 @@ import io.binnacle.controllers.hollownode.reference.Environment;
 import io.binnacle.controllers.hollownode.reference.PodData;
 import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
+import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.Pod;
@@ -33,6 +34,8 @@ public final class Processes {
   /// The exit codes of the containers that an attached client has ended, by pod and container ID.
   private final Map<ObjectKey, Map<String, Integer>> exits = new ConcurrentHashMap<>();
 
+  private volatile LocalProcesses local = new LocalProcesses(System::nanoTime);
+
   /// What the command of a container does.
   ///
   /// @param output empty if it prints nothing, or the shell does not know the command
@@ -48,6 +51,15 @@ public final class Processes {
     this.runsCommands = runsCommands;
     this.objects = objects;
     this.onExit = onExit;
+  }
+
+  /// Returns the real processes that replace simulated ones.
+  public LocalProcesses local() {
+    return local;
+  }
+
+  public void setLocal(LocalProcesses ofServer) {
+    local = ofServer;
   }
 
   /// Returns what the command of a regular or ephemeral container does; empty if it is not

@@ -7,6 +7,7 @@ import io.binnacle.views.core.v1.Volume;
 import io.binnacle.views.core.v1.VolumeMount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -113,6 +114,26 @@ public final class ContainerFiles {
       }
     }
     return String.join("", names);
+  }
+
+  Set<String> mountPoints() {
+    return Collections.unmodifiableSet(mountPoints);
+  }
+
+  /// Returns the contents of the volumes' files, by path.
+  Map<String, byte[]> mounted() {
+    Map<String, byte[]> contents = new TreeMap<>();
+    for (String mountPoint : mountPoints) {
+      files
+          .subMap(mountPoint, mountPoint + "0")
+          .forEach(
+              (path, file) -> {
+                if (isWithin(path, mountPoint)) {
+                  contents.put(path, file.content());
+                }
+              });
+    }
+    return contents;
   }
 
   public boolean isFile(String path) {

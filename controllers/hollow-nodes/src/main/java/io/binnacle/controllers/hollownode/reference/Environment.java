@@ -84,6 +84,11 @@ public final class Environment {
     return Collections.unmodifiableMap(variables);
   }
 
+  /// Returns only the variables of the pod.
+  Map<String, String> configured() {
+    return Collections.unmodifiableMap(configured);
+  }
+
   static String hostname(Pod pod) {
     return pod.spec().hostname().isEmpty() ? pod.name() : pod.spec().hostname();
   }

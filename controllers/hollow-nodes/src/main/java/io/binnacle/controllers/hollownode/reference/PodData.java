@@ -26,6 +26,10 @@ public final class PodData {
     return limit;
   }
 
+  String token(String audience) {
+    return objects.token(audience);
+  }
+
   /// Returns empty if the object does not exist.
   Optional<Decoded> of(Reference reference) {
     return decoded.computeIfAbsent(

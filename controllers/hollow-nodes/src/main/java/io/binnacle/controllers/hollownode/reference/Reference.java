@@ -39,6 +39,12 @@ public record Reference(Kind kind, ObjectKey key) {
   @FunctionalInterface
   public interface Lookup {
     Optional<ObjectValue> find(Reference reference);
+
+    /// Returns a token of the pod's ServiceAccount. A simulated container cannot call the API, so
+    /// no real token is issued for it.
+    default String token(String audience) {
+      return "simulated-token";
+    }
   }
 
   /// A place in a pod that uses an object.

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,9 +30,6 @@ public final class VolumeFiles {
   /// The volume that admission adds to nearly every pod. It is neither checked nor remembered, so
   /// that pods without references of their own cost nothing.
   private static final String API_ACCESS = "kube-api-access-";
-
-  /// A hollow pod cannot call the API, so no real token is issued for it.
-  private static final String TOKEN = "simulated-token";
 
   private final Map<String, File> files = new TreeMap<>();
   private final Set<String> errors = new LinkedHashSet<>();
@@ -65,15 +63,24 @@ public final class VolumeFiles {
           .serviceAccountToken()
           .toOptional()
           .ifPresent(
-              token -> add(token.path(), Optional.empty(), TOKEN.getBytes(StandardCharsets.UTF_8)));
+              token ->
+                  add(
+                      token.path(),
+                      Optional.empty(),
+                      data.token(token.audience()).getBytes(StandardCharsets.UTF_8)));
     }
   }
 
   /// Returns the message of the `FailedMount` Event for each volume that cannot be set up. Like the
   /// kubelet, ignores the volumes that no container mounts.
-  public static List<String> mountErrors(Pod pod, PodData data) {
+  ///
+  /// @param isSupplied selects the names of the volumes that need no objects
+  public static List<String> mountErrors(Pod pod, PodData data, Predicate<String> isSupplied) {
     List<String> messages = new ArrayList<>();
     for (Volume volume : mountedBy(pod)) {
+      if (isSupplied.test(volume.name())) {
+        continue;
+      }
       String failure = "MountVolume.SetUp failed for volume \"%s\" : ".formatted(volume.name());
       try {
         Set<String> errors = new VolumeFiles(pod, volume, data).errors;
@@ -118,7 +125,7 @@ public final class VolumeFiles {
         .toList();
   }
 
-  private static List<Volume> neededBy(Stream<Container> containers, Pod pod) {
+  static List<Volume> neededBy(Stream<Container> containers, Pod pod) {
     Set<String> mounted =
         containers
             .flatMap(container -> container.volumeMounts().stream())
@@ -130,7 +137,7 @@ public final class VolumeFiles {
         : pod.spec().volumes().stream().filter(volume -> mounted.contains(volume.name())).toList();
   }
 
-  private static List<VolumeProjection> sources(Volume volume) {
+  static List<VolumeProjection> sources(Volume volume) {
     // The other types of volumes have the fields of a projection.
     return volume.projected().isPresent()
         ? volume.projected().sources()

@@ -292,7 +292,7 @@ class ProcessesTest {
             TestCluster.parse("state: {running: {startedAt: '2026-01-01T00:00:00Z'}}"));
 
     assertThat(ContainerLog.of(PodContainer.all(pod).getFirst(), status.state(), processes))
-        .map(ContainerLog::text)
+        .map(log -> ((SimulatedLog) log).text())
         .contains(List.of("hi"));
     assertThat(attach(PodContainer.all(pod).getLast(), "exit 7")).isEmpty();
     assertThat(processes.exitCode(pod.key(), "id")).contains(7);

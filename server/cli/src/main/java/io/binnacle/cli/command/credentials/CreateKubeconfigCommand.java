@@ -1,10 +1,12 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TargetServer;
+import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
@@ -12,8 +14,12 @@ import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.tls.ServiceAccountCredentials;
 import io.binnacle.tls.UserKubeconfig;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +30,7 @@ public final class CreateKubeconfigCommand {
       List.of(
           Parameter.flag("--user", "NAME", "User to issue a client certificate for."),
           Parameter.repeatable("--group", "NAME", "Group of the user."),
-          ServiceAccountName.PARAMETER,
+          ServiceAccountFlag.PARAMETER,
           DurationFlag.of("How long the certificate or token is valid.", "8760h"),
           Parameter.flag(
               "--server",
@@ -42,14 +48,29 @@ public final class CreateKubeconfigCommand {
       throw new ConfigurationException(
           "--server", "\"" + server.get() + "\" is not https://HOST:PORT");
     }
-    boolean forAccount = arguments.isGiven(ServiceAccountName.FLAG);
+    boolean forAccount = arguments.isGiven(ServiceAccountFlag.FLAG);
     if (forAccount && (arguments.isGiven("--user") || arguments.isGiven("--group"))) {
       throw new ConfigurationException(
-          ServiceAccountName.FLAG, "cannot be combined with --user or --group");
+          ServiceAccountFlag.FLAG, "cannot be combined with --user or --group");
     }
-    OutputFlag.write(
-        forAccount ? ServiceAccountKubeconfig.create(call, server) : forUser(call, server), call);
+    OutputFlag.write(forAccount ? forServiceAccount(call, server) : forUser(call, server), call);
     return ExitStatus.CLEAN;
+  }
+
+  private static String forServiceAccount(CommandCall call, Optional<String> server)
+      throws SpiException {
+    ServiceAccountCredentials account = ServiceAccountFlag.read(call.arguments());
+    Duration life = DurationFlag.read(call.arguments());
+    KubeconfigEntry cluster =
+        TargetServer.kubeconfig(call.configuration(), call.environment()).currentCluster();
+    try (ApiClient client = call.client()) {
+      ObjectValue fields =
+          cluster.content().with("server", Value.of(server.orElse(client.server())));
+      return account.kubeconfig(
+          new KubeconfigEntry(cluster.file(), cluster.description(), fields),
+          ServiceAccountFlag.requestToken(client, account, life, List.of()),
+          Optional.empty());
+    }
   }
 
   private static String forUser(CommandCall call, Optional<String> server) throws SpiException {

@@ -7,20 +7,21 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
+import io.binnacle.tls.ServiceAccountCredentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /// Creates a token: for a service account by the API, or for a person in the file of static tokens.
 public final class CreateTokenCommand {
-  private static final String ACCOUNT = ServiceAccountName.FLAG;
+  private static final String ACCOUNT = ServiceAccountFlag.FLAG;
   private static final String AUDIENCE = "--audience";
   private static final String USER = "--user";
   private static final String GROUP = "--group";
 
   public static final List<Parameter> PARAMETERS =
       List.of(
-          ServiceAccountName.PARAMETER,
+          ServiceAccountFlag.PARAMETER,
           DurationFlag.of("How long a service account token is valid.", "1h"),
           Parameter.repeatable(
               AUDIENCE, "NAME", "Audience of a service account token. Defaults to the API server."),
@@ -66,10 +67,11 @@ public final class CreateTokenCommand {
   }
 
   private static String requestToken(CommandCall call) throws SpiException {
-    ServiceAccountName account = ServiceAccountName.read(call.arguments());
+    ServiceAccountCredentials account = ServiceAccountFlag.read(call.arguments());
     Duration life = DurationFlag.read(call.arguments());
     try (ApiClient client = call.client()) {
-      return account.requestToken(client, life, call.arguments().list(AUDIENCE));
+      return ServiceAccountFlag.requestToken(
+          client, account, life, call.arguments().list(AUDIENCE));
     }
   }
 }

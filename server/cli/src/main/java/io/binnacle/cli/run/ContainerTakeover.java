@@ -1,0 +1,115 @@
+package io.binnacle.cli.run;
+
+import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.controllers.hollownode.reference.ContainerInputs.RequiredSecret;
+import io.binnacle.kinds.localprocess.ProcessSpec;
+import io.binnacle.kinds.localprocess.WorkloadRef;
+import io.binnacle.kinds.pod.Pods;
+import io.binnacle.server.localprocess.ProcessReport.Reply;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.views.core.v1.Container;
+import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.core.v1.Service;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Registers the process, and waits until a hollow node reports it as a running container. So the
+/// program starts only if its pod could.
+record ContainerTakeover(RunOptions options, ProcessReporter reporter, Notices notices) {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration SLOW_POLL_INTERVAL = Duration.ofMillis(500);
+
+  /// After this time, the user learns the reason for the wait.
+  private static final Duration QUIET_TIME = Duration.ofSeconds(3);
+
+  /// Returns a reply whose pod has the container.
+  Reply await() throws SpiException, InterruptedException {
+    Deadline deadline = Deadline.after(options.timeout());
+    Deadline quiet = Deadline.after(QUIET_TIME);
+    while (true) {
+      Optional<Reply> reply = reporter.send();
+      if (reply.isPresent() && completeSpec(reply.get())) {
+        continue;
+      }
+      Optional<String> obstacle =
+          reply.isPresent()
+              ? obstacle(reply.get())
+              : Optional.of(
+                  "another \"binnacle run\" replaces this container, or was killed a moment ago");
+      if (obstacle.isEmpty()) {
+        return reply.orElseThrow();
+      }
+      if (deadline.passed()) {
+        throw CommandErrors.failure("cannot run in place of " + workload() + ": " + obstacle.get());
+      }
+      if (quiet.passed()) {
+        notices.print("waiting: " + obstacle.get());
+      }
+      Thread.sleep(quiet.passed() ? SLOW_POLL_INTERVAL : POLL_INTERVAL);
+    }
+  }
+
+  private WorkloadRef workload() {
+    return reporter.process().spec().workload();
+  }
+
+  /// Adds what follows from the pod, and returns whether the server has yet to learn it.
+  private boolean completeSpec(Reply reply) {
+    ProcessSpec before = reporter.process().spec();
+    Optional<ProcessSpec> after =
+        reporter
+            .containerIn(reply)
+            .map(
+                inputs ->
+                    new ProcessSpec(
+                        before.workload(),
+                        inputs.container().name(),
+                        PodPortMappings.choose(
+                            options.ports(),
+                            inputs,
+                            reply.services().stream().map(Service::of).toList(),
+                            notices),
+                        before.caPem(),
+                        ServingCertificate.secretsOf(inputs).stream()
+                            .map(RequiredSecret::volume)
+                            .toList()));
+    after.ifPresent(reporter::setSpec);
+    return after.filter(spec -> !spec.equals(before)).isPresent();
+  }
+
+  /// @throws SpiException if waiting cannot help
+  private Optional<String> obstacle(Reply reply) throws SpiException {
+    if (!reply.workloadExists()) {
+      String missing = workload() + " does not exist in namespace " + workload().namespace();
+      if (!options.awaitsWorkload()) {
+        throw CommandErrors.usage(
+            missing + "; select another namespace with -n, or add --wait DURATION");
+      }
+      return Optional.of(missing);
+    }
+    if (reply.pod().isEmpty()) {
+      return Optional.of(
+          "no pod is pending or running, for example because controllers are disabled; "
+              + describe(workload().toString()));
+    }
+    Pod pod = Pod.of(reply.pod().get());
+    if (reporter.containerIn(reply).isEmpty()) {
+      throw CommandErrors.usage(
+          "--container: pod %s has only these containers: %s"
+              .formatted(
+                  pod.name(),
+                  Pods.containersAndSidecars(pod).stream()
+                      .map(Container::name)
+                      .collect(Collectors.joining(", "))));
+    }
+    return reporter.process().runsIn(pod)
+        ? Optional.empty()
+        : Optional.of("no hollow node has started the container; " + describe("pod/" + pod.name()));
+  }
+
+  private String describe(String object) {
+    return "see \"kubectl describe " + object + " -n " + workload().namespace() + "\"";
+  }
+}

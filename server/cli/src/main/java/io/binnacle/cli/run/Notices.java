@@ -1,0 +1,23 @@
+package io.binnacle.cli.run;
+
+import java.io.PrintStream;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Prints the command's own messages between the program's output, each only once. Thread-safe.
+final class Notices {
+  private final PrintStream err;
+  private final Set<String> printed = ConcurrentHashMap.newKeySet();
+
+  Notices(PrintStream err) {
+    this.err = err;
+  }
+
+  void print(String message) {
+    if (printed.add(message)) {
+      // Paths and names from the pod must not control the terminal.
+      err.println("binnacle: " + message.replaceAll("\\p{Cc}", "?"));
+      err.flush();
+    }
+  }
+}
