@@ -187,8 +187,7 @@ func (c *ControlPlane) finish() {
 	}
 	failed := c.t.Failed() || problems != nil
 	if failed && r.Timeline != "" {
-		lines := strings.Split(strings.TrimSuffix(r.Timeline, "\n"), "\n")
-		last := lines[max(0, len(lines)-reportLines):]
+		last := lastLines(r.Timeline)
 		c.t.Logf("binnacletest: the last %d requests and Events of %s:\n%s", len(last), c.Server(), strings.Join(last, "\n"))
 	}
 	for _, matched := range r.MatchedFaults {
@@ -209,6 +208,11 @@ func (c *ControlPlane) finish() {
 	if problems != nil {
 		c.t.Errorf("binnacletest: %v", problems)
 	}
+}
+
+func lastLines(text string) []string {
+	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+	return lines[max(0, len(lines)-reportLines):]
 }
 
 // fields is a JSON object.

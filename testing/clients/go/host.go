@@ -70,14 +70,22 @@ func environmentHost() *host {
 	return &host{url: strings.TrimSuffix(url, "/"), token: os.Getenv(tokenVariable)}
 }
 
+func findBinnacle() (string, error) {
+	program, err := exec.LookPath(cmp.Or(os.Getenv("BINNACLE"), "binnacle"))
+	if err != nil {
+		return "", fmt.Errorf("%w; install Binnacle, or set BINNACLE to the path of its program", err)
+	}
+	return program, nil
+}
+
 func startHost() (*host, error) {
 	// The host would run its command once for each version, but the tests would see only the first.
 	if versions := os.Getenv(versionVariable); strings.Contains(versions, ",") || strings.TrimSpace(versions) == "all" {
 		return nil, fmt.Errorf(`%s is %q; to test several versions, run "binnacle with-cluster -- go test"`, versionVariable, versions)
 	}
-	program, err := exec.LookPath(cmp.Or(os.Getenv("BINNACLE"), "binnacle"))
+	program, err := findBinnacle()
 	if err != nil {
-		return nil, fmt.Errorf("%w; install Binnacle, or set BINNACLE to the path of its program", err)
+		return nil, err
 	}
 	// The host inherits no stream of the test, because "go test" waits until those are closed.
 	log, err := os.CreateTemp("", "binnacletest")

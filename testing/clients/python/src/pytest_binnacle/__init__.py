@@ -10,6 +10,7 @@ from pytest_binnacle.control_plane import (
     WebhookCertificate,
 )
 from pytest_binnacle.host import BinnacleError, Host
+from pytest_binnacle.program import Program
 
 __all__ = [
     "BinnacleError",
@@ -19,6 +20,7 @@ __all__ = [
     "Fault",
     "FaultRule",
     "Host",
+    "Program",
     "UnmatchedFaultWarning",
     "WebhookCertificate",
 ]

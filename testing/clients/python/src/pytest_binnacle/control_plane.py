@@ -5,8 +5,9 @@ import os
 import re
 import shutil
 import tempfile
+import uuid
 import warnings
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
@@ -15,6 +16,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from pytest_binnacle.host import BinnacleError, Host
+from pytest_binnacle.program import Program
 
 # The longest wait for quiescence that the control API accepts. Also ample for the work that a new time causes.
 _LONGEST_WAIT_SECONDS = 3600
@@ -124,6 +126,7 @@ class ControlPlane:
         self._path = f"/{description['id']}"
         self._directory = Path(tempfile.mkdtemp(prefix="control-plane-", dir=temporary_directory))
         self._forks: list[ControlPlane] = []
+        self._programs: list[Program] = []
         self._closed = False
         self.server = description["server"]
         self.kubernetes_version = description["kubernetesVersion"]
@@ -207,7 +210,7 @@ class ControlPlane:
         forks = (f"\nFork {fork.server}:\n{fork.report()}" for fork in self._open_forks())
         report = self._request("GET", "report")
         rules = (f"{rule['summary']}\n" for rule in report["matchedFaults"])
-        return "".join((report["timeline"], *rules, *forks))
+        return "".join((report["timeline"], *rules, *map(Program.report, self._programs), *forks))
 
     def keep(self, name: str) -> str:
         """Saves the cluster and its open forks in new temporary directories. Returns the commands that open them."""
@@ -232,6 +235,23 @@ class ControlPlane:
         """Points the loaded webhooks of all Services, or of `NAMESPACE/NAME`, at a port of 127.0.0.1."""
         self._request("POST", "webhook-redirects", _present(port=port, service=service))
 
+    def service_account_kubeconfig(self, namespace: str, name: str) -> Path:
+        """Returns a kubeconfig file with the permissions and the namespace of an existing ServiceAccount."""
+        created = self._request("POST", "service-account-kubeconfigs", {"namespace": namespace, "name": name})
+        return self._write(f"{uuid.uuid4()}.kubeconfig", created["kubeconfig"])
+
+    def run(self, workload: str, command: Sequence[str | os.PathLike[str]], *flags: str) -> Program:
+        """Starts a local program in place of a workload's container, as `binnacle run` does with these flags.
+
+        The program stops with this control plane at the latest.
+        """
+        if isinstance(command, str):
+            raise TypeError("command must be a list of words, not a string")
+        directory = Path(tempfile.mkdtemp(prefix="program-", dir=self._directory))
+        program = Program(workload, [f"--kubeconfig={self.kubeconfig_path}", *flags], command, directory)
+        self._programs.append(program)
+        return program
+
     def close(self) -> None:
         """Deletes the control plane and its forks, and warns of fault rules that missed. Can be called again."""
         if self._closed:
@@ -242,6 +262,8 @@ class ControlPlane:
             cleanup.callback(self._host.request, "DELETE", self._path)
             for fork in self._forks:
                 cleanup.callback(fork.close)
+            for program in self._programs:
+                cleanup.callback(program.stop)
             report = self._request("GET", "report")
             for rule in report["matchedFaults"]:
                 if rule["warning"]:

@@ -34,6 +34,8 @@ public final class ControlPlane implements AutoCloseable {
   /// Empty before the first rule and after the stop, when the server need not or cannot be asked.
   private final Queue<FaultHandle> rules = new ConcurrentLinkedQueue<>();
 
+  private final Queue<LocalProgram> programs = new ConcurrentLinkedQueue<>();
+
   private ControlPlane(EmbeddedControlPlane server) {
     this.server = server;
   }
@@ -90,6 +92,30 @@ public final class ControlPlane implements AutoCloseable {
   /// Returns the administrator's kubeconfig.
   public String kubeconfig() {
     return server.kubeconfig();
+  }
+
+  /// Returns a kubeconfig with the permissions and the namespace of an existing ServiceAccount. Its
+  /// token is valid for 136 years of the control plane's clock.
+  public String serviceAccountKubeconfig(String namespace, String name) {
+    return server.serviceAccountKubeconfig(namespace, name);
+  }
+
+  /// Starts a local program in place of a workload's container, which needs the flag
+  /// `--default-controllers`. The program stops with this control plane at the latest.
+  ///
+  /// ```java
+  /// plane.run("deployment/operator", List.of("bin/manager"), "--append-args").awaitReady();
+  /// ```
+  ///
+  /// @param flags of `binnacle run`
+  public LocalProgram run(String workload, List<String> command, String... flags) {
+    try {
+      LocalProgram program = new LocalProgram(kubeconfig(), workload, List.of(flags), command);
+      programs.add(program);
+      return program;
+    } catch (IOException e) {
+      throw new ControlPlaneException("cannot run " + workload + ": " + e, e);
+    }
   }
 
   /// Handles a request of the administrator directly, without a client or a port.
@@ -197,7 +223,7 @@ public final class ControlPlane implements AutoCloseable {
 
   /// Points the loaded admission and conversion webhooks that refer to a Service at a port of
   /// 127.0.0.1, where the test serves them with [#webhookCertificate]. Their paths stay the same.
-  /// Changes their `clientConfig` as envtest does, and fails if there is no such webhook.
+  /// Changes no object, and fails if there is no such webhook.
   ///
   /// ```java
   /// server.setHttpsConfigurator(new HttpsConfigurator(plane.webhookSslContext()));
@@ -238,7 +264,8 @@ public final class ControlPlane implements AutoCloseable {
             .map(FaultHandle::summary)
             .filter(text -> !text.isEmpty())
             .map(text -> text + "\n")
-            .collect(Collectors.joining());
+            .collect(Collectors.joining())
+        + programs.stream().map(LocalProgram::report).collect(Collectors.joining());
   }
 
   /// Saves the cluster in an empty directory, and returns the commands that open it.
@@ -260,6 +287,9 @@ public final class ControlPlane implements AutoCloseable {
   /// Stops the control plane without a warning.
   void stop() {
     rules.clear();
-    server.close();
+    try (server) {
+      programs.forEach(LocalProgram::discard);
+      programs.clear();
+    }
   }
 }

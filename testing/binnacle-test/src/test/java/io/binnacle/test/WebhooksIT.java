@@ -54,6 +54,11 @@ class WebhooksIT {
     server.start();
     try {
       plane.redirectWebhooks(server.getAddress().getPort());
+      plane.load("webhooks.yaml");
+      try (ControlPlane fork = plane.fork()) {
+        assertThatThrownBy(() -> fork.apply("{apiVersion: v1, kind: Secret, metadata: {name: a}}"))
+            .hasMessageContaining("denied the request: no");
+      }
 
       assertThatThrownBy(() -> plane.apply("{apiVersion: v1, kind: Secret, metadata: {name: a}}"))
           .hasMessageContaining("\"validate.example.com\" denied the request: no");
