@@ -7,7 +7,7 @@ import io.binnacle.cli.command.CommandRun;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.testing.TestResources;
+import io.binnacle.testing.Checkout;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -29,8 +29,9 @@ class ValidateCommandTest {
 
   @TempDir Path folder;
 
-  private static Path resource(String name) throws Exception {
-    return TestResources.path(ValidateCommandTest.class, "validate/" + name);
+  private static Path resource(String name) {
+    return Checkout.resolve("server/cli/src/test/resources/io/binnacle/cli/command/server/validate")
+        .resolve(name);
   }
 
   private CommandRun validate(Object... arguments) {
