@@ -338,6 +338,13 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>analysis</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>manifests</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

@@ -66,6 +66,7 @@ class ArchitectureTest {
               "dashboard",
               "aggregation",
               "cluster",
+              "analysis",
               "manifests",
               "options",
               "doctor",
@@ -108,7 +109,7 @@ class ArchitectureTest {
                       slice
                           .getNamePart(1)
                           .matches(
-                              "(backend.raft|kernel|apimachinery|server|clients|kinds|apis|cluster|options|customresources|controllermanager|observability|dashboard|process|settings|embeddedserver|cli)\\b.*")))
+                              "(backend.raft|kernel|apimachinery|server|clients|kinds|apis|cluster|options|customresources|controllermanager|observability|dashboard|analysis|process|settings|embeddedserver|cli)\\b.*")))
           .should()
           .beFreeOfCycles()
           .because("each package can be understood with those below it");

@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.health;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.binnacle.apimachinery.diff.Excerpt;
 import java.util.Locale;
 
 /// The state of an object in a few words.

@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.health;
 
+import io.binnacle.apimachinery.diff.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.binnacle.dashboard.history;
 
-import io.binnacle.dashboard.health.Excerpt;
+import io.binnacle.apimachinery.diff.Excerpt;
 import java.util.Optional;
 
 /// Who made a change.

@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.history;
 
-import io.binnacle.dashboard.history.FieldChange.Step;
+import io.binnacle.apimachinery.diff.FieldChange;
+import io.binnacle.apimachinery.diff.FieldChange.Step;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Comparator;

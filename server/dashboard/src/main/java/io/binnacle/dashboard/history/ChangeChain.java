@@ -2,6 +2,7 @@ package io.binnacle.dashboard.history;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
+import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.memory.RequestMemory;

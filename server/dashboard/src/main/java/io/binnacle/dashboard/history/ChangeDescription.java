@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.history;
 
+import io.binnacle.apimachinery.diff.FieldChange;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.binnacle.dashboard.history;
 
 import io.binnacle.apimachinery.codec.PartialJsonReader;
-import io.binnacle.dashboard.health.Excerpt;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;

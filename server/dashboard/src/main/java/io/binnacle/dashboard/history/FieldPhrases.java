@@ -1,7 +1,9 @@
 package io.binnacle.dashboard.history;
 
-import io.binnacle.dashboard.health.Excerpt;
-import io.binnacle.dashboard.history.FieldChange.Step;
+import io.binnacle.apimachinery.diff.Excerpt;
+import io.binnacle.apimachinery.diff.FieldChange;
+import io.binnacle.apimachinery.diff.FieldChange.Step;
+import io.binnacle.apimachinery.diff.ObjectDiff;
 import io.binnacle.dashboard.history.Phrase.Rank;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;

@@ -1,6 +1,6 @@
 package io.binnacle.dashboard.history;
 
-import io.binnacle.dashboard.health.Excerpt;
+import io.binnacle.apimachinery.diff.Excerpt;
 
 /// A part of the description of a change.
 record Phrase(Rank rank, String text) {

@@ -2,6 +2,9 @@ package io.binnacle.dashboard.history;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.diff.FieldChange;
+import io.binnacle.apimachinery.diff.ObjectDiff;
+import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.dashboard.history.RevisionReport.Write;

@@ -1,6 +1,8 @@
 package io.binnacle.dashboard.history;
 
 import io.binnacle.apimachinery.codec.PartialJsonReader;
+import io.binnacle.apimachinery.diff.ObjectDiff;
+import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.apimachinery.memory.HeapSize;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.dashboard.history.RecentChanges.Change;

@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.history;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.binnacle.apimachinery.diff.FieldChange;
 import java.util.List;
 import java.util.Optional;
 

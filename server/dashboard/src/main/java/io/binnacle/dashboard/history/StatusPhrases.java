@@ -1,5 +1,7 @@
 package io.binnacle.dashboard.history;
 
+import io.binnacle.apimachinery.diff.FieldChange;
+import io.binnacle.apimachinery.diff.ObjectDiff;
 import io.binnacle.dashboard.history.Phrase.Rank;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;

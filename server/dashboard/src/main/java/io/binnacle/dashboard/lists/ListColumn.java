@@ -1,7 +1,7 @@
 package io.binnacle.dashboard.lists;
 
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.table.Column;
-import io.binnacle.dashboard.health.Excerpt;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

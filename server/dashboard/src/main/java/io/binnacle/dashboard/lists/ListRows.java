@@ -1,10 +1,10 @@
 package io.binnacle.dashboard.lists;
 
 import io.binnacle.apimachinery.apply.ManagedFields;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.memory.ObjectMemory;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.value.TextSearch;
-import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.objects.ObjectResultCache;
 import io.binnacle.dashboard.objects.SummaryCache;

@@ -1,8 +1,8 @@
 package io.binnacle.dashboard.lists;
 
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.time.GoDuration;
-import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.spi.model.Quantity;
 import java.time.Instant;

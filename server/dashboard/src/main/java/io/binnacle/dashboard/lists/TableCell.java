@@ -1,10 +1,10 @@
 package io.binnacle.dashboard.lists;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.table.TablePrinter;
-import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;

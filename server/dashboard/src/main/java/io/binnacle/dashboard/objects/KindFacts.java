@@ -1,6 +1,6 @@
 package io.binnacle.dashboard.objects;
 
-import io.binnacle.dashboard.health.Excerpt;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.dashboard.health.Timestamps;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;

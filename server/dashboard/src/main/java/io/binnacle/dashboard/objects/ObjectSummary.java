@@ -1,8 +1,8 @@
 package io.binnacle.dashboard.objects;
 
 import io.binnacle.apimachinery.codec.PartialJsonReader;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.dashboard.health.Category;
-import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.dashboard.health.ObjectStatus;
 import io.binnacle.dashboard.health.Timestamps;
 import io.binnacle.kernel.resource.ResourceDefinition;

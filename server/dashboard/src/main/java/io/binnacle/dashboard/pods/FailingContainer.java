@@ -1,8 +1,8 @@
 package io.binnacle.dashboard.pods;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.table.HumanDuration;
-import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;

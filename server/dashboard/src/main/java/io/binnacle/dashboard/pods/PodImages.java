@@ -1,7 +1,7 @@
 package io.binnacle.dashboard.pods;
 
 import io.binnacle.apimachinery.codec.PartialJsonReader;
-import io.binnacle.dashboard.health.Excerpt;
+import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.spi.value.ObjectValue;

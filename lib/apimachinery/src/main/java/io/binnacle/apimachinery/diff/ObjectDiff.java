@@ -1,6 +1,6 @@
-package io.binnacle.dashboard.history;
+package io.binnacle.apimachinery.diff;
 
-import io.binnacle.dashboard.history.FieldChange.Step;
+import io.binnacle.apimachinery.diff.FieldChange.Step;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -14,9 +14,9 @@ import java.util.Set;
 
 /// The smallest parts in which two objects differ. Time and memory are linear in the size of the
 /// objects, however deeply they are nested.
-final class ObjectDiff {
+public final class ObjectDiff {
   /// The others are only counted, because each has its own path.
-  static final int MAX_CHANGES = 200;
+  public static final int MAX_CHANGES = 200;
 
   /// Members that identify the items of a list, in order of preference.
   private static final List<String> ITEM_KEYS = List.of("name", "type", "uid", "key");
@@ -32,23 +32,23 @@ final class ObjectDiff {
 
   private ObjectDiff() {}
 
-  static ObjectDiff between(ObjectValue before, ObjectValue after) {
+  public static ObjectDiff between(ObjectValue before, ObjectValue after) {
     ObjectDiff diff = new ObjectDiff();
     diff.compareParts(members(before), members(after));
     return diff;
   }
 
-  List<FieldChange> firstChanges() {
+  public List<FieldChange> firstChanges() {
     return List.copyOf(changes);
   }
 
-  int count() {
+  public int count() {
     return count;
   }
 
   /// Whether nothing outside of `status` has changed. A custom resource without the status
   /// subresource also gets a new generation then.
-  boolean isOnlyStatus() {
+  public boolean isOnlyStatus() {
     return isOnlyStatus;
   }
 

@@ -1,4 +1,4 @@
-package io.binnacle.dashboard.history;
+package io.binnacle.apimachinery.diff;
 
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -23,7 +23,7 @@ public final class SecretValues {
   }
 
   /// Hides the values so that a diff still shows which of them differ from an earlier version.
-  static ObjectValue hide(ObjectValue secret, ObjectValue earlier) {
+  public static ObjectValue hide(ObjectValue secret, ObjectValue earlier) {
     ObjectValue withoutData = hide(secret, earlier, _ -> true, "data");
     // kubectl, kapp and others keep a copy of the applied object as JSON.
     return hide(

@@ -1,4 +1,4 @@
-package io.binnacle.dashboard.health;
+package io.binnacle.apimachinery.diff;
 
 /// Cuts text from objects. A response can quote hundreds of objects, and each could fill a field
 /// with a megabyte.

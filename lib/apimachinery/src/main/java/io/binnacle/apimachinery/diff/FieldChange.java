@@ -1,8 +1,7 @@
-package io.binnacle.dashboard.history;
+package io.binnacle.apimachinery.diff;
 
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.dashboard.health.Excerpt;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -15,15 +14,15 @@ import java.util.stream.Stream;
 /// A field that was added, changed or removed.
 ///
 /// @param path from the root of the object to the field
-record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> after) {
+public record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> after) {
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
   private static final int MAX_SHAPE_LENGTH = 64;
 
   /// A member name, or a list item such as `name=web` or `0`. Comparable, so that hash tables stay
   /// fast for names with equal hashes.
-  record Step(String name, boolean isItem) implements Comparable<Step> {
+  public record Step(String name, boolean isItem) implements Comparable<Step> {
     /// Returns `web` for the item `name=web`.
-    String itemName() {
+    public String itemName() {
       return name.substring(name.indexOf('=') + 1);
     }
 
@@ -36,7 +35,7 @@ record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> afte
 
   /// Returns a path such as `spec.containers[].image`, to be compared with well-known ones; empty
   /// if it is longer than they are.
-  static String shape(List<Step> path) {
+  public static String shape(List<Step> path) {
     StringBuilder shape = new StringBuilder();
     for (Step step : path) {
       String name = step.isItem() ? "[]" : step.name();
@@ -48,12 +47,12 @@ record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> afte
     return shape.toString();
   }
 
-  String shape() {
+  public String shape() {
     return shape(path);
   }
 
   /// Returns the change of a member of this field.
-  FieldChange member(String name) {
+  public FieldChange member(String name) {
     Function<Value, Optional<Value>> member =
         value -> value instanceof ObjectValue object ? object.get(name) : Optional.empty();
     return new FieldChange(
@@ -63,7 +62,7 @@ record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> afte
   }
 
   /// Whether a field or list items were only taken away.
-  boolean isRemoval() {
+  public boolean isRemoval() {
     return after.isEmpty()
         || (before.orElse(null) instanceof ListValue old
             && after.get() instanceof ListValue current
@@ -71,7 +70,7 @@ record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> afte
   }
 
   /// Returns a path such as `spec.containers[name=web].image` or `data["ca.crt"]`.
-  private String pathText(int maxLength) {
+  public String pathText(int maxLength) {
     StringBuilder text = new StringBuilder();
     for (Step step : path) {
       if (text.length() > maxLength) {
@@ -90,9 +89,9 @@ record FieldChange(List<Step> path, Optional<Value> before, Optional<Value> afte
   }
 
   /// A change with its values as YAML, each cut to a length.
-  record Shown(String path, Optional<String> before, Optional<String> after) {}
+  public record Shown(String path, Optional<String> before, Optional<String> after) {}
 
-  Shown shown(int maxLength) {
+  public Shown shown(int maxLength) {
     return new Shown(
         pathText(maxLength),
         before.map(value -> yaml(value, maxLength)),
