@@ -22,9 +22,9 @@ public final class ManifestValidation {
 
   private final Server server;
   private final List<ManifestObject> objects;
-  private final ValidationReport report = new ValidationReport();
+  private final ProblemCollector report = new ProblemCollector();
   private final ManifestClient client;
-  private final ObjectCheck check;
+  private final ManifestObjectValidator check;
 
   /// An empty server that calls no admission webhooks and runs no workload controllers.
   public interface Server {
@@ -35,13 +35,14 @@ public final class ManifestValidation {
     void enforcePolicies() throws SpiException, InterruptedException;
   }
 
-  private ManifestValidation(Server server, List<ManifestObject> objects, ObjectCheck.Scope scope) {
+  private ManifestValidation(
+      Server server, List<ManifestObject> objects, ManifestObjectValidator.Scope scope) {
     this.server = server;
     this.objects = objects.stream().sorted(Comparator.comparing(Stage::of)).toList();
     this.client =
         new ManifestClient(
             server.target().objects(), request -> server.target().pipeline().apply(request));
-    this.check = new ObjectCheck(client, this::catalog, scope, report);
+    this.check = new ManifestObjectValidator(client, this::catalog, scope, report);
   }
 
   /// @param installed what the cluster has before the input is applied
@@ -57,13 +58,14 @@ public final class ManifestValidation {
         new ManifestValidation(
                 server,
                 installed.objects(),
-                new ObjectCheck.Scope(installed.objects(), namespace, /* isInstalled= */ true))
+                new ManifestObjectValidator.Scope(
+                    installed.objects(), namespace, /* isInstalled= */ true))
             .applyAll());
     problems.addAll(
         new ManifestValidation(
                 server,
                 input.objects(),
-                new ObjectCheck.Scope(all, namespace, /* isInstalled= */ false))
+                new ManifestObjectValidator.Scope(all, namespace, /* isInstalled= */ false))
             .applyAll());
     // The input may be the fix for these.
     earlier.stream()

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Turns a server's responses into problems, each of which it keeps once. Confined to one thread.
-final class ValidationReport {
+final class ProblemCollector {
   private static final Pattern FIELD_OF_WARNING =
       Pattern.compile("((?:spec|metadata|data|template)[.\\[]\\S*): ");
   private static final Pattern FORBIDDEN = Pattern.compile("^\\S+ \"[^\"]*\" is forbidden: ");

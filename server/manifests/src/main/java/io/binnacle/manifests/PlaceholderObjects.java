@@ -5,7 +5,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.manifests.ManifestProblem.Severity;
-import io.binnacle.manifests.ValidationReport.Subject;
+import io.binnacle.manifests.ProblemCollector.Subject;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -23,15 +23,16 @@ import java.util.stream.Stream;
 
 /// Creates the objects that admission requires and the manifests lack, since the user's cluster may
 /// have them. Confined to one thread.
-final class Placeholders {
+final class PlaceholderObjects {
   private static final String MARK = "binnacle.io/placeholder";
 
   private final ManifestClient client;
   private final Supplier<ResourceCatalog> catalog;
-  private final ValidationReport report;
+  private final ProblemCollector report;
   private final Set<ObjectId> seen = new HashSet<>();
 
-  Placeholders(ManifestClient client, Supplier<ResourceCatalog> catalog, ValidationReport report) {
+  PlaceholderObjects(
+      ManifestClient client, Supplier<ResourceCatalog> catalog, ProblemCollector report) {
     this.client = client;
     this.catalog = catalog;
     this.report = report;

@@ -8,7 +8,7 @@ import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.manifests.ManifestProblem.Severity;
-import io.binnacle.manifests.ValidationReport.Subject;
+import io.binnacle.manifests.ProblemCollector.Subject;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
@@ -20,12 +20,12 @@ import java.util.function.Supplier;
 
 /// Applies one object after another to a temporary server, and reports their problems. Confined to
 /// one thread.
-final class ObjectCheck {
+final class ManifestObjectValidator {
   private final ManifestClient client;
   private final Supplier<ResourceCatalog> catalog;
   private final Scope scope;
-  private final ValidationReport report;
-  private final Placeholders placeholders;
+  private final ProblemCollector report;
+  private final PlaceholderObjects placeholders;
   private final ValidationWriter writer;
 
   /// By the kind that they define.
@@ -38,16 +38,16 @@ final class ObjectCheck {
   /// @param isInstalled whether the objects only set up the cluster for an upgrade
   record Scope(List<ManifestObject> manifests, String namespace, boolean isInstalled) {}
 
-  ObjectCheck(
+  ManifestObjectValidator(
       ManifestClient client,
       Supplier<ResourceCatalog> catalog,
       Scope scope,
-      ValidationReport report) {
+      ProblemCollector report) {
     this.client = client;
     this.catalog = catalog;
     this.scope = scope;
     this.report = report;
-    this.placeholders = new Placeholders(client, catalog, report);
+    this.placeholders = new PlaceholderObjects(client, catalog, report);
     scope.manifests().stream()
         .filter(ManifestObject::isCrd)
         .forEach(crd -> crds.put(crd.definedKind(), crd));
