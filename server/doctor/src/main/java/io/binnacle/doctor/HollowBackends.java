@@ -2,10 +2,8 @@ package io.binnacle.doctor;
 
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kinds.localprocess.LocalProcesses;
-import io.binnacle.kinds.localprocess.PodPorts;
+import io.binnacle.kinds.localprocess.SimulatedPods;
 import io.binnacle.kinds.localprocess.WorkloadRef;
-import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -66,28 +64,22 @@ final class HollowBackends {
             .stream()
             .flatMap(slice -> slice.objects("endpoints").stream())
             .toList();
-    // A Pod that waits for its certificate has no endpoint. Clusters of real nodes are spared the
-    // search.
-    boolean isSuspect =
-        endpoints.isEmpty()
-            ? isHollowNode(HollowNodes.name(0))
-            : endpoints.stream().allMatch(each -> isHollowNode(each.text("nodeName").orElse("")));
-    List<Pod> pods = isSuspect ? selectedPods(service) : List.of();
-    return pods.stream().anyMatch(processes::runIn)
-        ? Optional.empty()
-        : pods.stream().filter(pod -> isHollowNode(pod.spec().nodeName())).findFirst();
-  }
-
-  private List<Pod> selectedPods(ObjectKey key) {
+    SimulatedPods simulated = new SimulatedPods(objects, objects::getCached, processes);
     try {
-      Service service =
-          objects.getCached(Service.TYPE.resource(), key).map(Service::of).orElseGet(Service::new);
-      return objects.list(Pod.TYPE.resource(), key.namespace()).stream()
-          .map(Pod::of)
-          .filter(pod -> Pods.isActive(pod) && PodPorts.selects(service, pod))
-          .toList();
-    } catch (SpiException cacheIsNotLoaded) {
-      return List.of();
+      // A Pod that waits for its certificate has no endpoint.
+      if (endpoints.isEmpty() && !simulated.areLikely()) {
+        return Optional.empty();
+      }
+      for (ObjectValue endpoint : endpoints) {
+        if (!simulated.isHollowNode(endpoint.text("nodeName").orElse(""))) {
+          return Optional.empty();
+        }
+      }
+      Optional<Service> found =
+          objects.getCached(Service.TYPE.resource(), service).map(Service::of);
+      return found.isPresent() ? simulated.behind(found.get()) : Optional.empty();
+    } catch (SpiException storeIsUnavailable) {
+      return Optional.empty();
     }
   }
 
@@ -100,18 +92,6 @@ final class HollowBackends {
                       slice.text("metadata", "labels", "kubernetes.io/service-name").orElse("")));
     } catch (SpiException cacheIsNotLoaded) {
       return Map.of();
-    }
-  }
-
-  private boolean isHollowNode(String name) {
-    try {
-      return !name.isEmpty()
-          && objects
-              .getCached(GroupVersionResource.core("nodes"), new ObjectKey("", name))
-              .filter(HollowNodes::isHollow)
-              .isPresent();
-    } catch (SpiException storeIsUnavailable) {
-      return false;
     }
   }
 }

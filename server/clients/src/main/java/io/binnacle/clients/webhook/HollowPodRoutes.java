@@ -3,13 +3,11 @@ package io.binnacle.clients.webhook;
 import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.kinds.localprocess.PodPorts;
-import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.localprocess.SimulatedPods;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.core.v1.ServicePort;
@@ -53,14 +51,14 @@ public record HollowPodRoutes(ObjectReader objects, LocalProcesses processes) {
 
   /// Returns why the server must not dial a pod; empty if the pod is on a real node.
   public Optional<String> refusal(Pod pod, int port) throws SpiException {
-    return isHollow(pod.spec().nodeName())
+    return simulated().isHollowNode(pod.spec().nodeName())
         ? Optional.of(processes.whyUnreachable(pod, port))
         : Optional.empty();
   }
 
   /// Returns why the server must not dial an endpoint of a Service in a namespace.
   public Optional<String> refusal(String namespace, ServiceEndpoint endpoint) throws SpiException {
-    if (!isHollow(endpoint.source().text("nodeName").orElse(""))) {
+    if (!simulated().isHollowNode(endpoint.source().text("nodeName").orElse(""))) {
       return Optional.empty();
     }
     ObjectKey key =
@@ -78,25 +76,12 @@ public record HollowPodRoutes(ObjectReader objects, LocalProcesses processes) {
   /// Returns the remedy for a Service whose simulated pod is not ready, such as one that waits for
   /// its certificate.
   public Optional<String> whyNoEndpoints(Service service) throws SpiException {
-    // Spares a cluster of real nodes the search.
-    if (isHollow(HollowNodes.name(0))) {
-      for (ObjectValue object : objects.list(Pod.TYPE.resource(), service.namespace())) {
-        Pod pod = Pod.of(object);
-        if (PodPorts.selects(service, pod)
-            && !processes.runIn(pod)
-            && isHollow(pod.spec().nodeName())) {
-          return Optional.of(LocalProcesses.whySimulated(pod));
-        }
-      }
-    }
-    return Optional.empty();
+    return simulated().areLikely()
+        ? simulated().behind(service).map(LocalProcesses::whySimulated)
+        : Optional.empty();
   }
 
-  private boolean isHollow(String node) throws SpiException {
-    return !node.isEmpty()
-        && objects
-            .get(Node.TYPE.resource(), new ObjectKey("", node))
-            .filter(HollowNodes::isHollow)
-            .isPresent();
+  private SimulatedPods simulated() {
+    return new SimulatedPods(objects, objects::get, processes);
   }
 }
