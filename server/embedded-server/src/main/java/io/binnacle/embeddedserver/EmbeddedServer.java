@@ -142,7 +142,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
       ObjectValue request =
           ServiceAccountCredentials.tokenRequest(List.of(), ServiceAccountCredentials.MAX_LIFETIME);
       String token =
-          toolRequests.post(account.tokenPath(), request).text("status", "token").orElseThrow();
+          ServiceAccountCredentials.tokenIn(toolRequests.post(account.tokenPath(), request));
       return account.kubeconfig(
           KubeconfigFiles.parse(Path.of("admin.kubeconfig"), kubeconfig()).currentCluster(),
           token,

@@ -57,6 +57,11 @@ public record ServiceAccountCredentials(String namespace, String name) {
         .build();
   }
 
+  /// Returns the token in the server's response to a [#tokenRequest].
+  public static String tokenIn(ObjectValue response) {
+    return response.text("status", "token").orElseThrow();
+  }
+
   /// Returns a kubeconfig whose context has the ServiceAccount's namespace.
   ///
   /// @param cluster the server, as another kubeconfig has it

@@ -34,16 +34,14 @@ public final class TargetServer {
   /// @throws SpiException also if `--name` is not the name of the server
   public static ApiClient client(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    return checked(
-        ApiClient.of(kubeconfig(configuration, environment)), configuration, environment);
+    return clientOf(kubeconfig(configuration, environment), configuration, environment);
   }
 
   /// Returns a client for commands that act as a user instead of the administrator. They prefer
   /// `KUBECONFIG` to the default data directory.
   public static ApiClient userClient(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    return checked(
-        ApiClient.of(userKubeconfig(configuration, environment)), configuration, environment);
+    return clientOf(userKubeconfig(configuration, environment), configuration, environment);
   }
 
   /// Returns the kubeconfig that [#userClient] uses.
@@ -146,10 +144,12 @@ public final class TargetServer {
         : Optional.empty();
   }
 
-  /// Closes the client if it is for another server than `--name` specifies.
-  private static ApiClient checked(
-      ApiClient client, Configuration configuration, CommandEnvironment environment)
+  /// Closes the client if it is for another server than `--name` specifies. Returns a client for a
+  /// kubeconfig that the caller has read.
+  public static ApiClient clientOf(
+      KubeconfigFiles kubeconfig, Configuration configuration, CommandEnvironment environment)
       throws SpiException {
+    ApiClient client = ApiClient.of(kubeconfig);
     try {
       if (configuration.isFlag(Setting.NAME)) {
         requireName(client, configuration.text(Setting.NAME), environment);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /// Registers the process, and waits until a hollow node reports it as a running container. So the
 /// program starts only if its pod could.
-record ContainerTakeover(RunOptions options, ProcessReporter reporter, Notices notices) {
+record ContainerTakeover(RunOptions options, ProcessReporter reporter, NoticePrinter notices) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration SLOW_POLL_INTERVAL = Duration.ofMillis(500);
 

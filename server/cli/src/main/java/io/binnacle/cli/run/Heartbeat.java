@@ -30,11 +30,11 @@ final class Heartbeat implements AutoCloseable {
   private final PodFiles files;
   private final Container started;
   private final Optional<Path> readyFile;
-  private final Notices notices;
+  private final NoticePrinter notices;
   private final ReadinessProber prober;
   private final PeriodicTasks tasks = new PeriodicTasks();
   private Deadline next = Deadline.after(Duration.ZERO);
-  private boolean wasReady;
+  private volatile boolean wasReady;
 
   /// @param started the container from which the program has its variables
   Heartbeat(
@@ -43,7 +43,7 @@ final class Heartbeat implements AutoCloseable {
       PodFiles files,
       Container started,
       Optional<Path> readyFile,
-      Notices notices) {
+      NoticePrinter notices) {
     this.reporter = reporter;
     this.output = output;
     this.files = files;
@@ -60,6 +60,10 @@ final class Heartbeat implements AutoCloseable {
     // A probe that hangs at a breakpoint must not let the lease run out.
     tasks.start(Thread.ofPlatform().daemon().name("probe"), prober::period, prober::probe);
     tasks.start(Thread.ofPlatform().daemon().name("heartbeat"), TICK, this::tick);
+  }
+
+  boolean wasReady() {
+    return wasReady;
   }
 
   private synchronized void tick() {
@@ -93,7 +97,10 @@ final class Heartbeat implements AutoCloseable {
 
   private void announce(ContainerInputs inputs) throws IOException {
     Pod pod = inputs.pod();
-    if (!wasReady && reporter.process().runsIn(pod) && Pods.isReady(pod)) {
+    if (!wasReady
+        && reporter.process().ready()
+        && reporter.process().runsIn(pod)
+        && Pods.isReady(pod)) {
       wasReady = true;
       notices.print("pod " + pod.name() + " is ready");
       if (readyFile.isPresent()) {

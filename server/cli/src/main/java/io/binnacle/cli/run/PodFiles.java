@@ -27,7 +27,7 @@ final class PodFiles {
   private final ServingCertificate certificate;
   private final VolumeDirectory volumes;
   private final Path kubeconfig;
-  private final Notices notices;
+  private final NoticePrinter notices;
   private final PodTokens tokens;
 
   /// The last seen version of each object. As with a kubelet, the files of a deleted one stay.
@@ -55,7 +55,7 @@ final class PodFiles {
       ServingCertificate certificate,
       VolumeDirectory volumes,
       Path kubeconfig,
-      Notices notices) {
+      NoticePrinter notices) {
     this.cluster = cluster;
     this.certificate = certificate;
     this.volumes = volumes;

@@ -28,7 +28,10 @@ final class PodPortMappings {
   /// Adds the container's own ports to those of `--port`. Leaves out a port at which something
   /// already listens, so that a manifest cannot expose another program of this machine.
   static List<PortMapping> choose(
-      List<PortMapping> explicit, ContainerInputs inputs, List<Service> services, Notices notices) {
+      List<PortMapping> explicit,
+      ContainerInputs inputs,
+      List<Service> services,
+      NoticePrinter notices) {
     List<PortMapping> mappings = new ArrayList<>(explicit);
     Set<Integer> ports = portsOf(inputs, services);
     explicit.forEach(mapping -> ports.remove(mapping.pod()));

@@ -61,7 +61,7 @@ final class PodTokens {
     ObjectValue issued = client.post(accountOf(pod).tokenPath(), request).object();
     Instant expiry = issued.text("status", "expirationTimestamp").map(Instant::parse).orElse(now);
     return new Token(
-        issued.text("status", "token").orElse(""),
+        ServiceAccountCredentials.tokenIn(issued),
         pod.uid(),
         now.plus(Duration.between(now, expiry).dividedBy(2)));
   }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// Adapts the variables and arguments of a container to a program on this machine.
 ///
 /// @param mounted the mount points at which the program sees its volumes
-record ProgramEnvironment(VolumeDirectory volumes, Set<String> mounted, Notices notices) {
+record ProgramEnvironment(VolumeDirectory volumes, Set<String> mounted, NoticePrinter notices) {
   private static final String SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
   private static final Pattern SELECTS_CODE =

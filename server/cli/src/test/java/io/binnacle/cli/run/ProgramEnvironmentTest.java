@@ -31,7 +31,7 @@ class ProgramEnvironmentTest {
         new ProgramEnvironment(
             volumes,
             Set.of("/mounted"),
-            new Notices(new PrintStream(printed, true, StandardCharsets.UTF_8)));
+            new NoticePrinter(new PrintStream(printed, true, StandardCharsets.UTF_8)));
   }
 
   private Map<String, String> variablesWith(String name, String value) {

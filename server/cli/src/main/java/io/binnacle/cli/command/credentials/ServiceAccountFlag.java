@@ -31,10 +31,9 @@ final class ServiceAccountFlag {
   static String requestToken(
       ApiClient client, ServiceAccountCredentials account, Duration life, List<String> audiences)
       throws SpiException {
-    return client
-        .post(account.tokenPath(), ServiceAccountCredentials.tokenRequest(audiences, life))
-        .object()
-        .text("status", "token")
-        .orElse("");
+    return ServiceAccountCredentials.tokenIn(
+        client
+            .post(account.tokenPath(), ServiceAccountCredentials.tokenRequest(audiences, life))
+            .object());
   }
 }

@@ -5,11 +5,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Prints the command's own messages between the program's output, each only once. Thread-safe.
-final class Notices {
+public final class NoticePrinter {
   private final PrintStream err;
   private final Set<String> printed = ConcurrentHashMap.newKeySet();
 
-  Notices(PrintStream err) {
+  public NoticePrinter(PrintStream err) {
     this.err = err;
   }
 
