@@ -27,6 +27,14 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>analysis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>views</artifactId>
     </dependency>
     <dependency>

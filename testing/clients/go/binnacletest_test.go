@@ -134,6 +134,22 @@ func TestARuleThatMatchedOnlyABuiltInControllerIsLogged(t *testing.T) {
 	}
 }
 
+func TestAFindingOfTheAnalysisFailsOnlyOnRequest(t *testing.T) {
+	list := func(mode, resource string) string {
+		t.Setenv(analyzeVariable, mode)
+		return record(t, func(t T) { send(t, New(t), http.MethodGet, "/api/v1/"+resource+"?resourceVersion=0") })
+	}
+
+	contains(t, list("fail", "endpoints"), "error: binnacletest: the analysis found", "deprecated API")
+	contains(t, list("true", "pods"), "is not warn or fail")
+	if output := list("warn", "endpoints"); !strings.HasPrefix(output, "binnacletest: the analysis found") {
+		t.Errorf("got %q, want only a warning", output)
+	}
+	if output := list("fail", "pods"); output != "" {
+		t.Errorf("got %q, want no finding", output)
+	}
+}
+
 func TestTheKubeconfigOutlivesAYear(t *testing.T) {
 	plane := New(t, Flags("--default-controllers=false"))
 	plane.Advance(400 * 24 * time.Hour)

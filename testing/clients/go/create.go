@@ -117,7 +117,9 @@ func own(t T, h *host, d description) *ControlPlane {
 			t.Errorf("binnacletest: cannot delete the control plane: %v", err)
 		}
 	})
-	return bind(t, h, d)
+	c := bind(t, h, d)
+	c.analyzeIfWanted()
+	return c
 }
 
 // Attach controls an existing control plane, by the Host of its rest.Config. The tests must run

@@ -65,6 +65,26 @@ def test_workers_share_one_host_and_report_failures(pytester: pytest.Pytester, l
     assert launches.read_text().split() == ["started", "stopped"]
 
 
+@pytest.mark.parametrize(("mode", "errors"), [("warn", 0), ("fail", 1)])
+def test_a_finding_of_the_analysis_fails_only_on_request(
+    pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch, binnacle_host: Host, mode: str, errors: int
+) -> None:
+    monkeypatch.setenv("BINNACLE_CONTROL_URL", binnacle_host.url)
+    monkeypatch.setenv("BINNACLE_CONTROL_TOKEN", binnacle_host.token)
+    monkeypatch.setenv("BINNACLE_ANALYZE", mode)
+    pytester.makepyfile(f"""
+        {PASSING}
+
+        def test_lists_as_an_informer(control_plane):
+            from kubernetes import client, config
+
+            client.CoreV1Api(config.new_client_from_config()).list_namespaced_endpoints("default", resource_version="0")
+    """)
+    result = pytester.runpytest()
+    result.assert_outcomes(passed=2, errors=errors)
+    result.stdout.fnmatch_lines(["*deprecated API: v1 Endpoints*"])
+
+
 def test_keeps_the_cluster_of_a_failed_test_on_request(
     pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch, binnacle_host: Host
 ) -> None:

@@ -1,5 +1,6 @@
 """A Kubernetes control plane for each pytest test. Request the fixture `control_plane`."""
 
+from pytest_binnacle.analysis import AnalysisWarning
 from pytest_binnacle.control_plane import (
     BuiltInFaultWarning,
     Change,
@@ -13,6 +14,7 @@ from pytest_binnacle.host import BinnacleError, Host
 from pytest_binnacle.program import Program
 
 __all__ = [
+    "AnalysisWarning",
     "BinnacleError",
     "BuiltInFaultWarning",
     "Change",

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from pytest_binnacle.analysis import analyze_if_wanted
 from pytest_binnacle.control_plane import ControlPlane, manifests_at
 from pytest_binnacle.default_cluster import make_default
 from pytest_binnacle.guard import guard
@@ -149,7 +150,7 @@ def control_plane(
     except BinnacleError as error:
         raise pytest.fail.Exception(f"cannot create the control plane: {error}", pytrace=False) from None
     # Not the fixture `monkeypatch`, which the test could undo.
-    with plane, pytest.MonkeyPatch.context() as patch:
+    with plane, analyze_if_wanted(plane), pytest.MonkeyPatch.context() as patch:
         make_default(plane.kubeconfig_path, patch)
         request.node.stash[_CONTROL_PLANE] = (plane, tmp_path_factory)
         yield plane

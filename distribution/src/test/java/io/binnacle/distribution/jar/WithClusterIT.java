@@ -1,5 +1,7 @@
 package io.binnacle.distribution.jar;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.binnacle.distribution.jar.EnvtestRequests.SECONDS;
 import static io.binnacle.distribution.jar.EnvtestRequests.eventually;
 import static io.binnacle.distribution.jar.EnvtestRequests.status;
@@ -89,6 +91,27 @@ class WithClusterIT {
   @AfterEach
   void endProcesses() {
     started.forEach(Process::destroyForcibly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"with-cluster, fail, 1", "envtest, warn, 0"})
+  void allControlPlanesFeedOneAnalysis(String command, String mode, int exitStatus)
+      throws Exception {
+    Path tokens =
+        Files.writeString(directory.resolve("tokens.csv"), EnvtestRequests.TOKEN + ",operator,1");
+    String flags = "{\"flags\": [\"--token-auth-file=" + tokens + "\"]}";
+    Process host = start(command, "--analyze=" + mode);
+    Run run = Run.next(host);
+    for (String resource : List.of("secrets", "secrets", "pods")) {
+      String server = run.call("POST", "", flags).text("server").orElseThrow();
+      assertThat(status(server + "/api/v1/" + resource + "?watch=true")).isEqualTo(403);
+    }
+    run.exit(0);
+
+    assertThat(exitStatus(host)).isEqualTo(exitStatus);
+    assertThat(errors)
+        .content()
+        .contains("the analysis found 2 problems", "cannot watch secrets", "cannot watch pods");
   }
 
   @Test

@@ -118,6 +118,18 @@ public interface EmbeddedControlPlane extends AutoCloseable {
     return timeline();
   }
 
+  /// Starts to look for the bugs of operators in the requests from now on, such as hot loops and
+  /// missing permissions. Call it before the operator starts. Discards an earlier analysis. Forks
+  /// do not inherit it.
+  default void startAnalysis() {
+    throw new UnsupportedOperationException("startAnalysis");
+  }
+
+  /// Returns the findings since [#startAnalysis], as if the test ended now.
+  default AnalysisReport analysis() {
+    throw new UnsupportedOperationException("analysis");
+  }
+
   /// Saves the objects and the timeline as they are now, for a user to inspect after the test.
   ///
   /// @param directory an existing, empty directory

@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.analysis.traffic.TrafficTap;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.cluster.release.ClusterDefault;
@@ -122,6 +123,10 @@ public final class BinnacleServer implements AutoCloseable {
             forkStore(forkEnvironment.time()),
             HashTables.copyOf(localProcesses().redirects()));
     return start(parts.options(), plugins, forkEnvironment, copy);
+  }
+
+  public TrafficTap traffic() {
+    return parts.api().traffic();
   }
 
   public LocalProcesses localProcesses() {

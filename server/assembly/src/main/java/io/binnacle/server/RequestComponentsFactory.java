@@ -163,7 +163,7 @@ record RequestComponentsFactory(
             new StatusRendering(api.builtIn().schemas()),
             limits.limiter(),
             MemoryBudget.ofProcess().withOwnClients(),
-            usage.recording(runtime.environment().requests()),
+            usage.recording(api.traffic().within(runtime.environment().requests())),
             Tracing.start(
                 options.tracingFile(),
                 runtime.names().serverId(),
@@ -236,7 +236,8 @@ record RequestComponentsFactory(
             .routes(),
         request -> limits.answer(request, runtime.clock()),
         runtime.process().paths(),
-        new LocalProcessHandler(runtime, api.client(), options.peers().isPresent()).routes(),
+        new LocalProcessHandler(runtime, api.client(), api.traffic(), options.peers().isPresent())
+            .routes(),
         store::answerOperatorRequest);
   }
 

@@ -1,5 +1,8 @@
 package io.binnacle.embeddedserver;
 
+import java.util.function.LongSupplier;
+import io.binnacle.embedded.AnalysisReport;
+import io.binnacle.analysis.traffic.TrafficAnalyzer;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.EmbeddedControlPlane;
@@ -52,6 +55,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   private final ToolRequests toolRequests;
   private final AtomicBoolean closed = new AtomicBoolean();
   private Optional<WebhookCertificate> webhookCertificate = Optional.empty();
+  private Optional<TrafficAnalyzer> analyzer = Optional.empty();
 
   EmbeddedServer(SharedSettings settings, BinnacleServer server, TestInstrumentation instruments) {
     this.settings = settings;
@@ -60,6 +64,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
     this.time = instruments.time();
     this.requests = new RequestSender(server);
     this.toolRequests = new ToolRequests(requests);
+    instruments.onDisturbance(server.traffic()::noteDisturbance);
   }
 
   /// Starts a server for this program.
@@ -258,6 +263,27 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   public String timeline() {
     time.noteUse();
     return instruments.timeline();
+  }
+
+  TrafficAnalyzer newAnalyzer(LongSupplier nanoTime) {
+    return server.traffic().start(Optional.empty(), nanoTime);
+  }
+
+  @Override
+  public synchronized void startAnalysis() {
+    analyzer.ifPresent(TrafficAnalyzer::close);
+    analyzer = Optional.of(newAnalyzer(System::nanoTime));
+  }
+
+  @Override
+  public synchronized AnalysisReport analysis() {
+    return analyzer
+        .orElseThrow(
+            () ->
+                new ControlPlaneException(
+                    "the control plane has no analysis; start one before the test"))
+        .findings()
+        .report();
   }
 
   @Override

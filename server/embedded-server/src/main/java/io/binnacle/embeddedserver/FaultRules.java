@@ -33,6 +33,12 @@ final class FaultRules {
   /// The watches that are open, by their response bodies.
   private final Map<WatchBody, Subject> openWatches = new ConcurrentHashMap<>();
 
+  private final Runnable onMatch;
+
+  FaultRules(Runnable onMatch) {
+    this.onMatch = onMatch;
+  }
+
   /// A fault that no request has matched.
   ///
   /// @param missedWatch whether it would have matched a watch that was open when it was injected
@@ -197,10 +203,9 @@ final class FaultRules {
     if (EXEMPT.orElse(false)) {
       return Optional.empty();
     }
-    return rules.stream()
-        .filter(rule -> rule.match(subject))
-        .findFirst()
-        .map(rule -> rule.fault.effect());
+    Optional<Rule> matched = rules.stream().filter(rule -> rule.match(subject)).findFirst();
+    matched.ifPresent(_ -> onMatch.run());
+    return matched.map(rule -> rule.fault.effect());
   }
 
   /// Whether there are no faults, so that requests need not be compared.

@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.apimachinery.storage.ObservedStore;
 import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.apimachinery.thread.RequestContext;
 import io.binnacle.controllermanager.time.ControlledTime;
@@ -40,7 +41,8 @@ final class TestInstrumentation implements RequestInterceptor {
   private static final RequestContext.Key<ChangeOrigin> ORIGIN = new RequestContext.Key<>();
 
   private final ControlledTime time;
-  private final FaultRules faults = new FaultRules();
+  private volatile Runnable disturbanceListener = () -> {};
+  private final FaultRules faults = new FaultRules(() -> disturbanceListener.run());
   private final ObjectHistory history = new ObjectHistory();
   private final Timeline timeline = new Timeline();
 
@@ -138,6 +140,7 @@ final class TestInstrumentation implements RequestInterceptor {
 
   void advance(Duration duration) {
     Instant began = now();
+    disturbanceListener.run();
     time.advance(duration);
     addToBoth(new Timeline.ClockJump(began, duration));
   }
@@ -269,6 +272,11 @@ final class TestInstrumentation implements RequestInterceptor {
 
   ControlledTime time() {
     return time;
+  }
+
+  /// Sets the listener for each advance of the clock, and each request that meets a fault.
+  void onDisturbance(Runnable listener) {
+    disturbanceListener = listener;
   }
 
   FaultHandle inject(Fault fault) {

@@ -17,6 +17,7 @@ public final class UnknownVariables {
   /// Images and scripts set the version.
   private static final List<String> OTHERS =
       List.of(
+          "ANALYZE",
           "CLUSTERS_DIR",
           "CONFIG",
           "CONTROL_TOKEN",

@@ -39,6 +39,10 @@ public record ServiceAccountCredentials(String namespace, String name) {
         .map(names -> new ServiceAccountCredentials(names.group(1), names.group(2)));
   }
 
+  public String user() {
+    return "system:serviceaccount:" + namespace + ":" + name;
+  }
+
   public String tokenPath() {
     return "/api/v1/namespaces/" + namespace + "/serviceaccounts/" + name + "/token";
   }

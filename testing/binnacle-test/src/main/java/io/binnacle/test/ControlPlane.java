@@ -1,5 +1,6 @@
 package io.binnacle.test;
 
+import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.Fault;
@@ -81,6 +82,14 @@ public final class ControlPlane implements AutoCloseable {
 
   void apply(List<Manifest> manifests) {
     server.apply(manifests);
+  }
+
+  void startAnalysis() {
+    server.startAnalysis();
+  }
+
+  AnalysisReport analysis() {
+    return server.analysis();
   }
 
   /// Returns the URL of the API server. The control plane listens on no port before the first call

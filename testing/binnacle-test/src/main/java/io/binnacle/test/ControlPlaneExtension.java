@@ -128,10 +128,10 @@ final class ControlPlaneExtension
   public void afterEach(ExtensionContext context) {
     try {
       context.getExecutionException().ifPresent(failure -> addReport(failure, context));
-      checkRules(context);
-    } catch (AssertionError unmatched) {
-      addReport(unmatched, context);
-      throw unmatched;
+      check(context);
+    } catch (AssertionError problem) {
+      addReport(problem, context);
+      throw problem;
     } finally {
       close(context);
     }
@@ -140,7 +140,7 @@ final class ControlPlaneExtension
   @Override
   public void afterAll(ExtensionContext context) {
     try {
-      checkRules(context);
+      check(context);
     } finally {
       close(context);
     }
@@ -161,8 +161,13 @@ final class ControlPlaneExtension
             test.getUniqueId(), id -> new FailureReport(test), FailureReport.class);
   }
 
-  private static void checkRules(ExtensionContext context) {
-    ownedBy(context).ifPresent(controlPlane -> FaultRuleChecks.check(controlPlane, context));
+  private static void check(ExtensionContext context) {
+    ownedBy(context)
+        .ifPresent(
+            controlPlane -> {
+              FaultRuleChecks.check(controlPlane, context);
+              TestAnalysis.check(controlPlane, context);
+            });
   }
 
   /// Returns the control plane of a test, its own or a shared one, if it was started.

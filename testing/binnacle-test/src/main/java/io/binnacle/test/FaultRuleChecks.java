@@ -15,9 +15,7 @@ final class FaultRuleChecks {
   ///
   /// @param owner the test or class at whose end the control plane is closed
   static void check(ControlPlane controlPlane, ExtensionContext owner) {
-    String source =
-        owner.getRequiredTestClass().getSimpleName()
-            + owner.getTestMethod().map(method -> "." + method.getName()).orElse("");
+    String source = nameOf(owner);
     controlPlane.ruleWarnings().forEach(warning -> warn(source, warning));
     Optional<String> message = message(controlPlane.unmatchedRules());
     if (message.isEmpty()) {
@@ -39,7 +37,12 @@ final class FaultRuleChecks {
     message(controlPlane.unmatchedRules()).ifPresent(message -> warn("ControlPlane", message));
   }
 
-  private static void warn(String source, String message) {
+  static String nameOf(ExtensionContext owner) {
+    return owner.getRequiredTestClass().getSimpleName()
+        + owner.getTestMethod().map(method -> "." + method.getName()).orElse("");
+  }
+
+  static void warn(String source, String message) {
     System.err.println("WARNING: " + source + ": " + message);
   }
 

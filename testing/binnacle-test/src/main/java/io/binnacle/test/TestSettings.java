@@ -76,8 +76,14 @@ record TestSettings(
 
   /// Starts the control plane of the test, as a fork of a warm one.
   ControlPlane fork() {
-    return WarmControlPlanes.fork(
-        flags(), ManifestPaths.read(manifests, owner.getRequiredTestClass().getClassLoader()));
+    boolean isAnalyzed = TestAnalysis.isEnabled(owner);
+    ControlPlane fork =
+        WarmControlPlanes.fork(
+            flags(), ManifestPaths.read(manifests, owner.getRequiredTestClass().getClassLoader()));
+    if (isAnalyzed) {
+      fork.startAnalysis();
+    }
+    return fork;
   }
 
   private List<String> flags() {

@@ -1,5 +1,9 @@
 package io.binnacle.test;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +38,29 @@ class LocalProgramIT {
       assertThat(plane.report()).contains("pod web is ready").doesNotContain("local-processes");
     }
     assertThat(program.awaitExit()).isEqualTo(143);
+  }
+
+  @Test
+  void theAnalysisOfAProgramCoversOnlyItsServiceAccount(@TempDir Path directory)
+      throws IOException {
+    try (ControlPlane plane = ControlPlane.start("--default-controllers")) {
+      plane.apply(
+          "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: c, image: i}]}}");
+      Path stop = directory.resolve("stop");
+      List<String> command =
+          List.of("sh", "-c", "until [ -e \"$0\" ]; do sleep 0.1; done", stop.toString());
+      LocalProgram program = plane.run("pod/web", command, "--analyze=fail").awaitReady();
+      try (KubernetesClient admin = clientOf(plane.kubeconfig());
+          KubernetesClient own = clientOf(plane.serviceAccountKubeconfig("default", "default"))) {
+        admin.endpoints().inform().close();
+        assertThatThrownBy(() -> own.secrets().list()).hasMessageContaining("forbidden");
+      }
+      Files.createFile(stop);
+
+      assertThat(program.awaitExit()).isOne();
+      assertThat(plane.report())
+          .contains("the analysis found 1 problem", "resources: [\"secrets\"]");
+    }
   }
 
   @Test

@@ -141,6 +141,28 @@ class MistakesIT {
         .hasMessageStartingWith("no request matched the fault rule \"patch\" on \"configmaps\"");
   }
 
+  @BinnacleTest
+  static class DeprecatedInformer {
+    @Test
+    void test(KubernetesClient client) {
+      client.endpoints().inform().close();
+    }
+  }
+
+  @Test
+  void aFindingOfTheAnalysisFailsOnlyOnRequest() {
+    String analyze = "binnacle.test.analyze";
+    assertThat(
+            JUnitRun.of(Map.of(analyze, "warn"), DeprecatedInformer.class).getTestsSucceededCount())
+        .isOne();
+    assertThat(JUnitRun.of(Map.of(analyze, "fail"), LateWatchRule.class).getTestsSucceededCount())
+        .isOne();
+    assertThat(failure(Map.of(analyze, "fail"), DeprecatedInformer.class))
+        .hasMessageContaining("deprecated API: v1 Endpoints");
+    assertThat(failure(Map.of(analyze, "true"), DeprecatedInformer.class))
+        .hasMessageContaining("is not warn or fail");
+  }
+
   @BinnacleTest(controllers = "serviceaccount-controller")
   static class Failing {
     @Test

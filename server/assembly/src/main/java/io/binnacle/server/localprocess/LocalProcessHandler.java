@@ -1,5 +1,7 @@
 package io.binnacle.server.localprocess;
 
+import io.binnacle.embedded.AnalysisReport;
+import io.binnacle.analysis.traffic.TrafficTap;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
@@ -43,13 +45,16 @@ public final class LocalProcessHandler {
 
   private final ServerRuntime runtime;
   private final ObjectReader objects;
+  private final ProcessAnalyzers analyzers;
   private final boolean isMember;
   private final AtomicBoolean expiryStarted = new AtomicBoolean();
 
   /// @param isMember whether `binnacle server` has started the server
-  public LocalProcessHandler(ServerRuntime runtime, ObjectReader objects, boolean isMember) {
+  public LocalProcessHandler(
+      ServerRuntime runtime, ObjectReader objects, TrafficTap traffic, boolean isMember) {
     this.runtime = runtime;
     this.objects = objects;
+    this.analyzers = new ProcessAnalyzers(traffic);
     this.isMember = isMember;
   }
 
@@ -79,8 +84,10 @@ public final class LocalProcessHandler {
     if (expiryStarted.compareAndSet(false, true)) {
       runtime.background().start("local-process-expiry", this::expireLeases);
     }
+    Optional<AnalysisReport> analysis =
+        report.analyzedUser().flatMap(user -> analyzers.update(report.process(), user));
     try {
-      return JsonResponse.of(reply(report, now));
+      return JsonResponse.of(reply(report, now, analysis));
     } catch (SpiException e) {
       throw ApiErrors.unavailable(String.valueOf(e.getMessage()), 1);
     }
@@ -108,10 +115,12 @@ public final class LocalProcessHandler {
     while (true) {
       Thread.sleep(EXPIRY_INTERVAL);
       runtime.localProcesses().expire();
+      analyzers.expire(runtime.localProcesses());
     }
   }
 
-  private ProcessReport.Reply reply(ProcessReport report, Instant now) throws SpiException {
+  private ProcessReport.Reply reply(
+      ProcessReport report, Instant now, Optional<AnalysisReport> analysis) throws SpiException {
     WorkloadRef workload = report.process().spec().workload();
     String namespace = workload.namespace();
     Optional<Pod> pod =
@@ -131,7 +140,8 @@ public final class LocalProcessHandler {
         services,
         read(ConfigMap.TYPE.resource(), namespace, report.configMaps()),
         read(Secret.TYPE.resource(), namespace, report.secrets()),
-        now.getEpochSecond());
+        now.getEpochSecond(),
+        analysis);
   }
 
   /// Prefers the first pod of a StatefulSet, and otherwise the newest, which has the latest

@@ -1,5 +1,6 @@
 package io.binnacle.server.runtime;
 
+import io.binnacle.analysis.traffic.TrafficTap;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.catalog.LiveCatalog;
@@ -22,11 +23,13 @@ import java.util.function.Supplier;
 /// @param catalog the current resources
 /// @param objects reads the watch cache
 /// @param client sends requests with the server's own permissions
+/// @param traffic lets analyzers see the requests and writes of clients
 public record LoopbackApi(
     ResourceCatalog builtIn,
     LiveCatalog catalog,
     CachedObjectReader objects,
-    LoopbackClient client) {
+    LoopbackClient client,
+    TrafficTap traffic) {
 
   /// @param store completes when the store is open
   /// @param pipeline returns the handler of the server's own requests; empty until then
@@ -39,6 +42,8 @@ public record LoopbackApi(
     CachedObjectReader objects = new CachedObjectReader(catalog, store, runtime.time());
     runtime.lifecycle().closeAt(ShutdownStage.OBSERVERS, objects);
     catalog.onChange(objects::wakeWatches);
+    TrafficTap traffic = new TrafficTap(objects, catalog);
+    runtime.lifecycle().closeAt(ShutdownStage.BACKGROUND_TASKS, traffic);
     Function<RawRequest, Response> starting =
         request ->
             new StatusRendering(builtIn.schemas())
@@ -50,7 +55,8 @@ public record LoopbackApi(
         builtIn,
         catalog,
         objects,
-        new LoopbackClient(objects, request -> pipeline.get().orElse(starting).apply(request)));
+        new LoopbackClient(objects, request -> pipeline.get().orElse(starting).apply(request)),
+        traffic);
   }
 
   /// Returns the current resources that clients can use.

@@ -70,7 +70,7 @@ public record StoreLoader(
     StorageBackend forObjects = services.maintenance().storageForObjects();
     ObjectStore objects =
         new ObjectStore(
-            forObjects,
+            api.traffic().observe(forObjects),
             options.kubernetes().storedResources(options.resources().eventTtl()),
             new RecentChanges(),
             services.maintenance().outdatedValues(),

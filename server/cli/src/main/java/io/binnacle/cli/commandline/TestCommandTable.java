@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import io.binnacle.cli.testrun.AnalyzeMode;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 
 import io.binnacle.cli.command.Parameter;
@@ -44,6 +45,7 @@ final class TestCommandTable {
                     + " If --kubernetes-version is a comma-separated list or all, runs the command once for each version and prints a summary.",
                 TEMPORARY_CLUSTER,
                 WithClusterCommand::run,
+                AnalyzeMode.PARAMETER,
                 TestRuns.COMMAND)
             .withExample(
                 "Install a Helm chart", "binnacle with-cluster -- helm install web ./chart --wait")
@@ -56,6 +58,7 @@ final class TestCommandTable {
                     + " If --kubernetes-version is a comma-separated list or all, runs the command once for each version and prints a summary.",
                 CommandSettings.KUBERNETES,
                 EnvtestCommand::run,
+                AnalyzeMode.PARAMETER,
                 TestRuns.COMMAND)
             .withExample("Run the tests of an operator", "binnacle envtest -- go test ./...")
             .withExample(

@@ -1,5 +1,6 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
@@ -26,6 +27,8 @@ final class ProcessReporter implements AutoCloseable {
   private boolean ready;
   private List<String> configMaps = List.of();
   private List<String> secrets = List.of();
+  private Optional<String> analyzedUser = Optional.empty();
+  private Optional<AnalysisReport> analysis = Optional.empty();
   private boolean isRegistered;
   private boolean isClosed;
 
@@ -53,6 +56,17 @@ final class ProcessReporter implements AutoCloseable {
 
   synchronized void setExitCode(int code) {
     exitCode = code;
+  }
+
+  /// Returns when the server analyzes the requests of a user.
+  synchronized void startAnalysis(String user) throws ClientException {
+    analyzedUser = Optional.of(user);
+    var _ = send();
+  }
+
+  /// Empty until the server has responded to [#close].
+  synchronized Optional<AnalysisReport> analysis() {
+    return analysis;
   }
 
   /// Sends a report, and repeats it until the reply has all objects that its pod's container uses.
@@ -102,7 +116,8 @@ final class ProcessReporter implements AutoCloseable {
   }
 
   private ApiResponse post() throws ClientException {
-    ProcessReport report = new ProcessReport(process(), output.takeLines(), configMaps, secrets);
+    ProcessReport report =
+        new ProcessReport(process(), output.takeLines(), configMaps, secrets, analyzedUser);
     return client.send("POST", ProcessReport.PATH, "application/json", Json.text(report));
   }
 
@@ -111,7 +126,7 @@ final class ProcessReporter implements AutoCloseable {
     isClosed = true;
     try {
       if (isRegistered) {
-        var _ = post();
+        analysis = post().as(Reply.class).analysis();
       }
     } catch (ClientException unreachable) {
       // The server has stopped, or will let the lease run out.

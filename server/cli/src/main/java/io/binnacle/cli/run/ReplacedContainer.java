@@ -1,5 +1,6 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.error.CommandErrors;
@@ -40,6 +41,7 @@ public final class ReplacedContainer implements AutoCloseable {
   private Optional<MountNamespace> namespace = Optional.empty();
   private Optional<Container> container = Optional.empty();
   private Optional<Heartbeat> heartbeat = Optional.empty();
+  private boolean isAnalyzed;
 
   /// @param client an administrator's, which the caller closes afterwards
   /// @param cluster the server of that client
@@ -82,6 +84,9 @@ public final class ReplacedContainer implements AutoCloseable {
       inputs
           .errors(objects)
           .forEach(error -> notices.print("a real node would not start this container: " + error));
+      if (isAnalyzed) {
+        reporter.startAnalysis(PodTokens.accountOf(inputs.pod()).user());
+      }
       return program(inputs, objects);
     } catch (PodDataLimit.Exceeded e) {
       throw CommandErrors.failure(String.valueOf(e.getMessage()), e);
@@ -112,6 +117,16 @@ public final class ReplacedContainer implements AutoCloseable {
   void exited(int status) throws InterruptedException {
     output.awaitEnd();
     reporter.setExitCode(status);
+  }
+
+  /// Must be called before [#takeOver].
+  void enableAnalysis() {
+    isAnalyzed = true;
+  }
+
+  /// Returns the result after [#close]; empty if the server did not respond.
+  Optional<AnalysisReport> analysis() {
+    return reporter.analysis();
   }
 
   private void announce(ContainerInputs inputs, ProcessSpec spec) {

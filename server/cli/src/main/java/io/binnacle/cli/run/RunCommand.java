@@ -1,5 +1,8 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.embedded.AnalysisReport;
+import io.binnacle.cli.testrun.AnalyzeMode;
+import java.util.Optional;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
@@ -25,6 +28,7 @@ public final class RunCommand {
   public static int run(CommandCall call) throws SpiException, InterruptedException {
     CommandEnvironment environment = call.environment();
     RunOptions options = RunOptions.of(call.arguments());
+    Optional<AnalyzeMode> analyze = AnalyzeMode.of(call.arguments());
     TestCommand command = TestCommand.of(options.command(), environment);
     LauncherMonitor.start();
     CommandCall.preload(Reply.class);
@@ -35,16 +39,22 @@ public final class RunCommand {
       if (options.readyFile().isPresent()) {
         Files.deleteIfExists(options.readyFile().get());
       }
-      try (ReplacedContainer container =
+      ReplacedContainer container =
           new ReplacedContainer(
               call,
               options,
               client,
               kubeconfig.currentCluster(),
               workspace,
-              new NoticePrinter(environment.err()))) {
-        return runProgram(command, container, options, workspace);
+              new NoticePrinter(environment.err()));
+      int status;
+      try (container) {
+        analyze.ifPresent(_ -> container.enableAnalysis());
+        status = runProgram(command, container, options, workspace);
       }
+      return analyze
+          .map(mode -> conclude(mode, container.analysis(), status, environment))
+          .orElse(status);
     } catch (IOException e) {
       throw CommandErrors.failure("cannot prepare the program's files: " + e, e);
     }
@@ -84,5 +94,18 @@ public final class RunCommand {
             });
     container.exited(status);
     return status;
+  }
+
+  private static int conclude(
+      AnalyzeMode mode,
+      Optional<AnalysisReport> report,
+      int status,
+      CommandEnvironment environment) {
+    if (report.isEmpty()) {
+      environment.warn(
+          "cannot get the analysis; keep the cluster running until the program has exited");
+      return mode.failedStatus(status);
+    }
+    return mode.conclude(report.get(), status, environment);
   }
 }

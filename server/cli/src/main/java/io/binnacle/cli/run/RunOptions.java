@@ -1,5 +1,6 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.cli.testrun.AnalyzeMode;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.testrun.TestRuns;
@@ -69,6 +70,7 @@ public record RunOptions(
           Parameter.toggle(
               "--no-mount-namespace",
               "Keep the volumes in a private directory instead of mounting them at their paths."),
+          AnalyzeMode.PARAMETER,
           TestRuns.COMMAND);
 
   static RunOptions of(Arguments arguments) throws ConfigurationException {

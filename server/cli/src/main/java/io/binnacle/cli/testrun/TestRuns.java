@@ -1,5 +1,6 @@
 package io.binnacle.cli.testrun;
 
+import io.binnacle.embeddedserver.SuiteAnalysis;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
@@ -37,6 +38,7 @@ public final class TestRuns {
   private final TestCommand command;
   private final List<KubernetesRelease> matrix;
   private final ControlPlaneProvider provider;
+  private final Optional<AnalyzeMode> analyze;
   private final HostedControlPlanes planes = new HostedControlPlanes();
 
   /// @throws SpiException if the command cannot run
@@ -46,6 +48,7 @@ public final class TestRuns {
     this.command = TestCommand.of(call.arguments().words(COMMAND.name()), call.environment());
     this.matrix = VersionMatrix.of(call.configuration());
     this.provider = provider;
+    this.analyze = AnalyzeMode.of(call.arguments());
   }
 
   /// Sets the log level, unless `--log-level` specifies another.
@@ -65,6 +68,15 @@ public final class TestRuns {
   /// Returns the exit status of the command, or of its first run that failed.
   int run(TestFixture fixture) throws SpiException, InterruptedException {
     LauncherMonitor.start();
+    if (analyze.isEmpty()) {
+      return runAll(fixture);
+    }
+    SuiteAnalysis analysis = planes.startAnalysis();
+    int status = runAll(fixture);
+    return analyze.get().conclude(analysis.finish(), status, environment);
+  }
+
+  private int runAll(TestFixture fixture) throws SpiException, InterruptedException {
     if (!matrix.isEmpty()) {
       return runEach(fixture);
     }

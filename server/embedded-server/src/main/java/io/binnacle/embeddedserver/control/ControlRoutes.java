@@ -81,6 +81,10 @@ final class ControlRoutes {
         get(ONE + "/webhook-certificate", using((hosted, _) -> webhookCertificate(hosted))),
         post(ONE + "/webhook-redirects", using(ControlRoutes::redirectWebhooks)),
         post(ONE + "/service-account-kubeconfigs", using(ControlRoutes::serviceAccountKubeconfig)),
+        post(ONE + "/analysis", using((hosted, _) -> startAnalysis(hosted))),
+        get(
+            ONE + "/analysis",
+            using((hosted, _) -> ControlResponse.json(200, hosted.plane().analysis()))),
         post(ONE + "/keep", using(ControlRoutes::keep)),
         get(ONE + "/history", using(ControlRoutes::history), "path"),
         get(ONE + "/report", using(ControlRoutes::report), "all"));
@@ -311,6 +315,11 @@ final class ControlRoutes {
             .serviceAccountKubeconfig(
                 required("namespace", body.namespace()), required("name", body.name()));
     return ControlResponse.json(200, new ControlResponse.Credentials(kubeconfig));
+  }
+
+  private static ControlResponse startAnalysis(HostedControlPlane hosted) {
+    hosted.plane().startAnalysis();
+    return ControlResponse.NO_CONTENT;
   }
 
   private static ControlResponse keep(HostedControlPlane hosted, ControlRequest request) {

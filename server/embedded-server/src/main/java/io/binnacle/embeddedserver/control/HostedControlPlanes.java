@@ -1,5 +1,7 @@
 package io.binnacle.embeddedserver.control;
 
+import java.util.Optional;
+import io.binnacle.embeddedserver.SuiteAnalysis;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.EmbeddedControlPlane;
@@ -21,6 +23,7 @@ public final class HostedControlPlanes {
   // Guarded by this.
   private final Map<String, HostedControlPlane> byId = new LinkedHashMap<>();
   private boolean hasCreated;
+  private Optional<SuiteAnalysis> analysis = Optional.empty();
 
   /// Closing it ends the listing of a control plane and the requests to it, but not the control
   /// plane.
@@ -58,18 +61,26 @@ public final class HostedControlPlanes {
     return hosted;
   }
 
+  /// Analyzes the control planes that are listed from now on.
+  public synchronized SuiteAnalysis startAnalysis() {
+    analysis = Optional.of(new SuiteAnalysis());
+    return analysis.get();
+  }
+
   private String nextId() {
     return "cp-" + lastNumber.incrementAndGet();
   }
 
   private synchronized void put(HostedControlPlane hosted) {
     byId.put(hosted.id(), hosted);
+    analysis.ifPresent(suite -> suite.add(hosted.plane()));
     hasCreated |= hosted.isDeletable();
   }
 
   /// Returns false if another thread was first.
   private synchronized boolean remove(HostedControlPlane hosted) {
     hosted.endRequests();
+    analysis.ifPresent(suite -> suite.remove(hosted.plane()));
     return byId.remove(hosted.id(), hosted);
   }
 

@@ -81,6 +81,17 @@ class ControlRoutesTest {
   }
 
   @Test
+  void analyzesOnRequest() throws Exception {
+    client.get(path + "/analysis").expect(422);
+    client.post(path + "/analysis", "").expect(204);
+    assertThat(client.get(path + "/analysis").expect(200).text("text")).isEmpty();
+
+    assertThat(status(created, "/api/v1/endpoints")).isEqualTo(200);
+
+    assertThat(client.get(path + "/analysis").expect(200).text("text")).contains("deprecated API");
+  }
+
+  @Test
   void describesAControlPlane() throws Exception {
     assertThat(created.text("kubernetesVersion")).isEqualTo(KubernetesRelease.DEFAULT.toString());
     assertThat(client.get(path).expect(200).json().without("kubeconfig"))

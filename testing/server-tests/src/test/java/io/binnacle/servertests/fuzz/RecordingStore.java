@@ -1,7 +1,7 @@
 package io.binnacle.servertests.fuzz;
 
 import io.binnacle.apimachinery.storage.WrappedBackend;
-import io.binnacle.embeddedserver.ObservedStore;
+import io.binnacle.apimachinery.storage.ObservedStore;
 import io.binnacle.mvcc.memory.MemoryBackend;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.Change;

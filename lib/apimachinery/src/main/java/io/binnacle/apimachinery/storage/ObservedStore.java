@@ -1,6 +1,5 @@
-package io.binnacle.embeddedserver;
+package io.binnacle.apimachinery.storage;
 
-import io.binnacle.apimachinery.storage.DelegatingStore;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.StorageException;

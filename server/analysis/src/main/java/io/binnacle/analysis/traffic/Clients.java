@@ -1,0 +1,91 @@
+package io.binnacle.analysis.traffic;
+
+import java.util.Collections;
+import java.util.Set;
+import io.binnacle.apimachinery.cache.LruMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// The recent clients of a server. Tells operators from tests, which may do anything on purpose.
+final class Clients {
+  private static final int MAX_CLIENTS = 200;
+  private static final int MAX_RESOURCES = 1000;
+
+  private final Map<Client.Id, Client> byId = new LruMap<>(MAX_CLIENTS);
+  private final Set<String> requestedResources =
+      Collections.newSetFromMap(new LruMap<>(MAX_RESOURCES));
+  private final Optional<String> operator;
+  private boolean hasFoundTest;
+
+  /// @param operator the operator's user, if it is known
+  Clients(Optional<String> operator) {
+    this.operator = operator;
+  }
+
+  Client of(ObservedRequest request) {
+    return byId.computeIfAbsent(
+        new Client.Id(request.user(), request.program(), request.isBuiltIn()), Client::new);
+  }
+
+  void noteRequest(Client client, ObservedRequest request) {
+    client.noteRequest(request);
+    requestedResources.add(request.resource());
+  }
+
+  /// Whether a client can have seen a write, unlike most of the server's housekeeping.
+  boolean isVisible(Write write) {
+    return !write.client().isBuiltIn() || requestedResources.contains(write.request().resource());
+  }
+
+  void noteWrite(Write write) {
+    Client client = write.client();
+    if (write.isCreation()
+        && !client.isBuiltIn()
+        && !client.createsFixtures()
+        && !write.hasField("ownerReferences")) {
+      client.noteFixture();
+      // The manifests of a test kit have no user agent.
+      hasFoundTest |= !write.request().program().isEmpty();
+    }
+  }
+
+  boolean reportsOnAll() {
+    return operator.isEmpty();
+  }
+
+  boolean isReported(Client client) {
+    return !client.isBuiltIn() && (reportsOnAll() || isKnownOperator(client));
+  }
+
+  private boolean isKnownOperator(Client client) {
+    return operator.isPresent() && operator.get().equals(client.user());
+  }
+
+  /// Whether at least some requests of a client come from a controller.
+  boolean hasController(Client client) {
+    return client.hasInformer() || isKnownOperator(client);
+  }
+
+  /// Whether a write can be the reaction of a controller to the previous one.
+  boolean isReaction(Write write) {
+    return isKnownOperator(write.client())
+        || write.client().hasWatchedUntil(write.request().resource(), write.time());
+  }
+
+  /// Whether some requests of a client may come from the test itself.
+  boolean mayBeTest(Client client) {
+    return !client.isBuiltIn()
+        && !isKnownOperator(client)
+        && (client.createsFixtures() || !(client.isServiceAccount() || hasFoundTest));
+  }
+
+  Optional<Client> controllerWatchingUntil(String resource, long time) {
+    return byId.values().stream()
+        .filter(
+            client ->
+                isReported(client)
+                    && hasController(client)
+                    && client.hasWatchedUntil(resource, time))
+        .findFirst();
+  }
+}

@@ -1,0 +1,113 @@
+package io.binnacle.analysis.traffic;
+
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.apimachinery.diff.Excerpt;
+import io.binnacle.apimachinery.codec.JsonReader;
+import java.util.List;
+import io.binnacle.apimachinery.diff.ObjectDiff;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import io.binnacle.spi.value.Value;
+
+/// The fields that a write has changed, in a form that is small and safe to print.
+///
+/// @param fieldManager empty unless the request specifies one
+/// @param fields the first few, and at least one
+/// @param isOwned whether the object has an owner
+record Edit(
+    Client client, String fieldManager, List<Field> fields, boolean isOnlyStatus, boolean isOwned) {
+  /// The path for a creation or removal.
+  private static final String WHOLE_OBJECT = "the whole object";
+
+  private static final int MAX_FIELDS = 6;
+  private static final int MAX_PATH_LENGTH = 120;
+  private static final int MAX_VALUE_LENGTH = 48;
+  private static final Pattern TIMESTAMP = Pattern.compile("\\d\\d:\\d\\d:\\d\\d|\\b[12]\\d{9}");
+
+  record Field(String path, FieldValue before, FieldValue after) {
+    boolean undoes(Field earlier) {
+      return path.equals(earlier.path)
+          && before.equals(earlier.after)
+          && after.equals(earlier.before);
+    }
+
+    @Override
+    public String toString() {
+      return path + ": " + before.text() + " -> " + after.text();
+    }
+  }
+
+  /// @param hash tells values apart whose texts are cut or hidden
+  record FieldValue(String text, int hash) {
+    static final FieldValue NONE = new FieldValue("(none)", 0);
+    static final FieldValue PRESENT = new FieldValue("(present)", 0);
+
+    static FieldValue of(Optional<Value> value, boolean isSecret) {
+      return value
+          .map(Value::toJson)
+          .map(
+              json ->
+                  new FieldValue(
+                      isSecret ? "(hidden)" : Excerpt.of(json, MAX_VALUE_LENGTH), json.hashCode()))
+          .orElse(NONE);
+    }
+  }
+
+  static Edit ofWholeObject(Write write) {
+    Field field =
+        write.isCreation()
+            ? new Field(WHOLE_OBJECT, FieldValue.NONE, FieldValue.PRESENT)
+            : new Field(WHOLE_OBJECT, FieldValue.PRESENT, FieldValue.NONE);
+    return new Edit(
+        write.client(), "", List.of(field), /* isOnlyStatus= */ false, /* isOwned= */ false);
+  }
+
+  static Edit ofUpdate(Write write, Bytes previous) {
+    ObjectValue after = content(write.json().orElseThrow());
+    ObjectDiff diff = ObjectDiff.between(content(previous), after);
+    boolean isSecret = write.request().isForSecret();
+    List<Field> fields =
+        diff.firstChanges().stream()
+            .limit(MAX_FIELDS)
+            .map(
+                change ->
+                    new Field(
+                        change.pathText(MAX_PATH_LENGTH),
+                        FieldValue.of(change.before(), isSecret),
+                        FieldValue.of(change.after(), isSecret)))
+            .toList();
+    return new Edit(
+        write.client(),
+        write.request().parameter("fieldManager"),
+        fields.isEmpty()
+            ? List.of(new Field("metadata.managedFields", FieldValue.PRESENT, FieldValue.PRESENT))
+            : fields,
+        !fields.isEmpty() && diff.isOnlyStatus(),
+        !after.items("metadata", "ownerReferences").isEmpty());
+  }
+
+  private static ObjectValue content(Bytes json) {
+    ObjectValue object = JsonReader.readStored(json.unsafeArray());
+    ObjectValue metadata = object.object("metadata").orElse(ObjectValue.empty());
+    return object.with("metadata", metadata.without("managedFields").without("generation"));
+  }
+
+  boolean changes(String path) {
+    return fields.stream().anyMatch(field -> field.path().equals(path));
+  }
+
+  boolean setsTimestamp() {
+    return fields.stream().anyMatch(field -> TIMESTAMP.matcher(field.after().text()).find());
+  }
+
+  Optional<Field> undoneFieldOf(Edit earlier) {
+    return fields.stream()
+        .filter(field -> earlier.fields.stream().anyMatch(field::undoes))
+        .findFirst();
+  }
+
+  String writer() {
+    return client + (fieldManager.isEmpty() ? "" : " as field manager " + fieldManager);
+  }
+}

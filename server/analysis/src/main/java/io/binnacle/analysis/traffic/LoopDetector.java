@@ -1,0 +1,97 @@
+package io.binnacle.analysis.traffic;
+
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.apimachinery.cache.LruMap;
+import java.util.Map;
+import java.util.Optional;
+import io.binnacle.kernel.catalog.ResourceCatalog;
+import java.util.function.Supplier;
+
+/// Finds objects that are rewritten without end and without outside cause.
+///
+/// A write that is not part of a streak counts as a cause for all streaks, since the server cannot
+/// know what a controller reacts to.
+final class LoopDetector {
+  private static final int MAX_OBJECTS = 1000;
+
+  /// One reconciliation often writes an object this many times.
+  private static final int ORDINARY_WRITES = 3;
+
+  /// The longest loop that is attributed to a test.
+  private static final int MAX_TEST_WRITES = 1000;
+
+  private final Map<Bytes, Rewrites> objects = new LruMap<>(MAX_OBJECTS);
+  private final Clients clients;
+  private final Suspects suspects;
+  private final Supplier<ResourceCatalog> catalog;
+  private long causes;
+  private long builtInWrites;
+  private long possibleTestWrites;
+
+  LoopDetector(Clients clients, Suspects suspects, Supplier<ResourceCatalog> catalog) {
+    this.clients = clients;
+    this.suspects = suspects;
+    this.catalog = catalog;
+  }
+
+  void noteCause() {
+    causes++;
+  }
+
+  boolean wantsEdit(Write write) {
+    return current(write)
+        .filter(rewrites -> rewrites.streak().count() >= ORDINARY_WRITES)
+        .isPresent();
+  }
+
+  private Optional<Rewrites> current(Write write) {
+    return Optional.ofNullable(objects.get(write.key()))
+        .filter(rewrites -> !rewrites.streak().hasEnded(write.time()));
+  }
+
+  void written(Write write, Optional<Edit> edit) {
+    if (write.client().isBuiltIn()) {
+      builtInWrites++;
+      current(write).ifPresent(Rewrites::noteBuiltInWrite);
+    } else if (clients.isReported(write.client()) && clients.isReaction(write)) {
+      Rewrites rewrites = current(write).orElseGet(() -> new Rewrites(write.time()));
+      objects.put(write.key(), rewrites);
+      rewritten(rewrites, write, edit);
+    } else {
+      causes++;
+      suspects.interrupt(write.time());
+    }
+  }
+
+  private void rewritten(Rewrites rewrites, Write write, Optional<Edit> edit) {
+    boolean isProgress = edit.filter(rewrites::isProgress).isPresent();
+    edit.ifPresent(
+        known ->
+            rewrites.add(
+                known, clients, catalog.get().isBuiltIn(write.request().address().group())));
+    Streak streak = rewrites.streak();
+    if (streak.count() < ORDINARY_WRITES) {
+      causes++;
+    } else if (rewrites.mayBeTest()) {
+      possibleTestWrites++;
+    }
+    streak.add(write.time(), causesOf(rewrites));
+    if (isProgress) {
+      suspects.noteProgress(streak);
+    } else if (isLoop(rewrites) && suspects.accepts(streak, write.time())) {
+      suspects.add(streak, rewrites.describe(write));
+    }
+  }
+
+  private long causesOf(Rewrites rewrites) {
+    return causes
+        + (rewrites.drivesBuiltInController() ? 0 : builtInWrites)
+        + (rewrites.mayBeTest() ? 0 : possibleTestWrites);
+  }
+
+  private static boolean isLoop(Rewrites rewrites) {
+    return rewrites.isSampled()
+        && rewrites.streak().isSelfSustaining()
+        && (!rewrites.mayBeTest() || rewrites.streak().count() > MAX_TEST_WRITES);
+  }
+}

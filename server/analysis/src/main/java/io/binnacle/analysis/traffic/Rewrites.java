@@ -1,0 +1,111 @@
+package io.binnacle.analysis.traffic;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// A streak of writes to one object, with a sample of the latest edits.
+final class Rewrites {
+  private static final int MIN_EDITS = 3;
+  private static final int MAX_EDITS = 6;
+
+  private final Streak streak;
+  private final List<Edit> edits = new ArrayList<>();
+  private boolean mayBeTest;
+  private int builtInWrites;
+
+  Rewrites(long now) {
+    this.streak = new Streak(now);
+  }
+
+  Streak streak() {
+    return streak;
+  }
+
+  void noteBuiltInWrite() {
+    builtInWrites++;
+  }
+
+  /// Whether a built-in controller reacts to the writes, so that its work is their effect.
+  boolean drivesBuiltInController() {
+    return builtInWrites >= MIN_EDITS;
+  }
+
+  boolean isSampled() {
+    return edits.size() >= MIN_EDITS;
+  }
+
+  /// Whether the sample could also come from a loop in the test.
+  boolean mayBeTest() {
+    return mayBeTest;
+  }
+
+  /// Whether an edit reports something new, such as the phase after a count of progress.
+  boolean isProgress(Edit edit) {
+    return edit.isOnlyStatus()
+        && edit.fields().stream().anyMatch(field -> timesChanged(field) == 0);
+  }
+
+  void add(Edit edit, Clients clients, boolean isBuiltInKind) {
+    if (edits.size() == MAX_EDITS) {
+      edits.removeFirst();
+    }
+    edits.add(edit);
+    mayBeTest =
+        edits.stream()
+            .anyMatch(
+                each ->
+                    clients.mayBeTest(each.client()) && !isTypicalOfOperator(each, isBuiltInKind));
+  }
+
+  private boolean isTypicalOfOperator(Edit edit, boolean isBuiltInKind) {
+    if (edit.isOnlyStatus()) {
+      // Tests write the status of built-in kinds in place of the missing controllers.
+      return !isBuiltInKind;
+    }
+    Optional<Edit> undone = undoneBy(edit);
+    if (undone.isPresent()) {
+      // Tests cause drift to see it repaired.
+      return !edit.fieldManager().isEmpty()
+          && !undone.get().fieldManager().isEmpty()
+          && !edit.fieldManager().equals(undone.get().fieldManager());
+    }
+    // Tests set a timestamp to trigger a reconciliation, which then shows in the status.
+    return edit.isOwned() || (edit.setsTimestamp() && edits.stream().noneMatch(Edit::isOnlyStatus));
+  }
+
+  private Optional<Edit> undoneBy(Edit edit) {
+    return edits.stream().filter(other -> edit.undoneFieldOf(other).isPresent()).findFirst();
+  }
+
+  private long timesChanged(Edit.Field field) {
+    return edits.stream().filter(edit -> edit.changes(field.path())).count();
+  }
+
+  /// Describes the present sample, which the cleanup of a test may replace. The count stays live.
+  Supplier<Finding> describe(Write write) {
+    Edit.Field field =
+        edits.reversed().stream()
+            .flatMap(edit -> edit.fields().stream())
+            .max(Comparator.comparingLong(this::timesChanged))
+            .orElseThrow();
+    List<String> writers =
+        edits.stream()
+            .filter(edit -> edit.changes(field.path()))
+            .map(Edit::writer)
+            .distinct()
+            .sorted()
+            .toList();
+    String subject = Finding.fieldSubject(write, field);
+    String object = write.describeObject();
+    return () ->
+        new Finding(
+            writers.size() > 1 ? Finding.Kind.FIGHT : Finding.Kind.HOT_LOOP,
+            subject,
+            /* isProblem= */ true,
+            "%s was rewritten %s with no outside cause".formatted(object, streak),
+            List.of(field.toString(), "by " + String.join(" and ", writers)));
+  }
+}
