@@ -54,8 +54,8 @@ public interface StorageConversion {
     return readBack;
   }
 
-  /// Returns the top-level fields that a lossy conversion does not serve, and that updates keep.
-  default List<String> hiddenFields() {
+  /// Returns the paths of the `RawExtension` fields whose texts are stored, but not served.
+  default List<String> embeddedJsonPaths() {
     return List.of();
   }
 

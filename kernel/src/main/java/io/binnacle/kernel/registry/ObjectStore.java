@@ -1,7 +1,6 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
@@ -167,8 +166,7 @@ public final class ObjectStore implements AutoCloseable {
     ///
     /// @param related what is written in the same commit
     /// @param onStored gets the new version if this action is committed
-    /// @param keptFields the top-level fields that stay as they are stored if the conversion of the
-    ///   resource [is lossy][StorageConversion#isLossy]
+    /// @param keptFields the top-level fields that stay as they are stored, and not as served
     record Put(
         ObjectValue object,
         List<RelatedWrite> related,

@@ -29,7 +29,6 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -248,7 +247,10 @@ final class ObjectStoreWriter {
     return switch (action) {
       case UpdateAction.None _ -> new UpdateOutcome.Done(current);
       case UpdateAction.Put put -> {
-        Optional<ObjectValue> before = storedIfLossy(resource, key, expected, deadline);
+        Optional<ObjectValue> before =
+            conversion(resource).isLossy() || !put.keptFields().isEmpty()
+                ? storedAt(resource, key, expected, deadline)
+                : Optional.empty();
         EncodedWrite encoded =
             committer.encode(
                 resource,
@@ -256,7 +258,8 @@ final class ObjectStoreWriter {
                 put.object(),
                 put.related(),
                 converted ->
-                    before.map(old -> keep(resource, put, converted, old)).orElse(converted));
+                    ObjectValues.copyMembers(
+                        converted, before.orElse(converted), put.keptFields()));
         if (before.isPresent()
             && before.get().equals(JsonReader.readStored(encoded.write().stored().unsafeArray()))
             && !wouldChange(
@@ -292,11 +295,10 @@ final class ObjectStoreWriter {
     };
   }
 
-  /// Returns an object in its storage version if the cache has only a lossy conversion of it. If
-  /// the object has changed meanwhile, the result is empty, and the commit conflicts.
-  private Optional<ObjectValue> storedIfLossy(
+  /// Returns an object as it is stored; empty if it has changed, so that the commit conflicts.
+  private Optional<ObjectValue> storedAt(
       ResourceDefinition resource, ObjectKey key, long revision, Deadline deadline) {
-    return revision != ABSENT && conversion(resource).isLossy()
+    return revision != ABSENT
         ? readNewestEntry(resource, key, deadline)
             .filter(entry -> entry.modRevision() == revision)
             .flatMap(ObjectStoreWriter::parse)
@@ -307,17 +309,6 @@ final class ObjectStoreWriter {
     return Optional.of(entry.value())
         .filter(json -> UnreadableValue.reasonOf(json).isEmpty())
         .map(json -> JsonReader.readStored(json.unsafeArray()));
-  }
-
-  private ObjectValue keep(
-      ResourceDefinition resource, UpdateAction.Put put, ObjectValue object, ObjectValue old) {
-    List<String> fields = new ArrayList<>(put.keptFields());
-    fields.addAll(conversion(resource).hiddenFields());
-    ObjectValue result = object;
-    for (String field : fields) {
-      result = ObjectValues.copyMember(result, old, field);
-    }
-    return result;
   }
 
   private UpdateOutcome handleConflict(

@@ -234,9 +234,6 @@ public record KindTraits(
   private static ObjectValue keepMetadata(ObjectValue object, ObjectValue old, String... names) {
     ObjectValue metadata = object.object("metadata").orElse(ObjectValue.empty());
     ObjectValue before = old.object("metadata").orElse(ObjectValue.empty());
-    for (String name : names) {
-      metadata = ObjectValues.copyMember(metadata, before, name);
-    }
-    return object.with("metadata", metadata);
+    return object.with("metadata", ObjectValues.copyMembers(metadata, before, List.of(names)));
   }
 }

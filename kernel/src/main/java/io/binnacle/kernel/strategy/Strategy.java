@@ -67,11 +67,6 @@ public interface Strategy {
     return traits().beginGeneration(traits().dropStatus(object));
   }
 
-  /// Adds to a new object the fields that are stored, but that its storage conversion hides.
-  default ObjectValue withHiddenFields(ObjectValue object, WriteContext context) {
-    return object;
-  }
-
   /// Returns whether upstream creates such an object without a default that it sets on reading. It
   /// then stores the first update even if that changes nothing.
   default boolean lacksDefaultWhenCreated(ObjectValue object) {

@@ -1,10 +1,11 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.builtin.BuiltInSchemas;
+import io.binnacle.apimachinery.codec.DecoderInput;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.apimachinery.codec.ObjectSource;
 import io.binnacle.apimachinery.codec.ParsedDocument;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
@@ -33,7 +34,6 @@ import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.write.WriteOptions.FieldValidation;
 import io.binnacle.spi.model.GroupVersionKind;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -157,7 +157,7 @@ public final class ObjectDecoder {
         case IGNORE -> {}
       }
     }
-    ObjectValue object = withManagedFieldsReset(document, normalized.object());
+    ObjectValue object = ManagedFields.keepReset(document, normalized.object());
     SubmittedObject submitted = submittedObject(target, object, view, shared, normalized);
     target
         .request()
@@ -169,7 +169,7 @@ public final class ObjectDecoder {
                     ? withDefaults(target, submitted)
                     : target.resource().withDefaults(view.schema(), object));
 
-    return submitted.withSource(ObjectSource.of(body::read), submitted.emptyFields());
+    return submitted.withInput(DecoderInput.of(body::read), submitted.emptyFields());
   }
 
   /// Returns a decoded object that probably has subtrees of the document; empty if there is none.
@@ -187,7 +187,7 @@ public final class ObjectDecoder {
     return strategy.normalize(
         submitted.emptyFields().isEmpty()
             ? complete
-            : withManagedFieldsReset(object, target.resource().normalize(complete)));
+            : ManagedFields.keepReset(object, target.resource().normalize(complete)));
   }
 
   /// Checks the type of an object without a Go type. Upstream decodes a wrong kind too, and refuses
@@ -250,13 +250,6 @@ public final class ObjectDecoder {
   private static Optional<String> conversionError(
       RequestTarget target, ObjectView view, ObjectValue object) {
     return view.hasStoredType() ? target.strategy().conversionError(object) : Optional.empty();
-  }
-
-  /// Keeps an empty `managedFields`: unlike an absent one, it resets the field managers.
-  static ObjectValue withManagedFieldsReset(ObjectValue sent, ObjectValue normalized) {
-    return sent.at("metadata", "managedFields").filter(ListValue.empty()::equals).isPresent()
-        ? normalized.withAt(ListValue.empty(), "metadata", "managedFields")
-        : normalized;
   }
 
   /// The result of decoding a patched object.
@@ -364,7 +357,7 @@ public final class ObjectDecoder {
       return new DecodeResult.ConversionFailure(conversionError.get());
     }
     ObjectValue decoded =
-        withManagedFieldsReset(object, withType(normalized.object(), view.kind()));
+        ManagedFields.keepReset(object, withType(normalized.object(), view.kind()));
     return new DecodeResult.Success(
         submittedObject(target, decoded, view, object, normalized), unknownFieldErrors(normalized));
   }

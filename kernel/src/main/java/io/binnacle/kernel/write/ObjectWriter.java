@@ -52,6 +52,7 @@ public final class ObjectWriter {
   WriteResult create(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
     KnownGoodObject known = knownGood.createdLike(target, submitted.object());
     WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty(), known);
+    write = write.withEmbeddedJson(store);
     ObjectValue object = steps.withDefaults(write);
     object = steps.withFieldManagers(write, object);
     WriteSteps.Admitted mutated = steps.afterMutatingAdmission(write, object);
@@ -139,7 +140,7 @@ public final class ObjectWriter {
           .create(
               target.definition(),
               target.key(),
-              write.storedForm(validated, object),
+              write.embedded().withTexts(write.resource().storedForm(validated, object)),
               target.relatedWrites(Optional.empty(), Optional.of(object)),
               target.request().deadline())
           .map(version -> new WriteResult.Stored(version, /* created= */ true));
@@ -263,6 +264,7 @@ public final class ObjectWriter {
       SubmittedObject submitted = update.object().apply(old);
 
       WriteRequest write = steps.writeRequest(target, options, submitted, old, known);
+      write = write.withEmbeddedJson(store);
       ObjectValue shown = steps.withDefaults(write);
       shown = steps.withFieldManagers(write, shown);
       WriteSteps.Admitted admitted = steps.afterMutatingAdmission(write, shown);
@@ -304,10 +306,11 @@ public final class ObjectWriter {
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
               : Optional.of(object).filter(_ -> deletes);
-      ObjectValue storedForm = deletes ? object : write.storedForm(admitted, object);
+      ObjectValue storedForm = deletes ? object : write.resource().storedForm(admitted, object);
       if (options.dryRun()
           || (!deletes
               && object.equals(stored)
+              && !write.embedded().changesTexts(object)
               && !mayChangeAnyway(stored)
               && isStoredAs(current, storedForm))) {
         return new UpdateAction.None();
@@ -317,17 +320,17 @@ public final class ObjectWriter {
       return deletes
           ? new UpdateAction.Delete(object, related)
           : new UpdateAction.Put(
-              storedForm,
+              write.embedded().withTexts(storedForm),
               related,
               version -> EtcdSizeWarning.check(write, version),
-              keptFields(object, stored));
+              keptFields(write, object, stored));
     }
 
-    /// A request rewrites either the status or all other fields, even if it does not change them.
-    private List<String> keptFields(ObjectValue object, ObjectValue stored) {
+    /// Any request but an idle apply rewrites either the status or all other fields.
+    private List<String> keptFields(WriteRequest write, ObjectValue object, ObjectValue stored) {
       boolean writesStatus = target.request().subresource().equals("status");
       return ServerUpdate.keptFields(target.resource(), object, stored).stream()
-          .filter(name -> name.equals("status") != writesStatus)
+          .filter(name -> name.equals("status") != writesStatus || write.isIdleApply())
           .toList();
     }
 

@@ -2,6 +2,8 @@ package io.binnacle.kernel.write;
 
 import io.binnacle.apimachinery.codec.NestingDepth;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.metadata.LabelLimit;
+import io.binnacle.apimachinery.rawextension.EmbeddedJson;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizedObject;
@@ -24,17 +26,21 @@ public final class ServerUpdate {
   /// @throws ApiException 413 if the change adds too many labels
   public static UpdateAction put(
       ServedResource resource, ObjectVersion current, ObjectValue value, ObjectValue changed) {
-    WriteSteps.requireLabelLimit(changed, value);
+    LabelLimit.check(changed, value);
+    List<String> kept =
+        resource.storageConversion().embeddedJsonPaths().isEmpty()
+            ? keptFields(resource, changed, value)
+            : List.of(EmbeddedJson.STORED_FIELD);
     // Normalizing a deeply nested object would overflow the stack of the request's thread.
     if (resource.goType().isEmpty() || NestingDepth.mayBeDeep(current.stored().unsafeArray())) {
-      return new UpdateAction.Put(changed);
+      return new UpdateAction.Put(changed, List.of(), _ -> {}, kept);
     }
     KnownGoodObject known = current.forms().known(resource, value);
     return new UpdateAction.Put(
         normalized(resource, changed, known),
         List.of(),
         stored -> stored.forms().recordWrite(resource, known),
-        keptFields(resource, changed, value));
+        kept);
   }
 
   /// Returns the top-level fields that a change leaves alone, if the store needs to know them.

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.apimachinery.codec.ObjectSource;
+import io.binnacle.apimachinery.codec.DecoderInput;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.spi.value.ObjectValue;
 
@@ -19,7 +19,7 @@ public record SubmittedObject(
     ObjectValue decoded,
     OmittedEmptyFields emptyFields,
     boolean hasNewManagedFields,
-    ObjectSource source) {
+    DecoderInput input) {
 
   static SubmittedObject of(
       ObjectValue object,
@@ -32,7 +32,7 @@ public record SubmittedObject(
         decoded,
         emptyFields,
         /* hasNewManagedFields= */ false,
-        ObjectSource.NONE);
+        DecoderInput.NONE);
   }
 
   /// Returns a submitted object without an original.
@@ -41,16 +41,15 @@ public record SubmittedObject(
   }
 
   SubmittedObject withObject(ObjectValue changed) {
-    return new SubmittedObject(
-        changed, original, decoded, emptyFields, hasNewManagedFields, source);
+    return new SubmittedObject(changed, original, decoded, emptyFields, hasNewManagedFields, input);
   }
 
   SubmittedObject withNewManagedFields() {
     return new SubmittedObject(
-        object, original, decoded, emptyFields, /* hasNewManagedFields= */ true, source);
+        object, original, decoded, emptyFields, /* hasNewManagedFields= */ true, input);
   }
 
-  SubmittedObject withSource(ObjectSource other, OmittedEmptyFields itsEmptyFields) {
+  SubmittedObject withInput(DecoderInput other, OmittedEmptyFields itsEmptyFields) {
     return new SubmittedObject(
         object, original, decoded, itsEmptyFields, hasNewManagedFields, other);
   }

@@ -1,17 +1,24 @@
 package io.binnacle.kernel.write;
 
+import static io.binnacle.apimachinery.apply.ManagedFields.withoutEntries;
+
+import io.binnacle.apimachinery.rawextension.EmbeddedJson;
+import io.binnacle.apimachinery.rawextension.WriteFormat;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// One attempt to create or update an object, which [WriteSteps] processes. Confined to the
@@ -26,36 +33,61 @@ record WriteRequest(
     SubmittedObject submitted,
     ObjectValue old,
     Instant now,
-    NormalizationPasses passes) {
+    NormalizationPasses passes,
+    EmbeddedJson embedded) {
 
   boolean creates() {
     return old.isEmpty();
   }
 
+  /// Whether this is an apply that changes at most field managers. Upstream then continues with the
+  /// stored object, without converting or decoding it.
+  boolean isIdleApply() {
+    ObjectValue applied =
+        submitted.original().isEmpty() ? submitted.object() : submitted.original();
+    return submitted.hasNewManagedFields()
+        && !creates()
+        && submitted.input().admissionResult().isEmpty()
+        && withoutEntries(applied).equals(withoutEntries(target.view().show(old)));
+  }
+
   /// Returns the same write for an object whose name has been generated.
   WriteRequest withName(String name) {
-    return new WriteRequest(target.withName(name), options, submitted, old, now, passes);
+    return new WriteRequest(target.withName(name), options, submitted, old, now, passes, embedded);
   }
 
   /// Returns the same write at a later time: mutating admission may have taken long.
   WriteRequest withTime(Instant time) {
-    return new WriteRequest(target, options, submitted, old, time, passes);
+    return new WriteRequest(target, options, submitted, old, time, passes, embedded);
   }
 
   /// Returns the same write after a patch, whose result has other empty fields than the request.
   WriteRequest afterPatch(ObjectValue patched, OmittedEmptyFields emptyFields) {
     boolean isSameVersion = patched.hasTextAt(target.view().kind().apiVersion(), "apiVersion");
     SubmittedObject next =
-        submitted.withSource(
-            submitted.source().withAdmissionResult(patched),
+        submitted.withInput(
+            submitted.input().withAdmissionResult(patched),
             isSameVersion ? emptyFields : OmittedEmptyFields.none());
-    return new WriteRequest(target, options, next, old, now, passes);
+    return new WriteRequest(
+        target, options, next, old, now, passes, embedded.afterAdmissionPatch());
   }
 
-  /// See [ServedResource#storedForm].
-  ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
-    ObjectValue stored = resource().storedForm(validated, readBack);
-    return creates() ? target.strategy().withHiddenFields(stored, context()) : stored;
+  /// Returns the same write with the texts of its embedded JSON.
+  WriteRequest withEmbeddedJson(ObjectStore store) {
+    List<String> paths = resource().storageConversion().embeddedJsonPaths();
+    if (paths.isEmpty()) {
+      return this;
+    }
+    String type = target.request().headers().first("content-type").orElse("");
+    boolean isInternal = target.request().raw().client().isInternal();
+    WriteFormat format = WriteFormat.of(type, isInternal, isIdleApply());
+    boolean writesStatus = !creates() && target.request().subresource().equals("status");
+    var request = new EmbeddedJson.Request(format, submitted.input().body(), writesStatus);
+    Supplier<Optional<ObjectValue>> stored =
+        () -> store.getUnconverted(target.definition(), target.key());
+    EmbeddedJson texts = EmbeddedJson.of(target.view().schema(), paths, request, old, stored);
+    SubmittedObject decoded = submitted.withObject(texts.decoded(submitted.object()));
+    return new WriteRequest(target, options, decoded, old, now, passes, texts);
   }
 
   ServedResource resource() {
@@ -76,13 +108,13 @@ record WriteRequest(
     return new WriteContext(
         target.request().user(),
         target.request().verb().word(),
-        target.request().headers().first("content-type").orElse(""),
         target.key(),
         now,
         options.dryRun(),
+        this::isIdleApply,
         target.warnings()::add,
         submitted.original(),
-        submitted.source());
+        submitted.input());
   }
 
   /// Returns the request for the admission plugins.

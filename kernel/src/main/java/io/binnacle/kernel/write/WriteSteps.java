@@ -6,7 +6,9 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.memory.ObjectMemory;
+import io.binnacle.apimachinery.metadata.LabelLimit;
 import io.binnacle.apimachinery.name.RandomUuids;
+import io.binnacle.apimachinery.rawextension.EmbeddedJson;
 import io.binnacle.apimachinery.schema.KnownGoodObject;
 import io.binnacle.apimachinery.schema.NormalizationPasses;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
@@ -46,9 +48,6 @@ import java.util.random.RandomGenerator;
 /// The steps of a write between decoding and the store. [ObjectWriter] calls them in the order of
 /// kube-apiserver. Thread-safe.
 public final class WriteSteps {
-  /// Labels stay parsed and indexed for as long as their object exists.
-  private static final int MAX_LABELS = 5000;
-
   private final AdmissionControl admission;
   private final Set<EngineOption> engineOptions;
   private final Clock clock;
@@ -83,7 +82,7 @@ public final class WriteSteps {
       KnownGoodObject known) {
     NormalizationPasses passes =
         new NormalizationPasses(target.resource(), known, old, submitted.decoded());
-    return new WriteRequest(target, options, submitted, old, now(), passes);
+    return new WriteRequest(target, options, submitted, old, now(), passes, EmbeddedJson.NONE);
   }
 
   /// Sets the defaults of the submitted object and normalizes it. Leaves an object of another type
@@ -96,19 +95,8 @@ public final class WriteSteps {
             ? target.strategy().normalize(applyDefaults(write, object))
             : object;
     ObjectMemory.reserveFor(complete, write.old());
-    requireLabelLimit(complete, write.old());
+    LabelLimit.check(complete, write.old());
     return complete;
-  }
-
-  /// Rejects a write that takes an object beyond the limit for labels, or further beyond it.
-  static void requireLabelLimit(ObjectValue object, ObjectValue old) {
-    if (countLabels(object) > Math.max(MAX_LABELS, countLabels(old))) {
-      throw ApiErrors.tooLarge("an object can have at most " + MAX_LABELS + " labels");
-    }
-  }
-
-  private static int countLabels(ObjectValue object) {
-    return object.object("metadata", "labels").map(ObjectValue::size).orElse(0);
   }
 
   /// Whether server-side apply changed nothing but field managers of a custom resource. Such an
@@ -149,7 +137,8 @@ public final class WriteSteps {
   /// Restores what normalizing has changed inside atomic lists, where upstream sees a difference.
   private static ObjectValue asSent(WriteRequest write, ObjectValue object) {
     SubmittedObject submitted = write.submitted();
-    ObjectValue withEmptyFields = submitted.emptyFields().restoreInAtomicLists(object);
+    ObjectValue withTexts = write.embedded().forFieldManager(object, write.old());
+    ObjectValue withEmptyFields = submitted.emptyFields().restoreInAtomicLists(withTexts);
     return write.creates() || write.resource().hasOneNotation()
         ? withEmptyFields
         : QuantityNotation.restoreInAtomicLists(
@@ -225,22 +214,18 @@ public final class WriteSteps {
   ///
   /// @param written the object with its new field managers
   private boolean setsManagerTime(WriteRequest write, ObjectValue written) {
-    SubmittedObject submitted = write.submitted();
     if (ManagedFields.entries(written).isEmpty()) {
       return false;
     }
-    if (!submitted.hasNewManagedFields()) {
+    if (!write.submitted().hasNewManagedFields()) {
       Instant later = write.now().plus(1, ChronoUnit.DAYS);
       return withFieldManagers(write.withTime(later), written)
           .objects("metadata", "managedFields")
           .stream()
           .anyMatch(entry -> entry.hasTextAt(later.toString(), "time"));
     }
-    ObjectValue applied =
-        submitted.original().isEmpty() ? submitted.object() : submitted.original();
-    ObjectValue live = write.creates() ? write.old() : write.target().view().show(write.old());
     String subresource = write.target().request().subresource();
-    return !ManagedFields.withoutEntries(applied).equals(ManagedFields.withoutEntries(live))
+    return !write.isIdleApply()
         && written.objects("metadata", "managedFields").stream()
             .anyMatch(
                 entry ->
@@ -376,13 +361,13 @@ public final class WriteSteps {
             subresource, object, forMessages, before, write.old(), ObjectValue.empty());
     List<FieldError> strategyErrors = updateStrategy.validate(object, before, context);
     ServedResource resource = write.resource();
-    throwIfAny(
-        // Admission may have changed the name.
-        target.withName(Metadata.name(object)),
+    List<FieldError> errors =
         write
             .passes()
-            .validate(
-                valid -> resource.validateUpdate(update.knowingValid(valid), strategyErrors)));
+            .validate(valid -> resource.validateUpdate(update.knowingValid(valid), strategyErrors));
+    // Admission may have changed the name.
+    throwIfAny(
+        target.withName(Metadata.name(object)), write.embedded().withEscapes(errors, object));
     if (updateStrategy.usesMainStrategy()) {
       target.warnings().addAll(target.strategy().warnings(object, context));
     }
@@ -418,8 +403,9 @@ public final class WriteSteps {
   /// are spelled as in the changed one. Covers only the fields that the path may change.
   ObjectValue storedForComparison(WriteRequest write, ObjectValue changed) {
     RequestTarget target = write.target();
+    ObjectValue old = write.embedded().forComparison(write.old(), changed);
     if (target.resource().hasOneNotation()) {
-      return write.old();
+      return old;
     }
     ObjectValue changeable;
     if (target.request().subresource().equals("status")) {
@@ -433,7 +419,7 @@ public final class WriteSteps {
     } else {
       changeable = changed.without("status");
     }
-    return target.resource().alignNotation(write.old(), changeable);
+    return target.resource().alignNotation(old, changeable);
   }
 
   /// Returns a new object that is not stored, such as a review, as mutating admission changes it.
@@ -497,7 +483,7 @@ public final class WriteSteps {
     ObjectValue withEmptyFields = emptyFields.restoreIn(object);
     ObjectValue normalized = passes.normalize(passes.withDefaults(withEmptyFields));
     // An empty list of managedFields resets them, which happens in a later step.
-    return ObjectDecoder.withManagedFieldsReset(object, normalized);
+    return ManagedFields.keepReset(object, normalized);
   }
 
   private static void throwIfAny(RequestTarget target, List<FieldError> errors) {

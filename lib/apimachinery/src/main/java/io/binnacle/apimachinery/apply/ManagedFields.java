@@ -158,6 +158,13 @@ public final class ManagedFields {
         : object.withAt(entries, "metadata", "managedFields");
   }
 
+  /// Keeps an empty `managedFields`: unlike an absent one, it resets the field managers.
+  public static ObjectValue keepReset(ObjectValue sent, ObjectValue normalized) {
+    return sent.at("metadata", "managedFields").filter(ListValue.empty()::equals).isPresent()
+        ? normalized.withAt(ListValue.empty(), "metadata", "managedFields")
+        : normalized;
+  }
+
   /// Returns the updated object. If only timestamps in its `metadata.managedFields` changed, it
   /// gets the old ones back, so that nothing needs to be stored.
   public static ObjectValue ignoreTimestampChanges(ObjectValue updated, ObjectValue old) {

@@ -1,50 +1,84 @@
 package io.binnacle.apimachinery.codec;
 
+import io.binnacle.apimachinery.schema.Field;
+import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Optional;
+import java.util.List;
 
 /// JSON as the text that a client wrote, which Go keeps in a `RawExtension`. Pure.
 public final class RawJson {
   /// What `json.Marshal` escapes so that its result is safe in HTML.
   private static final String ESCAPED = "<>&\u2028\u2029";
 
+  // The protobuf fields with the content of `runtime.Unknown` and of `runtime.RawExtension`.
+  private static final int ENVELOPE_RAW = 2;
+  private static final int EXTENSION_RAW = 1;
+
   private RawJson() {}
 
-  /// Returns the text of a top-level member's last value; empty if there is none.
-  public static Optional<String> ofMember(byte[] object, String name) throws MalformedException {
-    JsonTokenizer tokens = new JsonTokenizer(object);
-    Optional<String> found = Optional.empty();
-    for (boolean more = tokens.tryRead('{') && !tokens.tryRead('}');
-        more;
-        more = tokens.hasMore('}')) {
-      boolean isWanted = tokens.readName().equals(name);
+  /// Returns the texts at a path of a well-formed JSON document. The path leads through all items
+  /// of a list.
+  public static List<String> inJson(byte[] document, List<Field> path) throws MalformedException {
+    List<String> texts = new ArrayList<>();
+    collect(document, new JsonTokenizer(document), path, texts);
+    return texts;
+  }
+
+  /// Like [#inJson], for Kubernetes' protobuf encoding.
+  public static List<String> inProtobuf(byte[] body, List<Field> path) throws MalformedException {
+    List<Integer> numbers = new ArrayList<>(List.of(ENVELOPE_RAW));
+    path.forEach(field -> numbers.addAll(field.protoPath()));
+    numbers.add(EXTENSION_RAW);
+    List<String> texts = new ArrayList<>();
+    collect(
+        new ProtobufFieldReader(body, ProtobufReader.MAGIC.length, body.length), numbers, texts);
+    return texts;
+  }
+
+  private static void collect(
+      byte[] json, JsonTokenizer tokens, List<Field> path, List<String> texts)
+      throws MalformedException {
+    if (path.isEmpty()) {
       int start = tokens.position();
       tokens.skipValue();
-      if (isWanted) {
-        found = Optional.of(GoStrings.decodeUtf8(object, start, tokens.position()).strip());
+      texts.add(GoStrings.decodeUtf8(json, start, tokens.position()).strip());
+    } else if (tokens.tryRead('[')) {
+      for (boolean more = !tokens.tryRead(']'); more; more = tokens.hasMore(']')) {
+        collectMembers(json, tokens, path, texts);
       }
+    } else {
+      collectMembers(json, tokens, path, texts);
     }
-    return found;
   }
 
-  /// Returns the text of a top-level `RawExtension` in Kubernetes' protobuf encoding.
-  public static String ofProtobufField(byte[] body, int number) throws MalformedException {
-    byte[] object = field(body, ProtobufReader.MAGIC.length, 2);
-    byte[] json = field(field(object, 0, number), 0, 1);
-    return GoStrings.decodeUtf8(json, 0, json.length);
-  }
-
-  private static byte[] field(byte[] message, int start, int number) throws MalformedException {
-    byte[] content = new byte[0];
-    ProtobufFieldReader wire = new ProtobufFieldReader(message, start, message.length);
-    while (wire.next()) {
-      if (wire.number() == number) {
-        content = wire.readBytes();
+  private static void collect(ProtobufFieldReader message, List<Integer> path, List<String> texts)
+      throws MalformedException {
+    while (message.next()) {
+      if (message.number() != path.getFirst()) {
+        message.skip();
+      } else if (path.size() > 1) {
+        collect(message.readMessage(), path.subList(1, path.size()), texts);
       } else {
-        wire.skip();
+        byte[] json = message.readBytes();
+        texts.add(GoStrings.decodeUtf8(json, 0, json.length));
       }
     }
-    return content;
+  }
+
+  private static void collectMembers(
+      byte[] json, JsonTokenizer tokens, List<Field> path, List<String> texts)
+      throws MalformedException {
+    if (!tokens.tryRead('{')) {
+      tokens.skipValue();
+      return;
+    }
+    for (boolean more = !tokens.tryRead('}'); more; more = tokens.hasMore('}')) {
+      if (tokens.readName().equals(path.getFirst().name())) {
+        collect(json, tokens, path.subList(1, path.size()), texts);
+      } else {
+        tokens.skipValue();
+      }
+    }
   }
 
   /// Returns well-formed JSON as Go embeds it in a document: without whitespace, but with its order

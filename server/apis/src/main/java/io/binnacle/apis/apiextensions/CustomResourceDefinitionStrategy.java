@@ -75,7 +75,7 @@ record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
 
   /// Validation sees the [implied version][#impliedVersion] only if a later patch has kept it.
   private static ObjectValue withoutImpliedVersion(ObjectValue crd, WriteContext context) {
-    return hasVersions(context.source().admissionResult().orElse(crd)) || !hasVersions(crd)
+    return hasVersions(context.input().admissionResult().orElse(crd)) || !hasVersions(crd)
         ? crd
         : crd.withoutAt("spec", "versions");
   }

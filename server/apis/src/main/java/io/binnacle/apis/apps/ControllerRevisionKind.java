@@ -20,8 +20,7 @@ public final class ControllerRevisionKind {
   public static KindBuilder definition() {
     return KindDefinition.namespaced("apps/v1", "ControllerRevision", "controllerrevisions")
         .metadataChecks("", AS_CHANGED, AS_NEW)
-        .strategyWithLookups(ControllerRevisionStrategy::new)
-        .repair(new RawDataField())
+        .embeddedJson("data")
         .rules(new ControllerRevisionRules())
         .table(ControllerRevisionKind.class, ControllerRevisionKind::cells);
   }

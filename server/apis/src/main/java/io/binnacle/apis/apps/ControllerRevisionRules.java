@@ -4,7 +4,8 @@ import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 
-/// Validates new ControllerRevisions, as `ValidateControllerRevisionCreate` does. Pure.
+/// Validates ControllerRevisions, as `ValidateControllerRevisionCreate` and
+/// `ValidateControllerRevisionUpdate` do. Pure.
 final class ControllerRevisionRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
@@ -19,6 +20,7 @@ final class ControllerRevisionRules implements KindRules {
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
-    // ControllerRevisionStrategy does this, because it needs the request.
+    object.field("revision").requireNotNegative();
+    object.field("data").requireUnchanged(object.other(old).field("data"));
   }
 }

@@ -76,7 +76,7 @@ record HpaV1Strategy(KindTraits traits, ClusterLookups cluster, KubernetesFeatur
   public ObjectValue prepareForUpdate(ObjectValue object, ObjectValue old, WriteContext context) {
     ObjectValue enabled = withoutDisabledFields(object, Optional.of(old));
     ObjectValue prepared = traits.keepStatus(keep(STATUS_ANNOTATIONS, enabled, old), old);
-    if (traits.generation().isEmpty()) {
+    if (traits.generation().isEmpty() || context.isIdleApply().getAsBoolean()) {
       return prepared;
     }
     // Only `v2` has the whole spec in its fields.

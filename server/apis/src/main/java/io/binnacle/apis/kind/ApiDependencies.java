@@ -80,8 +80,7 @@ public record ApiDependencies(
         new AllocationSources(families, ranges, nodePorts, allocations(), random),
         this::allowsAdminAccess,
         denialReason,
-        (resource, key) -> find(resource, key, ResourceVersions.NEWEST).map(ObjectVersion::value),
-        (resource, key) -> engine.store().getUnconverted(definition(resource), key));
+        (resource, key) -> find(resource, key, ResourceVersions.NEWEST).map(ObjectVersion::value));
   }
 
   /// Reads an object of a built-in resource.
@@ -89,11 +88,8 @@ public record ApiDependencies(
   /// @param version the resourceVersion, such as [ResourceVersions#CACHED]
   public Optional<ObjectVersion> find(
       GroupVersionResource resource, ObjectKey key, String version) {
-    return engine.store().get(definition(resource), key, version, Deadline.usual());
-  }
-
-  private ResourceDefinition definition(GroupVersionResource resource) {
-    return engine.catalog().get().find(resource).orElseThrow();
+    ResourceDefinition definition = engine.catalog().get().find(resource).orElseThrow();
+    return engine.store().get(definition, key, version, Deadline.usual());
   }
 
   private boolean allowsAdminAccess(String name) {

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.rawextension.EmbeddedJson;
 import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.apimachinery.schema.NormalizedObject;
 import io.binnacle.apimachinery.schema.ObjectNormalizer;
@@ -12,6 +13,7 @@ import io.binnacle.apimachinery.schema.SemanticEquality;
 import io.binnacle.apimachinery.schema.StorageRoundTrip;
 import io.binnacle.apimachinery.schema.StructSchema;
 import io.binnacle.apimachinery.table.TablePrinter;
+import io.binnacle.apimachinery.value.ObjectValues;
 import io.binnacle.apimachinery.value.Subtrees;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.conversion.FieldMapping;
@@ -71,7 +73,8 @@ public final class BuiltInResource implements ServedResource {
                     new BuiltInStorageConversion(
                         known,
                         schema,
-                        KubernetesRelease.of(kind.features()).schemaOf(storageKind())))
+                        KubernetesRelease.of(kind.features()).schemaOf(storageKind()),
+                        kind.repair().embeddedJsonPaths()))
             .orElse(kind.repair());
     this.fieldManagers =
         new Lazy<>(
@@ -343,12 +346,16 @@ public final class BuiltInResource implements ServedResource {
 
   /// The conversion of a resource whose objects are stored in another version.
   private record BuiltInStorageConversion(
-      Conversion conversion, StructSchema served, StructSchema storage)
+      Conversion conversion,
+      StructSchema served,
+      StructSchema storage,
+      List<String> embeddedJsonPaths)
       implements StorageConversion {
     @Override
     public ObjectValue toStorage(ObjectValue object) {
-      return conversion.withAdditionalFields(
-          normalize(conversion.toStorage(object), storage, ObjectValue.empty()), object);
+      ObjectValue converted = normalize(conversion.toStorage(object), storage, ObjectValue.empty());
+      return ObjectValues.copyMember(
+          conversion.withAdditionalFields(converted, object), object, EmbeddedJson.STORED_FIELD);
     }
 
     @Override

@@ -22,13 +22,11 @@ import java.util.random.RandomGenerator;
 ///   admin access to devices
 /// @param denialReason returns why a user is not authorized; empty when the user is authorized
 /// @param newestObject returns an object as a resource serves it; empty if it does not exist
-/// @param unconverted returns an object as it is stored, with its hidden fields
 public record ClusterLookups(
     AllocationSources allocations,
     Predicate<String> allowsAdminAccess,
     Function<ResourceAccess, Optional<String>> denialReason,
-    BiFunction<GroupVersionResource, ObjectKey, Optional<ObjectValue>> newestObject,
-    BiFunction<GroupVersionResource, ObjectKey, Optional<ObjectValue>> unconverted) {
+    BiFunction<GroupVersionResource, ObjectKey, Optional<ObjectValue>> newestObject) {
   /// For the strategies in the catalog, which all servers of a process share. Writes use the
   /// strategies of their own server, so a lookup here is a bug and must not pass for an answer.
   public static final ClusterLookups UNBOUND =
@@ -53,9 +51,6 @@ public record ClusterLookups(
           },
           (_, _) -> {
             throw unbound();
-          },
-          (_, _) -> {
-            throw unbound();
           });
 
   /// Returns the lookups of a dual-stack cluster without allocations, in which everything is
@@ -72,7 +67,6 @@ public record ClusterLookups(
             random),
         _ -> true,
         _ -> Optional.empty(),
-        (_, _) -> Optional.empty(),
         (_, _) -> Optional.empty());
   }
 

@@ -243,6 +243,12 @@ public final class KindBuilder {
     return this;
   }
 
+  /// Compares the `RawExtension` fields at these paths, which have no indexes, byte by byte. Not
+  /// for kinds with a [#repair].
+  public KindBuilder embeddedJson(String... paths) {
+    return repair(new HiddenJsonTexts(List.of(paths)));
+  }
+
   /// Sets how writes treat status, generation and resourceVersion.
   public KindBuilder traits(KindTraits kindTraits) {
     traits = kindTraits;

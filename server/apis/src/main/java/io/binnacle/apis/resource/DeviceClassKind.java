@@ -25,6 +25,7 @@ public final class DeviceClassKind {
             kind -> kind.nameRule(ObjectNameRule.DECLARED_SUBDOMAIN))
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .gatedFields(GatedFields.of(FeatureGate.DRA_EXTENDED_RESOURCE, "spec.extendedResourceName"))
+        .embeddedJson("spec.config.opaque.parameters")
         .rules(new DeviceClassRules())
         .table(DeviceClassKind.class, o -> row(o.name(), o.age()));
   }

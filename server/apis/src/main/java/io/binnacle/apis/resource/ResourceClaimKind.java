@@ -47,6 +47,10 @@ public final class ResourceClaimKind {
         .when(
             !VersionChange.DRA_STATUS_RESETS_METADATA.isIn(features),
             kind -> kind.resetFields("status", ResetFields.only("spec")))
+        .embeddedJson(
+            "spec.devices.config.opaque.parameters",
+            "status.allocation.devices.config.opaque.parameters",
+            "status.devices.data")
         .rules(new ResourceClaimRules())
         .table(ResourceClaimKind.class, ResourceClaimKind::cells);
   }

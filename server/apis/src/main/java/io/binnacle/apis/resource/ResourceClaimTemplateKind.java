@@ -24,6 +24,7 @@ public final class ResourceClaimTemplateKind {
                     traits, cluster, features, List.of("spec", "spec", "devices", "requests")))
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .gatedFields(GatedClaimFields.ofTemplate(features.version()))
+        .embeddedJson("spec.spec.devices.config.opaque.parameters")
         .rules(new ResourceClaimTemplateRules())
         .table(ResourceClaimTemplateKind.class, o -> row(o.name(), o.age()));
   }

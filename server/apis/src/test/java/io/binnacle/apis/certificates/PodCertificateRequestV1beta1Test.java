@@ -95,7 +95,6 @@ class PodCertificateRequestV1beta1Test {
             TestClusterLookups.empty().allocations(),
             _ -> false,
             _ -> Optional.of("denied"),
-            (_, _) -> Optional.empty(),
             (_, _) -> Optional.empty());
     Strategy strategy = new PodCertificateRequestStrategy(KindTraits.plain(), denying, FEATURES);
     UserInfo user = new UserInfo("other-signer", "", List.of(), Map.of());

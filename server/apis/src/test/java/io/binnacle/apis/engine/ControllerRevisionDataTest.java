@@ -27,10 +27,12 @@ class ControllerRevisionDataTest {
       Kinds.of("controllerrevisions.apps").resource();
 
   private EngineFixture engine;
+  private RemoteClient client;
 
   @BeforeEach
   void open() throws Exception {
     engine = new EngineFixture();
+    client = new RemoteClient(engine);
   }
 
   @AfterEach
@@ -52,7 +54,7 @@ class ControllerRevisionDataTest {
       {"a":"\\/"}   | application/json | 200 | 422
       """)
   void aPatchMustLeaveTheTextAsItIs(String data, String type, int merge, int strategic) {
-    assertThat(engine.send("POST " + REVISIONS, revision(1, data), type).code()).isEqualTo(201);
+    assertThat(client.send("POST " + REVISIONS, revision(1, data), type).code()).isEqualTo(201);
 
     assertThat(patch(PatchOperation.MERGE_PATCH)).isEqualTo(merge);
     assertThat(patch(PatchOperation.STRATEGIC_MERGE_PATCH)).isEqualTo(strategic);
@@ -71,9 +73,17 @@ class ControllerRevisionDataTest {
   }
 
   @Test
+  void anErrorQuotesTheEscapesOfTheClient() {
+    store("\"data\":{\"a\":\"/\"}");
+
+    assertThat(put(1, "{\"a\": \"\\/\"}").text("message"))
+        .endsWith("data: Invalid value: {\"a\":\"\\/\"}: field is immutable");
+  }
+
+  @Test
   void theStoredTextIsHiddenAndSurvivesUpdates() {
     // A sample of the stored format, which must never change.
-    store("\"data\":{\"a\":1},\"rawData\":\"{\\\"a\\\": 1}\"");
+    store("\"data\":{\"a\":1},\"rawJson\":{\"data\":[\"{\\\"a\\\": 1}\"]}");
 
     assertThat(put(2, "{\"a\": 1}").code()).isEqualTo(200);
     assertThat(put(3, "{\"a\":1}").code()).isEqualTo(422);
@@ -84,7 +94,7 @@ class ControllerRevisionDataTest {
                 .orElseThrow()
                 .value()
                 .names())
-        .doesNotContain("rawData");
+        .doesNotContain("rawJson");
   }
 
   @Test
@@ -98,13 +108,13 @@ class ControllerRevisionDataTest {
   @Test
   void protobufKeepsWhitespace() {
     String type = "application/vnd.kubernetes.protobuf";
-    assertThat(engine.send("POST " + REVISIONS, protobuf("{\"a\":1}\n"), type).code())
+    assertThat(client.send("POST " + REVISIONS, protobuf("{\"a\":1}\n"), type).code())
         .isEqualTo(201);
 
     assertThat(patch(PatchOperation.MERGE_PATCH)).isEqualTo(422);
-    assertThat(engine.send("PUT " + REVISIONS + "/a", protobuf("{\"a\":1}\n"), type).code())
+    assertThat(client.send("PUT " + REVISIONS + "/a", protobuf("{\"a\":1}\n"), type).code())
         .isEqualTo(200);
-    assertThat(engine.send("PUT " + REVISIONS + "/a", protobuf("{\"a\":1}"), type).code())
+    assertThat(client.send("PUT " + REVISIONS + "/a", protobuf("{\"a\":1}"), type).code())
         .as("the text that a client reads")
         .isEqualTo(200);
   }
@@ -134,10 +144,10 @@ class ControllerRevisionDataTest {
   }
 
   private Answer put(int number, String data) {
-    return engine.send("PUT " + REVISIONS + "/a", revision(number, data), "application/json");
+    return client.send("PUT " + REVISIONS + "/a", revision(number, data), "application/json");
   }
 
   private int patch(String type) {
-    return engine.send("PATCH " + REVISIONS + "/a", "{\"revision\":2}", type).code();
+    return client.send("PATCH " + REVISIONS + "/a", "{\"revision\":2}", type).code();
   }
 }

@@ -24,10 +24,6 @@ public final class TestClusterLookups {
 
   public static ClusterLookups of(AllocationSources allocations) {
     return new ClusterLookups(
-        allocations,
-        _ -> true,
-        _ -> Optional.empty(),
-        (_, _) -> Optional.empty(),
-        (_, _) -> Optional.empty());
+        allocations, _ -> true, _ -> Optional.empty(), (_, _) -> Optional.empty());
   }
 }

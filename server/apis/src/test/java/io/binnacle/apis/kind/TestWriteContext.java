@@ -1,6 +1,6 @@
 package io.binnacle.apis.kind;
 
-import io.binnacle.apimachinery.codec.ObjectSource;
+import io.binnacle.apimachinery.codec.DecoderInput;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
@@ -13,6 +13,14 @@ public final class TestWriteContext {
 
   public static WriteContext of(UserInfo user, ObjectKey key, Instant now, boolean dryRun) {
     return new WriteContext(
-        user, "update", "", key, now, dryRun, _ -> {}, ObjectValue.empty(), ObjectSource.NONE);
+        user,
+        "update",
+        key,
+        now,
+        dryRun,
+        () -> false,
+        _ -> {},
+        ObjectValue.empty(),
+        DecoderInput.NONE);
   }
 }

@@ -40,7 +40,6 @@ class ResourceClaimStrategyTest {
           TestClusterLookups.empty().allocations(),
           "marked"::equals,
           this::refusal,
-          (_, _) -> Optional.empty(),
           (_, _) -> Optional.empty());
 
   private final Strategy strategy =

@@ -1,6 +1,6 @@
 package io.binnacle.cluster.migration;
 
-import io.binnacle.apimachinery.codec.ObjectSource;
+import io.binnacle.apimachinery.codec.DecoderInput;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
@@ -82,15 +82,15 @@ public final class ImportValidation {
     return new WriteContext(
         new UserInfo("", "", List.of(), Map.of()),
         "create",
-        "",
         new ObjectKey(
             object.text("metadata", "namespace").orElse(""),
             object.text("metadata", "name").orElse("")),
         now,
         /* dryRun= */ true,
+        /* isIdleApply= */ () -> false,
         _ -> {},
         ObjectValue.empty(),
-        ObjectSource.NONE);
+        DecoderInput.NONE);
   }
 
   public List<FieldError> ofCustom(ObjectValue definition, ObjectValue object) {
