@@ -181,28 +181,6 @@ public record DeleteOptions(
     return gracePeriodSeconds.orElse(0) < 0 ? withGracePeriod(1) : this;
   }
 
-  public DeleteOptions withDryRun() {
-    return new DeleteOptions(
-        gracePeriodSeconds,
-        uid,
-        resourceVersion,
-        orphanDependents,
-        propagationPolicy,
-        /* dryRun= */ true,
-        ignoreReadError);
-  }
-
-  public DeleteOptions withResourceVersion(String expected) {
-    return new DeleteOptions(
-        gracePeriodSeconds,
-        uid,
-        Optional.of(expected),
-        orphanDependents,
-        propagationPolicy,
-        dryRun,
-        ignoreReadError);
-  }
-
   /// The options as an object for admission.
   public ObjectValue toValue() {
     ObjectValue.Builder value =

@@ -2,11 +2,9 @@ package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
-import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.DeletionPlan;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.Operation;
@@ -22,10 +20,7 @@ import io.binnacle.kernel.write.ObjectDeleter;
 import io.binnacle.kernel.write.ServerUpdate;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
-import java.util.List;
 import java.util.Optional;
 
 /// POST of an Eviction: deletes a pod, for example to drain its node, unless a PodDisruptionBudget
@@ -65,37 +60,18 @@ final class EvictionOperation implements Operation {
     if (!target.key().name().equals(Metadata.name(eviction))) {
       throw ApiErrors.badRequest("name in URL does not match name in Eviction object");
     }
-    DeleteOptions deletion = deletionOptions(target, options, eviction);
+    EvictionOptions deletion = EvictionOptions.of(target, options, eviction);
     steps.validateUnstored(
         target,
         options,
-        options.dryRun()
-            ? eviction.withAt(ListValue.of(Value.of("All")), "deleteOptions", "dryRun")
+        eviction.has("deleteOptions")
+            ? eviction.with("deleteOptions", deletion.value())
             : eviction);
     evict(target, deletion);
     return rendering.creationStatus(format);
   }
 
-  /// Returns the options of the deletion. It is a dry run if the request or the Eviction asks for
-  /// one.
-  private static DeleteOptions deletionOptions(
-      RequestTarget target, WriteOptions options, ObjectValue eviction) {
-    ObjectValue deleteOptions = eviction.object("deleteOptions").orElse(ObjectValue.empty());
-    if (deleteOptions.flag(DeleteOptions.IGNORE_READ_ERROR)) {
-      throw ApiErrors.invalid(
-          target.view().kind(),
-          target.key().name(),
-          List.of(
-              FieldError.invalid(
-                  "deleteOptions." + DeleteOptions.IGNORE_READ_ERROR,
-                  "true",
-                  "can not be set for pod eviction, try after removing the option")));
-    }
-    DeleteOptions deletion = DeleteOptions.of(deleteOptions);
-    return options.dryRun() ? deletion.withDryRun() : deletion;
-  }
-
-  private void evict(RequestTarget target, DeleteOptions options) {
+  private void evict(RequestTarget target, EvictionOptions options) {
     ObjectValue pod = readPod(target);
     for (int attempt = 1; needsNoBudget(pod); attempt++) {
       try {
@@ -146,16 +122,16 @@ final class EvictionOperation implements Operation {
     return Metadata.isBeingDeleted(pod) || phase.equals("Succeeded") || phase.equals("Failed");
   }
 
-  private static DeleteOptions onlyIfUnchanged(DeleteOptions options, ObjectValue pod) {
+  private static EvictionOptions onlyIfUnchanged(EvictionOptions options, ObjectValue pod) {
     return options.resourceVersion().isPresent()
         ? options
         : options.withResourceVersion(Metadata.text(pod, "resourceVersion"));
   }
 
   /// Sets the condition `DisruptionTarget`, then deletes the pod.
-  private void delete(RequestTarget target, DeleteOptions options) {
+  private void delete(RequestTarget target, EvictionOptions options) {
     if (options.dryRun()) {
-      deleter.deleteAdmitted(target, options);
+      deleter.deleteAdmitted(target, options.validated());
       return;
     }
     ObjectValue marked =
@@ -167,21 +143,21 @@ final class EvictionOperation implements Operation {
                 target.request().deadline())
             .map(ObjectVersion::value)
             .orElseThrow();
-    deleter.deleteAdmitted(
-        target,
+    EvictionOptions updated =
         options.resourceVersion().isPresent()
             ? options.withResourceVersion(Metadata.text(marked, "resourceVersion"))
-            : options);
+            : options;
+    deleter.deleteAdmitted(target, updated.validated());
   }
 
   private UpdateAction markAsDisruptionTarget(
-      RequestTarget target, DeleteOptions options, Optional<ObjectVersion> current) {
+      RequestTarget target, EvictionOptions options, Optional<ObjectVersion> current) {
     ObjectValue pod =
         current
             .map(ObjectVersion::value)
             .orElseThrow(
                 () -> ApiErrors.notFound(target.definition().address(), target.key().name()));
-    DeletionPlan.checkPreconditions(pod, target.definition().kind(), options);
+    DeletionPlan.checkPreconditions(pod, target.definition().kind(), options.preconditions());
     ObjectValue reason =
         ObjectValue.builder()
             .put("reason", "EvictionByEvictionAPI")
