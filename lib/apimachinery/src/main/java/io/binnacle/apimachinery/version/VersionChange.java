@@ -287,6 +287,10 @@ public enum VersionChange {
   /// The message about a missing object metric has its parts in the right order.
   HPA_OBJECT_METRIC_MESSAGE(1, 37),
 
+  /// A malformed resource name in an HPA is printed as JSON, as in a pod, instead of as a Go
+  /// string.
+  HPA_RESOURCE_NAME_AS_JSON(1, 37),
+
   /// A pod without the container of an HPA's metric is an error. Before, it requests nothing.
   HPA_CONTAINER_REQUIRED(1, 35),
 

@@ -3,6 +3,7 @@ package io.binnacle.apis.autoscaling;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.ResourceRules;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,12 @@ final class MetricRules {
   private static void checkResourceMetric(ValidatedField source, boolean container) {
     ValidatedField name = source.field("name");
     if (name.requireNonEmpty("must specify a resource name") && container) {
-      ResourceRules.checkContainerResourceName(name, name.text());
+      ResourceRules.checkContainerResourceName(
+          name,
+          name.text(),
+          name.has(VersionChange.HPA_RESOURCE_NAME_AS_JSON)
+              ? ValidatedField::jsonText
+              : FieldError::quote);
     }
     if (container && source.field("container").requireNonEmpty("must specify a container")) {
       source.field("container").check(NameRules::dnsLabel);

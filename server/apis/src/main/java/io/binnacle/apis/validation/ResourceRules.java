@@ -10,6 +10,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -56,17 +57,27 @@ public final class ResourceRules {
   ///
   /// @return whether it is valid
   public static boolean checkName(ValidatedField entry, String name) {
+    return checkName(entry, name, ValidatedField::jsonText);
+  }
+
+  private static boolean checkName(ValidatedField entry, String name, UnaryOperator<String> quote) {
     List<String> errors = entry.labelKeyErrors(name);
     if (errors.isEmpty() && !name.contains("/") && !isStandard(name)) {
       errors = List.of("must be a standard resource type or fully qualified");
     }
-    errors.forEach(error -> entry.reportInvalid(error, ValidatedField.jsonText(name)));
+    errors.forEach(error -> entry.reportInvalid(error, quote.apply(name)));
     return errors.isEmpty();
   }
 
   /// Validates the key of an entry as the name of a container's resource.
   public static void checkContainerResourceName(ValidatedField entry, String name) {
-    checkName(entry, name);
+    checkContainerResourceName(entry, name, ValidatedField::jsonText);
+  }
+
+  /// @param quote prints the name in the errors about its syntax
+  public static void checkContainerResourceName(
+      ValidatedField entry, String name, UnaryOperator<String> quote) {
+    checkName(entry, name, quote);
     if (!name.contains("/")) {
       if (!isContainerResource(name)) {
         entry.reportInvalid(
