@@ -6,7 +6,6 @@ import io.binnacle.apimachinery.apply.Shape.ObjectShape;
 import io.binnacle.apimachinery.apply.VersionConverter.TypedObject;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -81,11 +80,10 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
     TypedObject result = live.with(Merge.of(live, sent));
     FieldSet fields = reset.filter(Part.root(live.with(sent)).fields());
     ManagerEntry current = entry(self, previous, fields.minus(UNOWNED));
-    // A manager that owns only an object or a list itself releases what nobody owns in it, even if
-    // it applies the same fields again.
     if (previous != null
         && !previous.fields().isEmpty()
-        && (!Values.identical(current, previous) || hasBlankMember(sent))) {
+        && (!Values.identical(current, previous)
+            || Release.hasBareContainer(Part.root(result), current.fields()))) {
       requireMatchInOtherVersions(managed, live);
       // With the name among its fields, the manager keeps `metadata` from being removed.
       managed.put(current.with(fields));
@@ -96,21 +94,6 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
     FieldConflicts taken =
         takeChangedFields(managed, new Write(live, result, changes(live, result)), self);
     return new Applied(isSame ? live.object() : result.object(), taken);
-  }
-
-  /// Returns whether a member at any depth is null or `{}`.
-  private static boolean hasBlankMember(Value value) {
-    boolean found = false;
-    if (value instanceof ObjectValue object) {
-      for (int i = 0; i < object.size() && !found; i++) {
-        found = Values.isBlank(object.valueAt(i)) || hasBlankMember(object.valueAt(i));
-      }
-    } else if (value instanceof ListValue list) {
-      for (int i = 0; i < list.size() && !found; i++) {
-        found = hasBlankMember(list.get(i));
-      }
-    }
-    return found;
   }
 
   /// Like kube-apiserver, reports an object that does not match the version of one of its managers

@@ -69,6 +69,20 @@ final class Release {
     return converter.convert(result.object(), apiVersion).orElse(merged);
   }
 
+  /// Returns whether a set has an object or a list, but none of its parts. Only then can applying
+  /// the same fields again remove something: the container goes if nobody owns a part of it.
+  static boolean hasBareContainer(Part part, FieldSet set) throws SchemaMismatchException {
+    for (FieldSet.Branch branch : set.branches()) {
+      Part inner = part.find(branch.step());
+      if (inner != null
+          && inner.hasParts()
+          && (branch.fields().branches().isEmpty() || hasBareContainer(inner, branch.fields()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /// Removes from an object the fields inside or outside of a set, except those that a second
   /// object has. An object or a list that loses all its parts becomes null.
   private enum Sweep {
