@@ -397,6 +397,9 @@ public enum VersionChange {
   /// A duplicate is reported on the list's item instead of its key.
   DRA_DUPLICATES_ON_ITEMS(1, 35),
 
+  /// Errors print the parts of a device's ID. Before, each part is `{}`.
+  DRA_DEVICE_IDS_PRINTED(1, 35),
+
   /// A device can have more than four taints.
   DRA_MORE_TAINTS(1, 35),
 

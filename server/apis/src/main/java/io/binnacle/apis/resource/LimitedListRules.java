@@ -58,17 +58,27 @@ final class LimitedListRules {
       Consumer<ValidatedField> itemRule,
       Function<ValidatedField, String> key,
       UnaryOperator<ValidatedField> keyField) {
+    checkUniqueItems(list, maxItems, itemRule, key, key, keyField);
+  }
+
+  /// @param shownKey formats the key for error messages
+  static void checkUniqueItems(
+      ValidatedField list,
+      int maxItems,
+      Consumer<ValidatedField> itemRule,
+      Function<ValidatedField, String> key,
+      Function<ValidatedField, String> shownKey,
+      UnaryOperator<ValidatedField> keyField) {
     checkItems(list, maxItems, itemRule);
     if (skipsItems(list, maxItems)) {
       return;
     }
     Set<String> seen = new HashSet<>();
     for (ValidatedField item : list.items()) {
-      String shown = key.apply(item);
-      if (!seen.add(shown)) {
+      if (!seen.add(key.apply(item))) {
         ValidatedField reported =
             list.has(VersionChange.DRA_DUPLICATES_ON_ITEMS) ? item : keyField.apply(item);
-        item.report(FieldError.duplicate(reported.path(), shown));
+        item.report(FieldError.duplicate(reported.path(), shownKey.apply(item)));
       }
     }
   }

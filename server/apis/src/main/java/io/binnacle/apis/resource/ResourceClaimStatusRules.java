@@ -48,6 +48,7 @@ final class ResourceClaimStatusRules {
         Integer.MAX_VALUE,
         device -> checkDevice(device, allocated),
         ResourceClaimStatusRules::deviceId,
+        ResourceClaimStatusRules::shownDeviceId,
         device -> device.field("deviceID"));
     if (reserved.size() > 0) {
       checkReservations(claim, reserved, allocation.isPresent(), old.field("reservedFor"));
@@ -93,14 +94,19 @@ final class ResourceClaimStatusRules {
             .build());
   }
 
+  private static String shownDeviceId(ValidatedField device) {
+    return device.has(VersionChange.DRA_DEVICE_IDS_PRINTED)
+        ? deviceId(device)
+        : "{\"Driver\":{},\"Pool\":{},\"Device\":{},\"ShareID\":{}}";
+  }
+
   private static void checkDevice(ValidatedField device, Set<String> allocated) {
     CsiDriverNameRules.check(device.field("driver"));
     DeviceNameRules.checkPool(device.field("pool"));
     DeviceNameRules.checkLabel(device.field("device"));
     DeviceNameRules.checkShareId(device.field("shareID"));
-    String shown = deviceId(device);
-    if (!allocated.contains(shown)) {
-      device.reportInvalid("must be an allocated device in the claim", shown);
+    if (!allocated.contains(deviceId(device))) {
+      device.reportInvalid("must be an allocated device in the claim", shownDeviceId(device));
     }
     ValidatedField conditions = device.field("conditions");
     conditions.requireMaxSize(MAX_CONDITIONS);
