@@ -150,12 +150,12 @@ public final class ServerJvm {
   }
 
   /**
-   * Returns whether the arguments are those of {@code envtest} or {@code with-cluster} with a
-   * command to run.
+   * Returns whether the arguments are those of {@code envtest}, {@code explore} or {@code
+   * with-cluster} with a command to run.
    */
   private static boolean hostsTests(String... arguments) {
     return arguments.length > 1
-        && (arguments[0].equals("envtest") || arguments[0].equals("with-cluster"))
+        && Arrays.asList("envtest", "explore", "with-cluster").contains(arguments[0])
         && (!arguments[1].startsWith("-") || Arrays.asList(arguments).contains("--"));
   }
 

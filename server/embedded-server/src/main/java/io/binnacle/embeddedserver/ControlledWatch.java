@@ -4,6 +4,7 @@ import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.controllermanager.time.ControlledTime.WorkSource;
 import io.binnacle.embedded.Fault.Effect;
 import io.binnacle.kernel.exchange.WatchBody;
+import io.binnacle.spi.model.Status;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -143,6 +144,12 @@ final class ControlledWatch implements WatchBody {
       frames.addAll(delayed.remove().frames());
     }
     return new Batch(frames, hasEnded && (closed || delayed.isEmpty()) ? Next.END : Next.LATER);
+  }
+
+  @Override
+  public void fail(Status why) {
+    body.fail(why);
+    close();
   }
 
   @Override

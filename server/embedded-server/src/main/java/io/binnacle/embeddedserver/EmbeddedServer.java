@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 
 /// A control plane in this process. Thread-safe.
 final class EmbeddedServer implements EmbeddedControlPlane {
@@ -159,15 +160,15 @@ final class EmbeddedServer implements EmbeddedControlPlane {
 
   @Override
   public EmbeddedControlPlane fork() {
-    return fork(/* withHistory= */ false);
+    return fork(/* withHistory= */ false, UnaryOperator.identity());
   }
 
   @Override
   public EmbeddedControlPlane forkWithHistory() {
-    return fork(/* withHistory= */ true);
+    return fork(/* withHistory= */ true, UnaryOperator.identity());
   }
 
-  private EmbeddedControlPlane fork(boolean withHistory) {
+  EmbeddedServer fork(boolean withHistory, UnaryOperator<ServerEnvironment> customize) {
     return SeparateThread.call(
         () -> {
           SharedHeap.ofProcess().requireRoom(server.dataBytes());
@@ -176,7 +177,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
             return start(
                 settings,
                 instruments.fork(withHistory),
-                (_, environment) -> server.fork(environment));
+                (_, environment) -> server.fork(customize.apply(environment)));
           }
         });
   }

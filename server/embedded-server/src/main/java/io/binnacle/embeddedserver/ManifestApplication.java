@@ -1,7 +1,7 @@
 package io.binnacle.embeddedserver;
 
-import io.binnacle.apimachinery.codec.JsonAsYaml;
 import io.binnacle.apimachinery.client.ApiPath;
+import io.binnacle.apimachinery.codec.JsonAsYaml;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
@@ -16,6 +16,7 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -51,16 +52,34 @@ final class ManifestApplication {
     documents.stream().filter(document -> !document.isDefinition()).forEach(application::apply);
   }
 
+  static void delete(List<Manifest> manifests, Function<HttpCall, HttpReply> controlPlane) {
+    ManifestDocuments.read(manifests)
+        .reversed()
+        .forEach(new ManifestApplication(controlPlane)::delete);
+  }
+
+  private void delete(Document document) {
+    if (document.name().isEmpty()) {
+      throw document.failed("cannot be deleted without a name");
+    }
+    ObjectValue options = ObjectValue.of("propagationPolicy", Value.of("Background"));
+    expectSuccess(
+        document,
+        send("DELETE", path(document, resourceOf(document)), "application/json", options));
+  }
+
+  private ObjectValue resourceOf(Document document) {
+    return resource(document.apiVersion(), document.kind())
+        .orElseThrow(
+            () ->
+                document.failed(
+                    "there is no such kind in "
+                        + document.apiVersion()
+                        + "; is its CRD among the manifests?"));
+  }
+
   private void apply(Document document) {
-    ObjectValue resource =
-        resource(document.apiVersion(), document.kind())
-            .orElseThrow(
-                () ->
-                    document.failed(
-                        "there is no such kind in "
-                            + document.apiVersion()
-                            + "; is its CRD among the manifests?"));
-    String path = path(document, resource);
+    String path = path(document, resourceOf(document));
     if (document.name().isEmpty()) {
       // The server generates the name.
       expectSuccess(document, send("POST", path, "application/json", document.object()));

@@ -53,6 +53,12 @@ public record ServerEnvironment(
         time, interceptor, webhooks, storage, listensAtStart, runsNamespaceController, issuerClock);
   }
 
+  /// Returns the same environment with another wrapper of the store.
+  public ServerEnvironment withStorage(UnaryOperator<StorageBackend> wrapper) {
+    return new ServerEnvironment(
+        time, requests, webhooks, wrapper, listensAtStart, runsNamespaceController, issuerClock);
+  }
+
   /// Returns the same environment for a server that opens no port at startup.
   public ServerEnvironment withoutListening() {
     return new ServerEnvironment(

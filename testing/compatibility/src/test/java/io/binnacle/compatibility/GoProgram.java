@@ -107,6 +107,9 @@ public final class GoProgram {
   static final GoProgram OPERATOR =
       new GoProgram("operator", "newest", "./operator", "k8s.io/client-go");
 
+  static final GoProgram PLANTED_BUGS =
+      new GoProgram("plantedbugs", "newest", "./plantedbugs", "k8s.io/client-go");
+
   /// What envtest starts unless it is told otherwise.
   static final GoProgram API_SERVER = ofControlPlane("kube-apiserver");
 

@@ -40,7 +40,8 @@ public record Parameter(
     return flag(name, noLabel, description, "false");
   }
 
-  /// Returns a flag that may be given several times. [Arguments#list] returns its values.
+  /// Returns a flag that may be given several times. [Arguments#list] returns its values. With a
+  /// label such as `FILE...`, it also takes several words, up to the next flag.
   public static Parameter repeatable(String name, String label, String description) {
     return new Parameter(name, label, description, NO_DEFAULT, /* repeatable= */ true);
   }

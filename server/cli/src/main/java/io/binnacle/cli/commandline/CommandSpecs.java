@@ -32,7 +32,10 @@ final class CommandSpecs {
               .type(String.class)
               .paramLabel(parameter.label());
       if (parameter.repeatable()) {
-        option.type(List.class).auxiliaryTypes(String.class).arity("1");
+        option
+            .type(List.class)
+            .auxiliaryTypes(String.class)
+            .arity(parameter.label().endsWith("...") ? "1..*" : "1");
       }
       if (parameter.isToggle()) {
         option

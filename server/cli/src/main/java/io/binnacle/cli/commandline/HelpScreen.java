@@ -86,8 +86,12 @@ final class HelpScreen {
     }
     addHeading("Examples");
     for (Example example : help.definition().examples()) {
-      addLine(INDENT + "# " + example.purpose());
-      addLine(INDENT + example.line());
+      if (help.isRoot()) {
+        addLine(INDENT + example.line() + GAP + "# " + example.purpose());
+      } else {
+        addLine(INDENT + "# " + example.purpose());
+        addLine(INDENT + example.line());
+      }
     }
     if (!help.isRoot()) {
       addLine("");

@@ -5,6 +5,8 @@ import static io.binnacle.cli.commandline.CommandDefinition.command;
 
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.envtest.assets.EnvtestAssetsCommand;
+import io.binnacle.cli.explore.ExploreCommand;
+import io.binnacle.cli.explore.ExploreOptions;
 import io.binnacle.cli.run.RunCommand;
 import io.binnacle.cli.run.RunOptions;
 import io.binnacle.cli.testrun.EnvtestCommand;
@@ -13,6 +15,7 @@ import io.binnacle.cli.testrun.WithClusterCommand;
 import io.binnacle.embeddedserver.control.ControlPlaneFlags;
 import io.binnacle.settings.Setting;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The commands for tests that need a control plane.
@@ -39,6 +42,15 @@ final class TestCommandTable {
             .withExample(
                 "Serve the pod's port 443 on port 8443",
                 "binnacle run deployment/web --port 8443:443 -- ./web --port 8443"),
+        command(
+                "explore",
+                "Find an operator's bugs by running a scenario once for each possible fault. Exits with 1 if there are findings, and with 2 if the scenario fails without faults.",
+                new CommandSettings(Set.of(Setting.KUBERNETES_VERSION, Setting.MANIFESTS)),
+                ExploreCommand::run,
+                ExploreOptions.PARAMETERS.toArray(Parameter[]::new))
+            .withExample(
+                "Test the creation and deletion of an object",
+                "binnacle explore --manifests crds --step web.yaml delete:web.yaml -- ./operator"),
         command(
                 "with-cluster",
                 "Run a command with KUBECONFIG set to a temporary cluster. The cluster is like that of dev, but in memory."

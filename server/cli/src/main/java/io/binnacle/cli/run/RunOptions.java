@@ -11,7 +11,9 @@ import io.binnacle.kinds.localprocess.WorkloadRef;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,9 +40,9 @@ public record RunOptions(
     List<String> command) {
   private static final Pattern PORTS = Pattern.compile("(?:(\\d{1,5}):)?(\\d{1,5})");
 
-  public static final List<Parameter> PARAMETERS =
+  /// The flags that `explore --as` takes too.
+  public static final List<Parameter> OF_CONTAINER =
       List.of(
-          Parameter.positional("KIND/NAME", "Workload or pod, such as deployment/operator."),
           Parameter.flag(
                   "--namespace",
                   "NAME",
@@ -56,22 +58,43 @@ public record RunOptions(
               "--port",
               "[LOCAL:]PORT",
               "Map a port of the pod to a local port. Ports of the container and its Services are mapped by default."),
-          Parameter.flag(
-              "--wait",
-              "DURATION",
-              "How long to wait for a pod. If set, the workload need not exist yet.",
-              "30s"),
-          Parameter.flag(
-              "--ready-file", "FILE", "File to create when the pod is ready with this program."),
-          Parameter.flag(
-              "--owner-pid",
-              "PID",
-              "Terminate the program when this process exits, such as a test that is killed."),
           Parameter.toggle(
               "--no-mount-namespace",
-              "Keep the volumes in a private directory instead of mounting them at their paths."),
-          AnalyzeMode.PARAMETER,
-          TestRuns.COMMAND);
+              "Keep the volumes in a private directory instead of mounting them at their paths."));
+
+  public static final List<Parameter> PARAMETERS =
+      Stream.of(
+              List.of(
+                  Parameter.positional(
+                      "KIND/NAME", "Workload or pod, such as deployment/operator.")),
+              OF_CONTAINER,
+              List.of(
+                  Parameter.flag(
+                      "--wait",
+                      "DURATION",
+                      "How long to wait for a pod. If set, the workload need not exist yet.",
+                      "30s"),
+                  Parameter.flag(
+                      "--ready-file",
+                      "FILE",
+                      "File to create when the pod is ready with this program."),
+                  Parameter.flag(
+                      "--owner-pid",
+                      "PID",
+                      "Terminate the program when this process exits, such as a test that is killed."),
+                  AnalyzeMode.PARAMETER,
+                  TestRuns.COMMAND))
+          .flatMap(List::stream)
+          .toList();
+
+  /// Reads the arguments of another command, which has only [#OF_CONTAINER] and the program.
+  public static RunOptions ofContainer(String workload, Arguments arguments)
+      throws ConfigurationException {
+    Map<String, String> values = new HashMap<>(arguments.values());
+    values.put("KIND/NAME", workload);
+    PARAMETERS.forEach(parameter -> values.putIfAbsent(parameter.name(), parameter.defaultValue()));
+    return of(new Arguments(values, arguments.explicitFlags()));
+  }
 
   static RunOptions of(Arguments arguments) throws ConfigurationException {
     String[] workload = arguments.get("KIND/NAME").split("/", -1);

@@ -33,11 +33,22 @@ final class ProcessTree {
   void terminate() throws InterruptedException {
     List<ProcessHandle> running = refresh();
     running.forEach(ProcessHandle::destroy);
+    awaitExit(running);
+    refresh().forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /// Sends SIGKILL to all processes, and waits until they have ended.
+  void kill() throws InterruptedException {
+    List<ProcessHandle> running = refresh();
+    running.forEach(ProcessHandle::destroyForcibly);
+    awaitExit(running);
+  }
+
+  private static void awaitExit(List<ProcessHandle> running) throws InterruptedException {
     long deadline = System.nanoTime() + GRACE_PERIOD.toNanos();
     while (running.stream().anyMatch(ProcessTree::isRunning) && System.nanoTime() - deadline < 0) {
       Thread.sleep(POLL_INTERVAL);
     }
-    refresh().forEach(ProcessHandle::destroyForcibly);
   }
 
   /// A zombie counts as alive but has no command. In a container, nothing may ever reap it.

@@ -17,7 +17,7 @@ import java.util.function.IntConsumer;
 /// This process keeps running, so that the child still has its control planes while it cleans up.
 ///
 /// A shutdown hook cannot tell the signals apart, and the JDK has no other API than `sun.misc`.
-final class SignalForwarding {
+public final class SignalForwarding {
   private static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
 
   private final CompletableFuture<Target> target = new CompletableFuture<>();
@@ -42,6 +42,11 @@ final class SignalForwarding {
                   forwarding.forward(name);
                 }));
     return forwarding;
+  }
+
+  /// Passes the number of each signal to a listener, instead of ending this process.
+  public static void onSignal(IntConsumer received) {
+    NUMBERS.forEach((name, number) -> handle(name, () -> received.accept(number)));
   }
 
   /// @param first runs before each signal is passed on

@@ -65,6 +65,13 @@ public final class TestCommand {
         .findFirst();
   }
 
+  /// @throws SpiException if the program does not exist
+  public void requireProgram() throws SpiException {
+    if (find(words.getFirst(), environment).isEmpty()) {
+      throw CommandErrors.usage(words.getFirst() + ": command not found");
+    }
+  }
+
   /// Whether an exit status is that of a command that could be started.
   static boolean hasRun(int status) {
     return status != NOT_EXECUTABLE && status != NOT_FOUND;

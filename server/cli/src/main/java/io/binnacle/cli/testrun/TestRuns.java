@@ -52,7 +52,7 @@ public final class TestRuns {
   }
 
   /// Sets the log level, unless `--log-level` specifies another.
-  static void setLogLevel(Configuration configuration, String level) {
+  public static void setLogLevel(Configuration configuration, String level) {
     ErrorStreamLogging.setLevel(
         configuration.isChosen(Setting.LOG_LEVEL) ? configuration.text(Setting.LOG_LEVEL) : level);
   }

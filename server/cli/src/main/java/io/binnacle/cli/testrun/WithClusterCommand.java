@@ -2,7 +2,6 @@ package io.binnacle.cli.testrun;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandCall;
-import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embeddedserver.ServerProvider;
@@ -10,17 +9,11 @@ import io.binnacle.embeddedserver.control.ControlPlaneFlags;
 import io.binnacle.embeddedserver.control.HostedControlPlanes;
 import io.binnacle.files.DurableFile;
 import io.binnacle.manifests.StartupManifests;
-import io.binnacle.process.ServerPreload;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /// Runs a command with `KUBECONFIG` set to a temporary cluster.
@@ -53,32 +46,16 @@ public final class WithClusterCommand implements TestFixture {
   public void setUp(Workspace workspace, KubernetesRelease release, Map<String, String> variables)
       throws SpiException, IOException {
     ControlPlaneFlags flags = ControlPlaneFlags.of(configuration, release);
-    List<String> arguments = new ArrayList<>(flags.toList());
-    // The flags have the file's settings already, without those that are not applicable.
-    ObjectValue sections = configuration.allSections();
-    if (!sections.isEmpty()) {
-      Path file = Files.writeString(workspace.resolve("config.json"), sections.toJson());
-      arguments.add(SettingFlags.CONFIG + "=" + file);
-    }
     Path kubeconfig = workspace.resolve("kubeconfig");
-    // The user needs the warnings about flags and manifests.
-    TestRuns.setLogLevel(configuration, "warn");
-    ServerPreload.start().await();
-    try {
-      EmbeddedControlPlane cluster = provider.start(arguments);
-      HostedControlPlanes.Registration listed = planes.registerDefault(cluster, flags);
-      stopCluster =
-          () -> {
-            listed.close();
-            HostedControlPlanes.closeOrAbandon(cluster);
-          };
-      DurableFile.writePrivate(kubeconfig, cluster.kubeconfig());
-    } catch (ControlPlaneException e) {
-      if (e.getCause() instanceof SpiException cause) {
-        throw cause;
-      }
-      throw e;
-    }
+    EmbeddedControlPlane cluster =
+        TemporaryCluster.start(provider, configuration, flags, workspace);
+    HostedControlPlanes.Registration listed = planes.registerDefault(cluster, flags);
+    stopCluster =
+        () -> {
+          listed.close();
+          HostedControlPlanes.closeOrAbandon(cluster);
+        };
+    DurableFile.writePrivate(kubeconfig, cluster.kubeconfig());
     ClientVariables.selectCluster(variables, kubeconfig);
   }
 

@@ -54,7 +54,7 @@ public final class Workspace implements AutoCloseable {
   }
 
   /// Returns the words that start a program in a new session. macOS has Perl, but no `setsid`.
-  private static List<String> inNewSession(CommandEnvironment environment) {
+  static List<String> inNewSession(CommandEnvironment environment) {
     String script = "POSIX::setsid(); exec @ARGV";
     return TestCommand.find("setsid", environment)
         .map(setsid -> List.of(setsid.toString()))

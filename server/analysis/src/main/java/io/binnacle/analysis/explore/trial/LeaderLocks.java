@@ -1,0 +1,64 @@
+package io.binnacle.analysis.explore.trial;
+
+import io.binnacle.analysis.explore.state.ObjectName;
+import io.binnacle.embedded.EmbeddedControlPlane;
+import io.binnacle.embedded.HttpCall;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The leader election locks that the operator holds. They are released for a new process, which
+/// would otherwise wait for them to expire. Thread-safe.
+final class LeaderLocks {
+  /// Older clients keep the lock in this annotation of a ConfigMap or Endpoints.
+  private static final String ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
+
+  /// The patches that release them, by path.
+  private final Map<String, ObjectValue> held = new ConcurrentHashMap<>();
+
+  static boolean isLock(ObjectValue object) {
+    return releasingPatch(object).isPresent();
+  }
+
+  private static Optional<ObjectValue> releasingPatch(ObjectValue object) {
+    if (object.hasTextAt("coordination.k8s.io/v1", "apiVersion")) {
+      return object
+          .text("spec", "holderIdentity")
+          .map(_ -> ObjectValue.empty().withAt(Value.of(""), "spec", "holderIdentity"));
+    }
+    return object
+        .text("metadata", "annotations", ANNOTATION)
+        .map(
+            _ -> ObjectValue.empty().withAt(Value.of("{}"), "metadata", "annotations", ANNOTATION));
+  }
+
+  void noteHeld(GroupVersionResource resource, ObjectValue lock) {
+    ObjectName name = ObjectName.of(lock);
+    String root = resource.group().isEmpty() ? "/api" : "/apis/" + resource.group();
+    held.put(
+        String.join(
+            "/",
+            root,
+            resource.version(),
+            "namespaces",
+            name.namespace(),
+            resource.resource(),
+            name.name()),
+        releasingPatch(lock).orElseThrow());
+  }
+
+  /// A lock that cannot be released expires by itself.
+  void release(EmbeddedControlPlane controlPlane) {
+    Map<String, List<String>> headers =
+        Map.of("Content-Type", List.of("application/merge-patch+json"));
+    held.forEach(
+        (path, patch) ->
+            controlPlane.send(
+                new HttpCall("PATCH", path, headers, ByteBuffer.wrap(patch.toJsonBytes()))));
+  }
+}
