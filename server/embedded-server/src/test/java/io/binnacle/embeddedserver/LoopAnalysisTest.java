@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import java.time.Instant;
 import java.time.Duration;
 import io.binnacle.embedded.HttpReply;
@@ -127,6 +128,30 @@ class LoopAnalysisTest {
     cluster.repeat(20, 200, i -> suite.patch(WIDGET, size(i)));
 
     assertThat(cluster.findings()).contains("hot loop", "spec.size");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, hash, true", "1000, hash, false", "0, 12:00:0, false"})
+  void aSlowRewriteIsALoopIfTheWriterIsNeverIdle(int idleMillis, String prefix, boolean isLoop) {
+    operator.watch(WIDGETS);
+    cluster.repeat(
+        8,
+        idleMillis,
+        i -> {
+          cluster.repeat(18, 200, _ -> operator.expect(200, "GET", WIDGET, ""));
+          operator.patch(WIDGET, "{'metadata': {'annotations': {'a': '" + prefix + i + "'}}}");
+        });
+
+    assertThat(cluster.findings().startsWith("hot loop")).isEqualTo(isLoop);
+  }
+
+  @Test
+  void longValuesAreShownWhereTheyDiffer() {
+    operator.watch(WIDGETS);
+    cluster.repeat(
+        20, 200, i -> operator.patch(WIDGET, "{'spec': {'a': '" + "x".repeat(500) + i + "'}}"));
+
+    assertThat(cluster.findings()).containsPattern("spec.a: …x+\\d+\" -> …x+\\d+\"");
   }
 
   @Test

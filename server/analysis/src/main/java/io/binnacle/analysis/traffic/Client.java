@@ -21,6 +21,8 @@ final class Client {
   private final Map<String, Watches> watches = new LruMap<>(MAX_RESOURCES);
   private boolean hasInformer;
   private boolean createsFixtures;
+  private long lastRequest;
+  private long pauses;
 
   Client(Id id) {
     this.id = id;
@@ -38,13 +40,22 @@ final class Client {
     return user().startsWith("system:serviceaccount:");
   }
 
-  void noteRequest(ObservedRequest request) {
+  void noteRequest(ObservedRequest request, long now) {
+    if (!request.isPeriodic()) {
+      pauses += now - lastRequest > Pace.FAST.maxInterval ? 1 : 0;
+      lastRequest = now;
+    }
     // An informer that may not list never gets to its watch. kubectl watches only to wait.
     hasInformer |=
         !id.program().equals("kubectl")
             && (request.verb() == Verb.WATCH
                 || (request.verb() == Verb.LIST
                     && request.parameter("resourceVersion").equals("0")));
+  }
+
+  /// How often it has been idle between two requests.
+  long pauses() {
+    return pauses;
   }
 
   boolean hasInformer() {

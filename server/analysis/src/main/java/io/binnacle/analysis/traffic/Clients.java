@@ -27,8 +27,8 @@ final class Clients {
         new Client.Id(request.user(), request.program(), request.isBuiltIn()), Client::new);
   }
 
-  void noteRequest(Client client, ObservedRequest request) {
-    client.noteRequest(request);
+  void noteRequest(Client client, ObservedRequest request, long now) {
+    client.noteRequest(request, now);
     requestedResources.add(request.resource());
   }
 

@@ -1,5 +1,7 @@
 package io.binnacle.analysis.traffic;
 
+import java.util.Arrays;
+import io.binnacle.apimachinery.diff.FieldChange;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -26,6 +28,18 @@ record Edit(
   private static final Pattern TIMESTAMP = Pattern.compile("\\d\\d:\\d\\d:\\d\\d|\\b[12]\\d{9}");
 
   record Field(String path, FieldValue before, FieldValue after) {
+    /// Shows long values where they differ.
+    static Field of(FieldChange change, boolean isSecret) {
+      String before = change.before().map(Value::toJson).orElse("");
+      String after = change.after().map(Value::toJson).orElse("");
+      int common = Arrays.mismatch(before.toCharArray(), after.toCharArray());
+      int start = common < MAX_VALUE_LENGTH ? 0 : common - MAX_VALUE_LENGTH / 2;
+      return new Field(
+          change.pathText(MAX_PATH_LENGTH),
+          FieldValue.of(before, start, isSecret),
+          FieldValue.of(after, start, isSecret));
+    }
+
     boolean undoes(Field earlier) {
       return path.equals(earlier.path)
           && before.equals(earlier.after)
@@ -43,14 +57,13 @@ record Edit(
     static final FieldValue NONE = new FieldValue("(none)", 0);
     static final FieldValue PRESENT = new FieldValue("(present)", 0);
 
-    static FieldValue of(Optional<Value> value, boolean isSecret) {
-      return value
-          .map(Value::toJson)
-          .map(
-              json ->
-                  new FieldValue(
-                      isSecret ? "(hidden)" : Excerpt.of(json, MAX_VALUE_LENGTH), json.hashCode()))
-          .orElse(NONE);
+    /// @param start the first character to show
+    static FieldValue of(String json, int start, boolean isSecret) {
+      String text =
+          isSecret
+              ? "(hidden)"
+              : (start > 0 ? "…" : "") + Excerpt.of(json.substring(start), MAX_VALUE_LENGTH);
+      return json.isEmpty() ? NONE : new FieldValue(text, json.hashCode());
     }
   }
 
@@ -70,12 +83,7 @@ record Edit(
     List<Field> fields =
         diff.firstChanges().stream()
             .limit(MAX_FIELDS)
-            .map(
-                change ->
-                    new Field(
-                        change.pathText(MAX_PATH_LENGTH),
-                        FieldValue.of(change.before(), isSecret),
-                        FieldValue.of(change.after(), isSecret)))
+            .map(change -> Field.of(change, isSecret))
             .toList();
     return new Edit(
         write.client(),

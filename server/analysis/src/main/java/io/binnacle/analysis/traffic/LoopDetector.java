@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 /// Finds objects that are rewritten without end and without outside cause.
 ///
 /// A write that is not part of a streak counts as a cause for all streaks, since the server cannot
-/// know what a controller reacts to.
+/// know what a controller reacts to. At the [throttled pace][Pace#THROTTLED], the writer must also
+/// never be idle, which tells a loop from a timer.
 final class LoopDetector {
   private static final int MAX_OBJECTS = 1000;
 
@@ -21,6 +22,7 @@ final class LoopDetector {
   private static final int MAX_TEST_WRITES = 1000;
 
   private final Map<Bytes, Rewrites> objects = new LruMap<>(MAX_OBJECTS);
+  private final Pace pace;
   private final Clients clients;
   private final Suspects suspects;
   private final Supplier<ResourceCatalog> catalog;
@@ -28,7 +30,8 @@ final class LoopDetector {
   private long builtInWrites;
   private long possibleTestWrites;
 
-  LoopDetector(Clients clients, Suspects suspects, Supplier<ResourceCatalog> catalog) {
+  LoopDetector(Pace pace, Clients clients, Suspects suspects, Supplier<ResourceCatalog> catalog) {
+    this.pace = pace;
     this.clients = clients;
     this.suspects = suspects;
     this.catalog = catalog;
@@ -53,8 +56,11 @@ final class LoopDetector {
     if (write.client().isBuiltIn()) {
       builtInWrites++;
       current(write).ifPresent(Rewrites::noteBuiltInWrite);
+    } else if (pace == Pace.THROTTLED && clients.mayBeTest(write.client())) {
+      // A test that polls is never idle either.
+      causes++;
     } else if (clients.isReported(write.client()) && clients.isReaction(write)) {
-      Rewrites rewrites = current(write).orElseGet(() -> new Rewrites(write.time()));
+      Rewrites rewrites = current(write).orElseGet(() -> new Rewrites(pace, write.time()));
       objects.put(write.key(), rewrites);
       rewritten(rewrites, write, edit);
     } else {
@@ -75,7 +81,7 @@ final class LoopDetector {
     } else if (rewrites.mayBeTest()) {
       possibleTestWrites++;
     }
-    streak.add(write.time(), causesOf(rewrites));
+    streak.add(write.time(), causesOf(rewrites, write.client()));
     if (isProgress) {
       suspects.noteProgress(streak);
     } else if (isLoop(rewrites) && suspects.accepts(streak, write.time())) {
@@ -83,14 +89,16 @@ final class LoopDetector {
     }
   }
 
-  private long causesOf(Rewrites rewrites) {
+  private long causesOf(Rewrites rewrites, Client writer) {
     return causes
+        + (pace == Pace.THROTTLED ? writer.pauses() : 0)
         + (rewrites.drivesBuiltInController() ? 0 : builtInWrites)
         + (rewrites.mayBeTest() ? 0 : possibleTestWrites);
   }
 
-  private static boolean isLoop(Rewrites rewrites) {
+  private boolean isLoop(Rewrites rewrites) {
     return rewrites.isSampled()
+        && (pace == Pace.FAST || !rewrites.mayBePeriodic())
         && rewrites.streak().isSelfSustaining()
         && (!rewrites.mayBeTest() || rewrites.streak().count() > MAX_TEST_WRITES);
   }

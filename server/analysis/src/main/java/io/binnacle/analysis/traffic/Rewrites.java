@@ -16,8 +16,8 @@ final class Rewrites {
   private boolean mayBeTest;
   private int builtInWrites;
 
-  Rewrites(long now) {
-    this.streak = new Streak(now);
+  Rewrites(Pace pace, long now) {
+    this.streak = new Streak(pace, now);
   }
 
   Streak streak() {
@@ -40,6 +40,11 @@ final class Rewrites {
   /// Whether the sample could also come from a loop in the test.
   boolean mayBeTest() {
     return mayBeTest;
+  }
+
+  /// Whether the sample could come from periodic updates, if it is slow enough.
+  boolean mayBePeriodic() {
+    return edits.stream().anyMatch(edit -> edit.isOnlyStatus() || edit.setsTimestamp());
   }
 
   /// Whether an edit reports something new, such as the phase after a count of progress.
@@ -105,7 +110,7 @@ final class Rewrites {
             writers.size() > 1 ? Finding.Kind.FIGHT : Finding.Kind.HOT_LOOP,
             subject,
             /* isProblem= */ true,
-            "%s was rewritten %s with no outside cause".formatted(object, streak),
+            "%s was rewritten %s, and continued with no outside cause".formatted(object, streak),
             List.of(field.toString(), "by " + String.join(" and ", writers)));
   }
 }

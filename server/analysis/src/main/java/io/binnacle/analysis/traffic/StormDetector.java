@@ -73,7 +73,8 @@ final class StormDetector {
     Streak streak =
         streaks.compute(
             Target.of(client, request, name),
-            (_, known) -> known == null || known.hasEnded(now) ? new Streak(now) : known);
+            (_, known) ->
+                known == null || known.hasEnded(now) ? new Streak(Pace.FAST, now) : known);
     streak.add(now, causes);
     boolean isUncertain =
         clients.mayBeTest(client) || (name.isEmpty() && request.verb() == Verb.CREATE);

@@ -2,24 +2,13 @@ package io.binnacle.analysis.traffic;
 
 import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /// Repetitions of one action without a pause. Times are in nanoseconds.
 final class Streak {
-  private static final long PAUSE = TimeUnit.SECONDS.toNanos(1);
-
-  /// At client-go's default of 5 requests per second, a read and a write take 400 ms.
-  private static final long MAX_FAST_INTERVAL = TimeUnit.MILLISECONDS.toNanos(470);
-
-  /// Longer than the fast part of an exponential backoff.
-  private static final long MIN_DURATION = TimeUnit.MILLISECONDS.toNanos(2500);
-
   /// More repetitions than one cause explains, however fast they are.
   private static final int MANY_UNCAUSED = 40;
 
-  /// How close to the last repetition an interruption must be to explain the end.
-  private static final long INTERRUPTION_WINDOW = TimeUnit.MILLISECONDS.toNanos(600);
-
+  private final Pace pace;
   private final long start;
   private long last;
   private long count;
@@ -28,7 +17,8 @@ final class Streak {
   private long uncausedCount;
   private OptionalLong interruption = OptionalLong.empty();
 
-  Streak(long now) {
+  Streak(Pace pace, long now) {
+    this.pace = pace;
     start = now;
     last = now;
     uncausedSince = now;
@@ -36,7 +26,7 @@ final class Streak {
 
   /// @param causes a counter of the events that would explain a repetition
   void add(long now, long causes) {
-    if (causes != knownCauses || now - last > MAX_FAST_INTERVAL) {
+    if (causes != knownCauses || now - last > pace.maxInterval) {
       knownCauses = causes;
       uncausedSince = now;
       uncausedCount = 0;
@@ -51,16 +41,16 @@ final class Streak {
   }
 
   boolean hasEnded(long now) {
-    return now - last > PAUSE;
+    return now - last > pace.pause();
   }
 
   /// Whether it is fast and long, and continues without a cause.
   boolean isSelfSustaining() {
-    return last - (uncausedCount >= MANY_UNCAUSED ? start : uncausedSince) >= MIN_DURATION;
+    return last - (uncausedCount >= MANY_UNCAUSED ? start : uncausedSince) >= pace.minDuration;
   }
 
   boolean isRunning(long now) {
-    return now - last <= INTERRUPTION_WINDOW;
+    return now - last <= pace.interruptionWindow();
   }
 
   /// Notes an event that can end even an endless loop, such as a deletion.
@@ -71,7 +61,7 @@ final class Streak {
   }
 
   boolean isInterrupted() {
-    return interruption.isPresent() && last - interruption.getAsLong() <= INTERRUPTION_WINDOW;
+    return interruption.isPresent() && last - interruption.getAsLong() <= pace.interruptionWindow();
   }
 
   @Override

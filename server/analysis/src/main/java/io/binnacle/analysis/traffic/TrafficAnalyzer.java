@@ -28,6 +28,7 @@ public final class TrafficAnalyzer implements AutoCloseable {
   private final Suspects suspects = new Suspects();
   private final UnusedPermissions permissions = new UnusedPermissions();
   private final LoopDetector loops;
+  private final LoopDetector throttledLoops;
   private final FightDetector fights;
   private final StormDetector storms;
   private final DenialDetector denials;
@@ -47,7 +48,8 @@ public final class TrafficAnalyzer implements AutoCloseable {
     this.nanoTime = nanoTime;
     this.onClose = onClose;
     this.clients = new Clients(operator);
-    this.loops = new LoopDetector(clients, suspects, catalog);
+    this.loops = new LoopDetector(Pace.FAST, clients, suspects, catalog);
+    this.throttledLoops = new LoopDetector(Pace.THROTTLED, clients, suspects, catalog);
     this.fights = new FightDetector(clients);
     this.storms = new StormDetector(clients, suspects, catalog);
     this.denials = new DenialDetector(clients);
@@ -57,7 +59,8 @@ public final class TrafficAnalyzer implements AutoCloseable {
 
   synchronized void responded(ObservedRequest request, Response response) {
     Client client = clients.of(request);
-    clients.noteRequest(client, request);
+    long now = nanoTime.getAsLong();
+    clients.noteRequest(client, request, now);
     if (!clients.isReported(client)) {
       return;
     }
@@ -70,7 +73,7 @@ public final class TrafficAnalyzer implements AutoCloseable {
       permissions.allowed(request, clients.hasController(client));
     }
     deprecations.requested(client, request.address(), catalog.get());
-    storms.responded(client, request, response, nanoTime.getAsLong());
+    storms.responded(client, request, response, now);
   }
 
   /// @return to be called once, when the watch has ended
@@ -105,8 +108,12 @@ public final class TrafficAnalyzer implements AutoCloseable {
       suspects.interrupt(write.time());
     }
     clients.noteWrite(write);
-    Optional<Edit> edit = edits.sample(write, loops.wantsEdit(write) || fights.wantsEdit(write));
+    Optional<Edit> edit =
+        edits.sample(
+            write,
+            loops.wantsEdit(write) || throttledLoops.wantsEdit(write) || fights.wantsEdit(write));
     loops.written(write, edit);
+    throttledLoops.written(write, edit);
     fights.written(write, edit);
     storms.written(write);
 
@@ -115,6 +122,7 @@ public final class TrafficAnalyzer implements AutoCloseable {
 
   synchronized void disturbed() {
     loops.noteCause();
+    throttledLoops.noteCause();
     storms.noteCause();
     finalizers.noteDisturbance(nanoTime.getAsLong());
   }
