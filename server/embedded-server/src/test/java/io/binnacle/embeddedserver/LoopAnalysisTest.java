@@ -155,6 +155,25 @@ class LoopAnalysisTest {
   }
 
   @Test
+  void theBurstsOfATestAreCauses() {
+    suite.watch(WIDGETS);
+    suite.watch(CONFIG_MAPS);
+    for (int object = 0; object < 10; object++) {
+      String name = "burst" + object;
+      suite.create(CONFIG_MAPS, "{'metadata': {'name': '" + name + "'}}");
+      cluster.repeat(
+          50,
+          8,
+          i -> {
+            suite.patch(CONFIG_MAPS + "/" + name, "{'data': {'a': '" + i + "'}}");
+            writeStatus(i);
+          });
+    }
+
+    assertThat(cluster.findings()).isEmpty();
+  }
+
+  @Test
   void aLoopThatIsTooLongForATestIsFound() {
     suite.watch(WIDGETS);
     cluster.repeat(1100, 3, i -> suite.patch(WIDGET, size(i)));

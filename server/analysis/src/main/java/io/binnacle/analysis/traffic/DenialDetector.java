@@ -42,6 +42,9 @@ final class DenialDetector {
   }
 
   void allowed(Client client, ObservedRequest request) {
+    if (request.isSuperuser()) {
+      return;
+    }
     Permission permission = Permission.of(request);
     allowed.put(permission, roleChanges);
     // A rule may be limited to some names.

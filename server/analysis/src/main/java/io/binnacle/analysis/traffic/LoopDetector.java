@@ -43,7 +43,9 @@ final class LoopDetector {
 
   boolean wantsEdit(Write write) {
     return current(write)
-        .filter(rewrites -> rewrites.streak().count() >= ORDINARY_WRITES)
+        .filter(
+            rewrites ->
+                rewrites.streak().count() >= ORDINARY_WRITES && !rewrites.streak().isBurst())
         .isPresent();
   }
 
@@ -78,8 +80,9 @@ final class LoopDetector {
     Streak streak = rewrites.streak();
     if (streak.count() < ORDINARY_WRITES) {
       causes++;
-    } else if (rewrites.mayBeTest()) {
+    } else if (rewrites.isSampled() ? rewrites.mayBeTest() : clients.mayBeTest(write.client())) {
       possibleTestWrites++;
+      rewrites.notePossibleTestWrite();
     }
     streak.add(write.time(), causesOf(rewrites, write.client()));
     if (isProgress) {
@@ -93,7 +96,7 @@ final class LoopDetector {
     return causes
         + (pace == Pace.THROTTLED ? writer.pauses() : 0)
         + (rewrites.drivesBuiltInController() ? 0 : builtInWrites)
-        + (rewrites.mayBeTest() ? 0 : possibleTestWrites);
+        + (rewrites.mayBeTest() ? 0 : possibleTestWrites - rewrites.possibleTestWrites());
   }
 
   private boolean isLoop(Rewrites rewrites) {

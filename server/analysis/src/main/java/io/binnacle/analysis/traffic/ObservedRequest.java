@@ -1,5 +1,6 @@
 package io.binnacle.analysis.traffic;
 
+import io.binnacle.spi.model.UserInfo;
 import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -20,13 +21,15 @@ final class ObservedRequest {
       Set.of("leases.coordination.k8s.io", "events", "events.events.k8s.io");
 
   private final String user;
+  private final boolean isSuperuser;
   private final RequestInfo.ResourceInfo info;
   private final RawRequest raw;
   private final String resource;
   private volatile boolean hasCommitted;
 
-  ObservedRequest(String user, RequestInfo.ResourceInfo info, RawRequest raw) {
-    this.user = cut(user);
+  ObservedRequest(UserInfo user, RequestInfo.ResourceInfo info, RawRequest raw) {
+    this.user = cut(user.name());
+    this.isSuperuser = user.inGroup(UserInfo.MASTERS);
     this.info = info;
     this.raw = raw;
     this.resource = cut(info.resource().qualifiedResource());
@@ -53,6 +56,10 @@ final class ObservedRequest {
     String agent = raw.headers().first("user-agent").orElse("");
     int slash = agent.indexOf('/');
     return cut(slash < 0 ? agent : agent.substring(0, slash));
+  }
+
+  boolean isSuperuser() {
+    return isSuperuser;
   }
 
   boolean isBuiltIn() {

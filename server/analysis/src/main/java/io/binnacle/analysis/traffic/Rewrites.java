@@ -15,6 +15,7 @@ final class Rewrites {
   private final List<Edit> edits = new ArrayList<>();
   private boolean mayBeTest;
   private int builtInWrites;
+  private long possibleTestWrites;
 
   Rewrites(Pace pace, long now) {
     this.streak = new Streak(pace, now);
@@ -31,6 +32,15 @@ final class Rewrites {
   /// Whether a built-in controller reacts to the writes, so that its work is their effect.
   boolean drivesBuiltInController() {
     return builtInWrites >= MIN_EDITS;
+  }
+
+  void notePossibleTestWrite() {
+    possibleTestWrites++;
+  }
+
+  /// These are causes only for other objects.
+  long possibleTestWrites() {
+    return possibleTestWrites;
   }
 
   boolean isSampled() {

@@ -40,6 +40,11 @@ final class Streak {
     return count;
   }
 
+  /// Whether it is too brief so far to be worth a closer look.
+  boolean isBurst() {
+    return last - start < pace.maxInterval;
+  }
+
   boolean hasEnded(long now) {
     return now - last > pace.pause();
   }

@@ -52,7 +52,7 @@ public final class TrafficTap implements RequestInterceptor, AutoCloseable {
     if (analyzers.isEmpty() || !(info instanceof RequestInfo.ResourceInfo target)) {
       return next.get();
     }
-    ObservedRequest request = new ObservedRequest(user.name(), target, raw);
+    ObservedRequest request = new ObservedRequest(user, target, raw);
     Response response = REQUEST.with(request).call(next::get);
     if (request.isBuiltIn()) {
       return response;

@@ -23,7 +23,7 @@ record Write(
 
   /// Searches the text, since to parse every object would cost too much.
   boolean hasField(String name) {
-    return json.isPresent() && json.get().utf8().contains('"' + name + "\":");
+    return json.isPresent() && json.get().utf8().contains(name + "\":");
   }
 
   /// Whether it is an Event, or renews a Lease or one of the older locks of leader election.
