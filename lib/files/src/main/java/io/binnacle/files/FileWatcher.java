@@ -6,6 +6,8 @@ import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -21,6 +23,7 @@ public final class FileWatcher {
 
   private final Meters meters;
   private final List<WatchedFiles<?>> watched = new CopyOnWriteArrayList<>();
+  private final Set<Path> filesWithGauge = ConcurrentHashMap.newKeySet();
 
   /// @param meters for the metrics of reloads and of files that cannot be used
   public FileWatcher(Meters meters) {
@@ -51,10 +54,9 @@ public final class FileWatcher {
 
   private <T> Supplier<T> add(WatchedFiles<T> added) {
     Path name = added.firstFile();
-    // Several values may come from one file, which has one gauge.
-    boolean hasGauge = watched.stream().anyMatch(entry -> entry.firstFile().equals(name));
     watched.add(added);
-    if (!hasGauge) {
+    // Several values may come from one file, which has one gauge.
+    if (filesWithGauge.add(name)) {
       meters.gauge("broken", () -> isBroken(name) ? 1 : 0, "file", name.toString());
     }
     return added;
