@@ -22,6 +22,8 @@ import io.binnacle.json.Json;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.LauncherMonitor;
 import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import io.binnacle.settings.Topic;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import java.io.IOException;
@@ -68,6 +70,12 @@ public final class ExploreCommand {
 
   private int exploreAndReport() throws SpiException, InterruptedException {
     TestCommand.of(options.command(), environment).requireProgram();
+    call.configuration()
+        .rejectChanged(
+            Setting.values().stream()
+                .filter(setting -> setting.topic() == Topic.ENCRYPTION)
+                .toList(),
+            "cannot be set here: explore compares the stored objects");
     prepareOutputs();
     LauncherMonitor.start();
     SignalForwarding.onSignal(signal::set);

@@ -30,7 +30,8 @@ class ExploreOptionsTest {
       --step DIR/a.yaml DIR/a.yaml --replay down:3 -- sh | is not a fault of these steps
       --step DIR/a.yaml --keep DIR -- sh | --keep: needs --replay
       --step DIR/a.yaml --append-args -- sh | --append-args: needs --as
-      --step DIR/a.yaml -- DIR/operator | command not found
+      --step DIR/a.yaml --encrypt-secrets -- /bin/sh | --encrypt-secrets: cannot be set here
+          --step DIR/a.yaml -- DIR/operator | command not found
       --step DIR/a.yaml --replay down:1 --keep DIR -- /bin/sh | is not empty
       --step DIR/a.yaml --json DIR/none/out.json -- /bin/sh | cannot write
       """)
