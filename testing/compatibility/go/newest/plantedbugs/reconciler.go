@@ -22,7 +22,7 @@ type bug string
 const (
 	// Removes the finalizer before the cleanup.
 	finalizerFirst bug = "finalizer-first"
-	// Creates a Secret with a generated name if its cache has none.
+	// Creates a Secret with a generated name until its cache has one.
 	trustsCache bug = "trusts-cache"
 	// Creates the Service only together with the Secret.
 	createsOnce bug = "creates-once"
@@ -34,11 +34,15 @@ const (
 	dropsError bug = "drops-error"
 	// After a timeout, counts its reconciliations in the status, each of which causes the next.
 	countsRetries bug = "counts-retries"
+	// The same without a timeout.
+	countsAlways bug = "counts-always"
 )
 
 const (
 	finalizer = "example.com/index"
 	maxPages  = 5
+
+	usualCacheDelay = 150 * time.Millisecond
 )
 
 type site = unstructured.Unstructured
@@ -139,6 +143,11 @@ func (r *reconciler) secret(ctx context.Context, s *site) error {
 	}
 	if r.bug == trustsCache {
 		secret.Name, secret.GenerateName = "", s.GetName()+"-"
+		if err := r.Create(ctx, secret); err != nil {
+			return err
+		}
+		time.Sleep(usualCacheDelay)
+		return r.secret(ctx, s)
 	}
 	err := r.Create(ctx, secret)
 	r.ownsSecret = r.ownsSecret || err == nil
@@ -193,7 +202,7 @@ func (r *reconciler) status(ctx context.Context, s *site) error {
 		return nil
 	}
 	r.reported = s.GetGeneration()
-	if r.bug == countsRetries && r.hadTimeout {
+	if r.bug == countsAlways || (r.bug == countsRetries && r.hadTimeout) {
 		r.retries++
 	}
 	// A restarted process does not know the deadline, and does not wait for it.

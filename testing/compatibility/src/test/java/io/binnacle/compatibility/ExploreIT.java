@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -75,7 +76,9 @@ class ExploreIT {
                 "Site default/web differs in status"));
     assertThat(bugs.stream().gather(Gatherers.mapConcurrent(3, this::explore)).toList())
         .zipSatisfy(
-            bugs, (output, bug) -> assertThat(output).contains("Finding 1: " + bug.title()));
+            bugs,
+            (output, bug) ->
+                assertThat(output).containsPattern("Finding \\d: " + Pattern.quote(bug.title())));
   }
 
   private String explore(Bug bug) {
@@ -159,7 +162,7 @@ class ExploreIT {
                 0,
                 EXPLORE
                     + "--step pages-0.yaml --faults kill --parallel 3 --recovery 8s -- plantedbugs -warm-up 7s"))
-        .contains("No findings.");
+        .containsPattern("No findings. Faults: \\d passed");
   }
 
   @Test
@@ -168,6 +171,12 @@ class ExploreIT {
         .contains("  broken", "the operator exited with code 3");
     assertThat(run(2, EXPLORE + "--step delete:pages-0.yaml -- plantedbugs"))
         .contains("step 1 (delete pages-0.yaml) failed", "not found");
+    assertThat(
+            run(
+                2,
+                EXPLORE
+                    + "--step pages-0.yaml --step-timeout 1s -- plantedbugs -bug counts-always"))
+        .contains("does not settle without faults", "(status.retries)");
   }
 
   @Test

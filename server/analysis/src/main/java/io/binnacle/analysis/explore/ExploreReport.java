@@ -58,6 +58,24 @@ public record ExploreReport(Duration settleTime, List<Finding> findings, List<Tr
     }
   }
 
+  /// Returns this report for a baseline that has turned out to be incomplete.
+  ExploreReport unconfirmed(String reason) {
+    return new ExploreReport(
+        settleTime,
+        List.of(),
+        trials.stream()
+            .map(
+                trial ->
+                    trial.result() == Result.FAILED
+                        ? new Trial(
+                            trial.fault(),
+                            Result.UNCONFIRMED,
+                            trial.detail() + "; " + reason,
+                            trial.time())
+                        : trial)
+            .toList());
+  }
+
   public List<Trial> trialsWith(Result result) {
     return trials.stream().filter(trial -> trial.result() == result).toList();
   }

@@ -4,6 +4,7 @@ import io.binnacle.analysis.explore.ExploreReport.Result;
 import io.binnacle.analysis.explore.ExploreReport.Trial;
 import io.binnacle.analysis.explore.trial.Scenario;
 import io.binnacle.analysis.explore.trial.ScenarioException;
+import io.binnacle.analysis.explore.trial.StoppedException;
 import io.binnacle.analysis.explore.trial.TrialCluster;
 import io.binnacle.analysis.explore.trial.TrialFault;
 import io.binnacle.apimachinery.thread.ParallelLoop;
@@ -56,20 +57,26 @@ public record Explorer(
                     .formatted(finished.incrementAndGet(), selected.size(), describe(trial)));
           }
         });
-    if (references.latePause().isPresent()) {
-      return explore(afterLatePause(scenario, references.latePause().get()), types);
+    ExploreReport report =
+        new ExploreReport(
+            scenario.settleTime(),
+            findings.all(),
+            faults.stream()
+                .map(
+                    fault ->
+                        trials.getOrDefault(
+                            fault,
+                            new Trial(
+                                fault, Result.SKIPPED, "not selected by --faults", Duration.ZERO)))
+                .toList());
+    if (references.latePause().isEmpty()) {
+      return report;
     }
-    return new ExploreReport(
-        scenario.settleTime(),
-        findings.all(),
-        faults.stream()
-            .map(
-                fault ->
-                    trials.getOrDefault(
-                        fault,
-                        new Trial(
-                            fault, Result.SKIPPED, "not selected by --faults", Duration.ZERO)))
-            .toList());
+    try {
+      return explore(afterLatePause(scenario, references.latePause().get()), types);
+    } catch (StoppedException stopped) {
+      return report.unconfirmed("no time was left to try again with a longer --settle");
+    }
   }
 
   /// Tries one fault once.

@@ -76,7 +76,9 @@ final class FaultInvestigation implements FaultTrial.Listener {
       if (findings.all().isEmpty()) {
         throw withoutFault;
       }
-      return trial(Result.SKIPPED, String.valueOf(withoutFault.getMessage()));
+      return trial(
+          suspicion.isPresent() ? Result.UNCONFIRMED : Result.SKIPPED,
+          String.valueOf(withoutFault.getMessage()));
     } catch (StoppedException stopped) {
       return suspicion
           .map(
@@ -100,7 +102,10 @@ final class FaultInvestigation implements FaultTrial.Listener {
     Symptom suspect = lasting.getFirst();
     references.challenge(first.step());
     for (int i = 0; i < REPEATS && !findings.unexplained(lasting).isEmpty(); i++) {
-      List<Symptom> again = attempt() instanceof Diverged repeat ? repeat.symptoms() : List.of();
+      List<Symptom> again =
+          attempt() instanceof Diverged repeat && repeat.step() == first.step()
+              ? repeat.symptoms()
+              : List.of();
       lasting = lasting.stream().filter(symptom -> symptom.isAmong(again)).toList();
       if (lasting.isEmpty()) {
         return trial(Result.UNCONFIRMED, "did not repeat: " + suspect.describe());

@@ -1,6 +1,5 @@
 package io.binnacle.analysis.explore;
 
-import io.binnacle.analysis.explore.state.ObjectWrite;
 import io.binnacle.analysis.explore.trial.Baseline;
 import io.binnacle.analysis.explore.trial.ReferenceRun;
 import io.binnacle.analysis.explore.trial.RunContext;
@@ -66,9 +65,10 @@ final class ReferenceRuns {
     for (int i = 1; i <= FIRST_RUNS; i++) {
       progress.accept("running the scenario without faults (%s of %s)".formatted(i, FIRST_RUNS));
       ReferenceRun run = ReferenceRun.of(context(), scenario.lastStep(), Duration.ZERO);
-      if (run.steps().getLast().state().writes().stream().noneMatch(ObjectWrite::isByOperator)) {
+      if (run.steps().getLast().state().writes().stream()
+          .noneMatch(write -> write.isByOperator() && write.step() > 0)) {
         throw new ScenarioException(
-            "the operator changed no object; check that it uses KUBECONFIG and may write in the steps' namespace, or raise --settle",
+            "the operator reacted to no step; check that it uses KUBECONFIG and may write in the steps' namespace, or raise --settle",
             run.output());
       }
       add(run.steps());

@@ -83,6 +83,9 @@ public final class ExploreCommand {
     try {
       ExploreReport report = explore();
       print(report);
+      if (report.trialsWith(ExploreReport.Result.SKIPPED).size() == report.trials().size()) {
+        throw CommandErrors.usage("no fault was tried; check --faults and --budget");
+      }
       status = report.findings().isEmpty() ? 0 : FINDINGS;
     } catch (SpiException e) {
       if (signal.get() == 0) {

@@ -63,7 +63,8 @@ record ReportText(ExploreReport report, Function<TrialFault, String> replay) {
             "After " + finding.step() + ":",
             finding.symptoms().stream().map(Symptom::describe).toList()));
     if (finding.faults().size() > 1) {
-      lines.add("Also caused by: " + some(finding.faults().subList(1, finding.faults().size())));
+      lines.add(
+          "Same symptoms after: " + some(finding.faults().subList(1, finding.faults().size())));
     }
     lines.addAll(
         section(

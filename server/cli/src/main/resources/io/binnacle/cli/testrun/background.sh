@@ -4,6 +4,6 @@ exec 3<&0 < /dev/null
 # The second subshell keeps the guard from being a child of the program, which may wait for all of its children.
 ( (
   read -r _ <&3
-  kill -s KILL -- "-$$"
+  kill -s KILL -- "-$$" "$$"
 ) > /dev/null 2>&1 & )
 exec "$@" 3<&-

@@ -27,6 +27,9 @@ public record IgnoredFields(List<String> rules) {
 
   /// Returns the other fields in which two versions of an object differ.
   List<FieldChange> differences(ObjectName object, ObjectValue before, ObjectValue after) {
+    if (before.equals(after)) {
+      return List.of();
+    }
     return ObjectDiff.between(before, after).firstChanges().stream()
         .flatMap(change -> remainder(object, change))
         .toList();

@@ -39,16 +39,42 @@ public final class StateComparison {
   private final Map<ObjectName, ObjectValue> originals = new LinkedHashMap<>();
   private final Set<ObjectName> writtenByClients = new LinkedHashSet<>();
   private final Set<ObjectName> withBuiltInStatus = new HashSet<>();
+  private final Map<ObjectName, VaryingFields> varyingFields = new HashMap<>();
 
-  /// @param references at least one
+  /// @param referencesByStep at least one for each step
   public StateComparison(
-      List<ClusterState> references, ClusterState actual, IgnoredFields ignored) {
-    this.references = references;
+      List<List<ClusterState>> referencesByStep,
+      int step,
+      ClusterState actual,
+      IgnoredFields ignored) {
+
+    this.references = referencesByStep.get(step);
     this.actual = actual;
     this.ignored = ignored;
     this.names = new RandomNames(references);
     references.forEach(this::index);
     index(actual);
+    // The order of a Go map can be the same in all runs of one step by chance.
+    referencesByStep.forEach(this::learnVaryingFields);
+  }
+
+  private void learnVaryingFields(List<ClusterState> runs) {
+    Map<ObjectName, List<ObjectValue>> first = new HashMap<>();
+    for (ClusterState run : runs) {
+      objectsOf(run)
+          .forEach(
+              (name, objects) -> {
+                List<ObjectValue> model = first.computeIfAbsent(name, _ -> objects);
+                for (int i = 0; i < Math.min(model.size(), objects.size()); i++) {
+                  varyingFieldsOf(name)
+                      .learn(ignored.differences(name, model.get(i), objects.get(i)));
+                }
+              });
+    }
+  }
+
+  private VaryingFields varyingFieldsOf(ObjectName name) {
+    return varyingFields.computeIfAbsent(name, _ -> new VaryingFields());
   }
 
   private void index(ClusterState run) {
@@ -106,6 +132,7 @@ public final class StateComparison {
               .computeIfAbsent(pattern, _ -> new ArrayList<>())
               .add(withBuiltInStatus.contains(pattern) ? object.without("status") : object);
         });
+    byPattern.keySet().retainAll(writtenByClients);
     return byPattern;
   }
 
@@ -130,12 +157,7 @@ public final class StateComparison {
               describeCount(found, nearest)));
     }
     List<ObjectValue> model = Collections.max(expected, Comparator.comparingInt(List::size));
-    VaryingFields varying = new VaryingFields();
-    for (List<ObjectValue> run : expected) {
-      for (int i = 0; i < run.size(); i++) {
-        varying.learn(ignored.differences(name, model.get(i), run.get(i)));
-      }
-    }
+    VaryingFields varying = varyingFieldsOf(name);
     List<Symptom> symptoms = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {
       ObjectValue object = found.get(i);

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// One way in which a run differs from the runs without faults.
 ///
-/// @param subject an object's [pattern][RandomNames#pattern], the operator or a step
+/// @param subject an object's [pattern][RandomNames#pattern], or the operator
 /// @param field empty unless the type is [Type#DIFFERENT]
 /// @param detail may be empty; has no value of a Secret
 public record Symptom(Type type, String subject, String field, String detail) {
@@ -15,8 +15,7 @@ public record Symptom(Type type, String subject, String field, String detail) {
     DUPLICATED("is duplicated"),
     LEAKED("is left behind"),
     MISSING("is missing"),
-    DIFFERENT("differs in "),
-    FAILED("fails");
+    DIFFERENT("differs in ");
 
     private final String phrase;
 

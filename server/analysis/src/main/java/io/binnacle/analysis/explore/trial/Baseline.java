@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What the scenario does without faults.
@@ -28,6 +29,10 @@ public record Baseline(List<List<StepResult>> runs) {
 
   public List<ClusterState> states(int step) {
     return results(step).map(StepResult::state).toList();
+  }
+
+  List<List<ClusterState>> statesByStep() {
+    return IntStream.range(0, runs.getFirst().size()).mapToObj(this::states).toList();
   }
 
   public RandomNames names(int step) {

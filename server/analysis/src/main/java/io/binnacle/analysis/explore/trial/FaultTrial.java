@@ -86,23 +86,30 @@ public final class FaultTrial {
     }
   }
 
-  /// While the operator is away, a step may fail because it needs a webhook or waits for a result.
-  private TrialOutcome afterFailedStep(String message) {
-    boolean wasAway =
-        switch (fault.type()) {
-          case DOWN, KILL -> run.step() == fault.step();
-          case MISS -> true;
-          case LAG, LOST, REFUSE -> false;
-        };
-    return wasAway
-        ? new TrialOutcome.Skipped("while the operator was away, " + message)
-        : diverged(List.of(Symptom.of(Symptom.Type.FAILED, "step " + run.step(), message)));
+  /// A step can fail because it needs a webhook, or waits less than a correct operator may take.
+  /// The state can then be judged only if the step has made all of its changes.
+  private TrialOutcome afterFailedStep(String message) throws SpiException, InterruptedException {
+    int step = run.step();
+    TrialOutcome skipped = new TrialOutcome.Skipped("with the fault, " + message);
+    boolean isAway =
+        fault.type() == TrialFault.Type.MISS
+            || (fault.type() == TrialFault.Type.DOWN && step == fault.step());
+    int changes = run.result().state().writesBy(Author.STEP, step).size();
+    if (isAway || changes < baseline.states(step).getFirst().writesBy(Author.STEP, step).size()) {
+      return skipped;
+    }
+    run.story().add(message);
+    return awaitResult(/* isDisturbed= */ true).orElse(skipped);
   }
 
   /// Returns the outcome if the trial ends with this step.
   private Optional<TrialOutcome> runStep(int step) throws SpiException, InterruptedException {
     run.perform(step, scenario.stepTimeout().plus(scenario.recoveryTime()));
     run.awaitSettledOrFault();
+    // A stall of the machine must not teach the baseline that a half-finished state is usual.
+    if (!hasFaultOccurred() && !run.symptoms().isEmpty()) {
+      var _ = run.await(usualLimit(step), () -> hasFaultOccurred() || run.symptoms().isEmpty());
+    }
     if (hasFaultOccurred()) {
       return awaitResult(
           /* isDisturbed= */ step == fault.step() || fault.type() == TrialFault.Type.LAG);
@@ -193,14 +200,12 @@ public final class FaultTrial {
     Duration quiet = quietAfterFault();
     Duration settled = Collections.max(List.of(quiet, scenario.settleTime()));
     BooleanSupplier isFine =
-        () ->
-            run.isAsExpectedFor(quiet)
-                || (!isDisturbed && run.hasEndedAsUsual())
-                || (run.isQuietFor(settled) && run.symptoms().isEmpty());
+        () -> run.isAsExpectedFor(quiet) || (!isDisturbed && run.hasEndedAsUsual());
     boolean hasSettled =
         run.await(
-            usualLimit(run.step()).plus(settled),
-            () -> isFine.getAsBoolean() || run.isQuietFor(settled));
+                usualLimit(run.step()).plus(settled),
+                () -> isFine.getAsBoolean() || (run.isWatching() && run.isQuietFor(settled)))
+            || run.isQuietFor(settled);
     List<Symptom> symptoms = hasSettled ? run.symptoms() : List.of(run.whyUnsettled());
     // No wait undoes a deletion.
     if (!symptoms.stream().allMatch(symptom -> symptom.type() == Symptom.Type.EXTRA_DELETION)

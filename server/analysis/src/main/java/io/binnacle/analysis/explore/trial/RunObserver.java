@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 /// changes anything. Thread-safe.
 final class RunObserver implements RequestInterceptor {
   /// Ends a runaway operator before it fills the heap.
-  private static final long MAX_BYTES = 32 << 20;
+  static final long MAX_BYTES = 32 << 20;
 
   private static final int MIN_BYTES_PER_WRITE = 2 << 10;
   private static final String INJECTED = "a fault was injected";

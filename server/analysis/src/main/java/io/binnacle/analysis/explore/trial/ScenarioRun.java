@@ -164,14 +164,19 @@ final class ScenarioRun implements AutoCloseable {
         () -> story.fault().isPresent() || hasSettled.getAsBoolean())) {
       Symptom symptom = whyUnsettled();
       throw new ScenarioException(
-          "%s does not settle without faults: %s: %s; if that is intended, use %s"
-              .formatted(
-                  scenario.describe(step),
-                  symptom.subject(),
-                  symptom.detail(),
-                  isOperatorUp() ? "--ignore or --step-timeout" : "--step-timeout"),
+          "%s does not settle without faults: %s: %s; %s"
+              .formatted(scenario.describe(step), symptom.subject(), symptom.detail(), remedy()),
           operator.lastOutput());
     }
+  }
+
+  private String remedy() {
+    if (observer.isFull()) {
+      return "the run has reached its limit of "
+          + (RunObserver.MAX_BYTES >> 20)
+          + " MiB of writes; if that is intended, use --ignore";
+    }
+    return "if that is intended, use " + (isOperatorUp() ? "--ignore or " : "") + "--step-timeout";
   }
 
   boolean hasEndedAsUsual() {
@@ -184,12 +189,17 @@ final class ScenarioRun implements AutoCloseable {
   boolean isAsExpectedFor(Duration time) {
     return !context.baseline().runs().isEmpty()
         && isQuietFor(time)
-        && operator
-            .connection()
-            .watched()
-            .keySet()
-            .containsAll(context.baseline().watches(0).keySet())
+        && isWatching()
         && symptoms().isEmpty();
+  }
+
+  /// Whether the operator has opened the watches with which it usually starts.
+  boolean isWatching() {
+    return operator
+        .connection()
+        .watched()
+        .keySet()
+        .containsAll(context.baseline().watches(0).keySet());
   }
 
   boolean isQuietFor(Duration time) {
@@ -205,7 +215,7 @@ final class ScenarioRun implements AutoCloseable {
     if (compared.filter(last -> last.writes() == changes.size()).isEmpty()) {
       ClusterState state = changes.state();
       StateComparison comparison =
-          new StateComparison(context.baseline().states(step), state, scenario.ignored());
+          new StateComparison(context.baseline().statesByStep(), step, state, scenario.ignored());
       compared = Optional.of(new Compared(state.writes().size(), comparison.symptoms(missedStep)));
     }
     return compared.get().symptoms();

@@ -60,8 +60,7 @@ class StateComparisonTest {
     }
 
     List<String> comparedWith(OptionalInt missed, Run... references) {
-      return new StateComparison(
-              Stream.of(references).map(run -> run.log.state()).toList(), log.state(), ignored)
+      return new StateComparison(List.of(states(references)), 0, log.state(), ignored)
           .symptoms(missed).stream().map(Symptom::describe).toList();
     }
   }
@@ -75,6 +74,10 @@ class StateComparisonTest {
     } catch (MalformedException e) {
       throw new AssertionError(e);
     }
+  }
+
+  private static List<ClusterState> states(Run... runs) {
+    return Stream.of(runs).map(run -> run.log.state()).toList();
   }
 
   private Run with(String yaml) {
@@ -106,6 +109,17 @@ class StateComparisonTest {
       String first, String second, String actual, @Nullable String symptom) {
     assertThat(with(actual).comparedWith(with(first), with(second)))
         .isEqualTo(symptom == null ? List.of() : List.of("ConfigMap web: " + symptom));
+  }
+
+  @Test
+  void aFieldThatVariesInOneStepMayVaryInAll() {
+    List<List<ClusterState>> steps =
+        List.of(states(with("{a: 1}"), with("{a: 1}")), states(with("{a: 1}"), with("{a: 2}")));
+
+    assertThat(
+            new StateComparison(steps, 0, with("{a: 3}").log.state(), ignored)
+                .symptoms(OptionalInt.empty()))
+        .isEmpty();
   }
 
   @Test
