@@ -1,16 +1,15 @@
 package io.binnacle.analysis.traffic;
 
-import java.util.Arrays;
-import io.binnacle.apimachinery.diff.FieldChange;
-import io.binnacle.spi.value.Bytes;
-import io.binnacle.apimachinery.diff.Excerpt;
+import io.binnacle.analysis.ValueExcerpts;
 import io.binnacle.apimachinery.codec.JsonReader;
-import java.util.List;
+import io.binnacle.apimachinery.diff.FieldChange;
 import io.binnacle.apimachinery.diff.ObjectDiff;
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import io.binnacle.spi.value.Value;
 
 /// The fields that a write has changed, in a form that is small and safe to print.
 ///
@@ -28,16 +27,15 @@ record Edit(
   private static final Pattern TIMESTAMP = Pattern.compile("\\d\\d:\\d\\d:\\d\\d|\\b[12]\\d{9}");
 
   record Field(String path, FieldValue before, FieldValue after) {
-    /// Shows long values where they differ.
     static Field of(FieldChange change, boolean isSecret) {
-      String before = change.before().map(Value::toJson).orElse("");
-      String after = change.after().map(Value::toJson).orElse("");
-      int common = Arrays.mismatch(before.toCharArray(), after.toCharArray());
-      int start = common < MAX_VALUE_LENGTH ? 0 : common - MAX_VALUE_LENGTH / 2;
+      ValueExcerpts shown =
+          isSecret
+              ? new ValueExcerpts(Optional.empty(), Optional.empty())
+              : ValueExcerpts.of(change, MAX_VALUE_LENGTH);
       return new Field(
           change.pathText(MAX_PATH_LENGTH),
-          FieldValue.of(before, start, isSecret),
-          FieldValue.of(after, start, isSecret));
+          FieldValue.of(change.before(), shown.before()),
+          FieldValue.of(change.after(), shown.after()));
     }
 
     boolean undoes(Field earlier) {
@@ -57,13 +55,10 @@ record Edit(
     static final FieldValue NONE = new FieldValue("(none)", 0);
     static final FieldValue PRESENT = new FieldValue("(present)", 0);
 
-    /// @param start the first character to show
-    static FieldValue of(String json, int start, boolean isSecret) {
-      String text =
-          isSecret
-              ? "(hidden)"
-              : (start > 0 ? "…" : "") + Excerpt.of(json.substring(start), MAX_VALUE_LENGTH);
-      return json.isEmpty() ? NONE : new FieldValue(text, json.hashCode());
+    static FieldValue of(Optional<Value> value, Optional<String> shown) {
+      return value
+          .map(present -> new FieldValue(shown.orElse("(hidden)"), present.hashCode()))
+          .orElse(NONE);
     }
   }
 

@@ -1,24 +1,21 @@
 package io.binnacle.analysis.traffic;
 
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.kernel.exchange.AuditObject;
+import io.binnacle.analysis.PeriodicWrites;
 import io.binnacle.apimachinery.diff.Excerpt;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.request.RequestInfo;
-import io.binnacle.kernel.exchange.Response;
 import io.binnacle.apimachinery.diff.SecretValues;
-import java.util.Set;
+import io.binnacle.kernel.exchange.AuditObject;
+import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.Verb;
+import io.binnacle.kernel.request.RequestInfo;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
 
 /// A request for a resource. Its texts are cut, so that an analyzer can keep them.
 final class ObservedRequest {
   /// Fits every valid name.
   private static final int MAX_TEXT_LENGTH = 400;
-
-  private static final Set<String> PERIODIC_RESOURCES =
-      Set.of("leases.coordination.k8s.io", "events", "events.events.k8s.io");
 
   private final String user;
   private final boolean isSuperuser;
@@ -125,7 +122,7 @@ final class ObservedRequest {
 
   /// Whether the resource is meant to be written without end.
   boolean isPeriodic() {
-    return PERIODIC_RESOURCES.contains(resource);
+    return PeriodicWrites.RESOURCES.contains(resource);
   }
 
   void markCommitted() {

@@ -1,5 +1,6 @@
 package io.binnacle.analysis.traffic;
 
+import io.binnacle.analysis.PeriodicWrites;
 import io.binnacle.spi.value.Bytes;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ record Write(
   /// Whether it is an Event, or renews a Lease or one of the older locks of leader election.
   boolean isPeriodic() {
     return switch (request.resource()) {
-      case "configmaps", "endpoints" -> hasField("control-plane.alpha.kubernetes.io/leader");
+      case "configmaps", "endpoints" -> hasField(PeriodicWrites.LEADER_ANNOTATION);
       default -> request.isPeriodic();
     };
   }

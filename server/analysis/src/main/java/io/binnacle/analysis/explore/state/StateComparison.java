@@ -1,13 +1,11 @@
 package io.binnacle.analysis.explore.state;
 
+import io.binnacle.analysis.ValueExcerpts;
 import io.binnacle.analysis.explore.state.ObjectWrite.Action;
 import io.binnacle.analysis.explore.state.ObjectWrite.Author;
-import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.diff.FieldChange;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -212,22 +210,15 @@ public final class StateComparison {
   }
 
   private static Symptom describe(ObjectName name, FieldChange change) {
-    String found = change.after().map(Value::toJson).orElse("unset");
-    String expected = change.before().map(Value::toJson).orElse("unset");
     String detail;
     if (name.qualifiedKind().equals("Secret")) {
       detail = change.after().isEmpty() ? "is unset" : "has another value";
     } else {
-      // Long values, such as configuration files, are shown where they begin to differ.
-      int same = Arrays.mismatch(found.toCharArray(), expected.toCharArray());
-      int from = same < MAX_VALUE_LENGTH / 2 ? 0 : same - MAX_VALUE_LENGTH / 4;
-      detail = "is " + excerpt(found, from) + " instead of " + excerpt(expected, from);
+      ValueExcerpts shown = ValueExcerpts.of(change, MAX_VALUE_LENGTH);
+      detail =
+          "is " + shown.after().orElse("unset") + " instead of " + shown.before().orElse("unset");
     }
     return new Symptom(
         Symptom.Type.DIFFERENT, name.toString(), IgnoredFields.pathOf(change), detail);
-  }
-
-  private static String excerpt(String value, int from) {
-    return (from == 0 ? "" : "…") + Excerpt.of(value.substring(from), MAX_VALUE_LENGTH);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.analysis.explore.trial;
 
+import io.binnacle.analysis.PeriodicWrites;
 import io.binnacle.analysis.explore.state.ObjectName;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embedded.HttpCall;
@@ -15,9 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The leader election locks that the operator holds. They are released for a new process, which
 /// would otherwise wait for them to expire. Thread-safe.
 final class LeaderLocks {
-  /// Older clients keep the lock in this annotation of a ConfigMap or Endpoints.
-  private static final String ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
-
   /// The patches that release them, by path.
   private final Map<String, ObjectValue> held = new ConcurrentHashMap<>();
 
@@ -32,9 +30,15 @@ final class LeaderLocks {
           .map(_ -> ObjectValue.empty().withAt(Value.of(""), "spec", "holderIdentity"));
     }
     return object
-        .text("metadata", "annotations", ANNOTATION)
+        .text("metadata", "annotations", PeriodicWrites.LEADER_ANNOTATION)
         .map(
-            _ -> ObjectValue.empty().withAt(Value.of("{}"), "metadata", "annotations", ANNOTATION));
+            _ ->
+                ObjectValue.empty()
+                    .withAt(
+                        Value.of("{}"),
+                        "metadata",
+                        "annotations",
+                        PeriodicWrites.LEADER_ANNOTATION));
   }
 
   void noteHeld(GroupVersionResource resource, ObjectValue lock) {

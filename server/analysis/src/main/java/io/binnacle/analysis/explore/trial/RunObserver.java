@@ -1,5 +1,6 @@
 package io.binnacle.analysis.explore.trial;
 
+import io.binnacle.analysis.PeriodicWrites;
 import io.binnacle.analysis.explore.state.ChangeLog;
 import io.binnacle.analysis.explore.state.ChangeLog.Pending;
 import io.binnacle.analysis.explore.state.ObjectWrite;
@@ -31,7 +32,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -45,10 +45,6 @@ final class RunObserver implements RequestInterceptor {
 
   private static final int MIN_BYTES_PER_WRITE = 2 << 10;
   private static final String INJECTED = "a fault was injected";
-
-  /// These requests come at their own pace, and a leader that is cut off from its Lease would exit.
-  private static final Set<String> BACKGROUND =
-      Set.of("leases.coordination.k8s.io", "events", "events.events.k8s.io");
 
   private static final RequestContext.Key<Origin> ORIGIN = new RequestContext.Key<>();
 
@@ -110,8 +106,9 @@ final class RunObserver implements RequestInterceptor {
     }
     Origin origin = new Origin(authorOf(user, raw), request.resource(), new AtomicBoolean());
     Supplier<Response> handler = () -> ORIGIN.with(origin).call(next::get);
+    // These requests show no progress, and a leader that is cut off from its Lease would exit.
     if (origin.author() != Author.OPERATOR
-        || BACKGROUND.contains(request.resource().qualifiedResource())) {
+        || PeriodicWrites.RESOURCES.contains(request.resource().qualifiedResource())) {
       return handler.get();
     }
     Response response = operator.connection().handle(user.name(), request, handler);
