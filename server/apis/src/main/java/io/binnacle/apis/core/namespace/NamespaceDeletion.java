@@ -58,6 +58,8 @@ final class NamespaceDeletion implements DeletionStrategy {
   @Override
   public DeleteOptions optionsForAdmission(
       RequestTarget target, ObjectValue namespace, DeleteOptions options) {
-    return options.uid().isEmpty() ? options.withUid(Metadata.uid(namespace)) : options;
+    DeleteOptions seen =
+        Metadata.isBeingDeleted(namespace) ? options.withoutNegativeGracePeriod() : options;
+    return seen.uid().isEmpty() ? seen.withUid(Metadata.uid(namespace)) : seen;
   }
 }
