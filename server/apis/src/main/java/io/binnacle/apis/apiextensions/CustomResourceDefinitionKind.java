@@ -7,6 +7,7 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.table.PrintedObject;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.kind.DefaultOnReadMark;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
 import io.binnacle.kernel.strategy.KindTraits;
@@ -44,6 +45,7 @@ public final class CustomResourceDefinitionKind {
             computed(
                 "apiextensions.v1.CustomResourceDefinitionSpec",
                 CustomResourceDefinitionKind::withSpecDefaults))
+        .repair(new DefaultOnReadMark("status", "storedVersions", /* marksNewObjects= */ true))
         .allowUnqualifiedFinalizers()
         .rules(new CustomResourceDefinitionRules())
         .warnings(new SchemaFormatWarnings())

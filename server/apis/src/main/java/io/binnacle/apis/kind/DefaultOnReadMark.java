@@ -2,6 +2,8 @@ package io.binnacle.apis.kind;
 
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -20,12 +22,18 @@ public record DefaultOnReadMark(String parent, String field, boolean marksNewObj
 
   @Override
   public ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
-    boolean isDefaulted =
-        validated.at(parent, field).isEmpty() && readBack.at(parent, field).isPresent();
+    boolean isDefaulted = !hasField(validated) && hasField(readBack);
     boolean isUpdate = validated.at("metadata", "resourceVersion").isPresent();
     return isDefaulted && (isUpdate || marksNewObjects)
         ? readBack.with(NAME, Value.of(true))
         : readBack;
+  }
+
+  private boolean hasField(ObjectValue object) {
+    return object
+        .at(parent, field)
+        .filter(value -> value != NullValue.NULL && !value.equals(ListValue.empty()))
+        .isPresent();
   }
 
   @Override
