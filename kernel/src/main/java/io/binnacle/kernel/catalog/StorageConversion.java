@@ -3,6 +3,8 @@ package io.binnacle.kernel.catalog;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Converts objects between a served version and the storage version. Conversions that are equal by
 /// `equals` must give the same results: versions of a resource with equal conversions share one
@@ -52,6 +54,11 @@ public interface StorageConversion {
   /// See [ServedResource#storedForm].
   default ObjectValue storedForm(ObjectValue validated, ObjectValue readBack) {
     return readBack;
+  }
+
+  /// Returns the object from which an update starts, if that has stored fields that are not served.
+  default ObjectValue forUpdate(ObjectValue served, Supplier<Optional<ObjectValue>> stored) {
+    return served;
   }
 
   /// Returns the paths of the `RawExtension` fields whose texts are stored, but not served.

@@ -52,7 +52,7 @@ public final class ObjectWriter {
   WriteResult create(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
     KnownGoodObject known = knownGood.createdLike(target, submitted.object());
     WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty(), known);
-    write = write.withEmbeddedJson(store);
+    write = write.withEmbeddedJson(Optional::empty);
     ObjectValue object = steps.withDefaults(write);
     object = steps.withFieldManagers(write, object);
     WriteSteps.Admitted mutated = steps.afterMutatingAdmission(write, object);
@@ -251,8 +251,10 @@ public final class ObjectWriter {
       if (current.isEmpty() && !update.mayCreate()) {
         throw ApiErrors.notFound(target.definition().address(), target.key().name());
       }
-      Optional<ObjectValue> stored = current.map(ObjectVersion::value);
       ServedResource resource = target.resource();
+      Optional<ObjectValue> stored =
+          current.map(
+              found -> resource.storageConversion().forUpdate(found.value(), this::readStored));
       KnownGoodObject known =
           stored.isEmpty()
               ? KnownGoodObject.NONE
@@ -264,7 +266,7 @@ public final class ObjectWriter {
       SubmittedObject submitted = update.object().apply(old);
 
       WriteRequest write = steps.writeRequest(target, options, submitted, old, known);
-      write = write.withEmbeddedJson(store);
+      write = write.withEmbeddedJson(this::readStored);
       ObjectValue shown = steps.withDefaults(write);
       shown = steps.withFieldManagers(write, shown);
       WriteSteps.Admitted admitted = steps.afterMutatingAdmission(write, shown);
@@ -288,6 +290,10 @@ public final class ObjectWriter {
       }
       steps.runValidatingAdmission(write, object);
       return commit(write, object, current, stored.orElse(old));
+    }
+
+    private Optional<ObjectValue> readStored() {
+      return store.getUnconverted(target.definition(), target.key());
     }
 
     /// @param stored the value of `current`, which `write.old()` completes

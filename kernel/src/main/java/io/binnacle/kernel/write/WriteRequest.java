@@ -10,7 +10,6 @@ import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
-import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.strategy.WriteContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
@@ -73,7 +72,7 @@ record WriteRequest(
   }
 
   /// Returns the same write with the texts of its embedded JSON.
-  WriteRequest withEmbeddedJson(ObjectStore store) {
+  WriteRequest withEmbeddedJson(Supplier<Optional<ObjectValue>> stored) {
     List<String> paths = resource().storageConversion().embeddedJsonPaths();
     if (paths.isEmpty()) {
       return this;
@@ -83,8 +82,6 @@ record WriteRequest(
     WriteFormat format = WriteFormat.of(type, isInternal, isIdleApply());
     boolean writesStatus = !creates() && target.request().subresource().equals("status");
     var request = new EmbeddedJson.Request(format, submitted.input().body(), writesStatus);
-    Supplier<Optional<ObjectValue>> stored =
-        () -> store.getUnconverted(target.definition(), target.key());
     EmbeddedJson texts = EmbeddedJson.of(target.view().schema(), paths, request, old, stored);
     SubmittedObject decoded = submitted.withObject(texts.decoded(submitted.object()));
     return new WriteRequest(target, options, decoded, old, now, passes, texts);

@@ -39,7 +39,7 @@ a patched scale needs its name before anything else:
 - {send: POST /apis/apps/v1/namespaces/default/deployments, body: {metadata: {name: web}, spec: {replicas: 1, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}, code: 201}
 - {send: PATCH /apis/apps/v1/namespaces/default/deployments/web/scale, type: strategic, body: {metadata: null, spec: {replicas: -1}}, code: 400, has: {message: 'the name of the object (web based on URL) was undeterminable: name must be provided'}}
 
-a service that becomes a name alone loses its policy, but not who managed it:
+a service that becomes a name alone hides its policy, but not who managed it:
 - {send: 'PATCH /api/v1/namespaces/default/services/a?fieldManager=one', type: apply, body: {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {externalName: x.y, internalTrafficPolicy: Local, ports: [{port: 80}]}}, code: 201, has: {spec/internalTrafficPolicy: Local}}
 - {send: 'PATCH /api/v1/namespaces/default/services/a?fieldManager=two', type: apply, body: {apiVersion: v1, kind: Service, metadata: {name: a}, spec: {type: ExternalName}}, code: 200, has: {spec/internalTrafficPolicy: null, 'metadata/managedFields/0/fieldsV1/f:spec/f:internalTrafficPolicy': {}}}
 

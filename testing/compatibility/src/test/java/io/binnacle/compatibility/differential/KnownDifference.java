@@ -50,23 +50,18 @@ enum KnownDifference {
     }
   },
 
-  /// kube-apiserver keeps this field when a Service becomes ExternalName, and hides it from GET.
+  /// kube-apiserver hides this field of an ExternalName Service from GET, but not from all readers.
   EXTERNAL_NAME_TRAFFIC_POLICY {
     @Override
     boolean explains(Difference difference, Sequence sequence) {
       boolean isAboutTheField =
-          difference.path().endsWith("internalTrafficPolicy")
+          difference.path().endsWith(".spec.internalTrafficPolicy")
               && !difference.path().equals("stored.spec.internalTrafficPolicy");
       boolean isOrWasExternalName =
           sequence.expected().reversed().stream()
               .limit(2)
               .anyMatch(observed -> observed.toString().contains("\"type\":\"ExternalName\""));
-      return isOrWasExternalName
-          && (isAboutTheField
-              || (isOfAnIdleWrite(difference)
-                  && lastWritesDifferIn(
-                      sequence,
-                      service -> Json.at(service, "spec", "internalTrafficPolicy").isJsonNull())));
+      return isOrWasExternalName && isAboutTheField;
     }
   };
 
@@ -87,10 +82,6 @@ enum KnownDifference {
         : difference.path().endsWith(".metadata.resourceVersion")
             && difference.binnacle().equals("\"$version1\"")
             && difference.kubernetes().equals("\"$version2\"");
-  }
-
-  private static boolean lastWritesDifferIn(Sequence sequence, Predicate<JsonElement> property) {
-    return lastWrites(sequence).map(property::test).distinct().count() == 2;
   }
 
   /// Returns the last two objects that kube-apiserver stored. The validating webhook sees what is

@@ -46,8 +46,7 @@ final class ServiceStrategy implements Strategy {
     if (!address.isEmpty() && Services.clusterIps(service).isEmpty()) {
       service = service.withAt(ListValue.of(Value.of(address)), "spec", "clusterIPs");
     }
-    return withoutTrafficPolicy(
-        ipFamilies.withIpFamilyFields(context.key().name(), service, Optional.empty()));
+    return ipFamilies.withIpFamilyFields(context.key().name(), service, Optional.empty());
   }
 
   @Override
@@ -55,7 +54,7 @@ final class ServiceStrategy implements Strategy {
     ObjectValue service = traits.keepStatus(object, old);
     service = withStoredAllocations(withMatchingAddresses(service, old), old);
     service = ipFamilies.withIpFamilyFields(context.key().name(), service, Optional.of(old));
-    return withoutTrafficPolicy(withoutTypeDependentFields(service, old));
+    return withoutTypeDependentFields(service, old);
   }
 
   @Override
@@ -156,18 +155,6 @@ final class ServiceStrategy implements Strategy {
     return Services.isLoadBalancer(service)
         ? service
         : service.withAt(ObjectValue.empty(), "status", "loadBalancer");
-  }
-
-  /// Drops the internal traffic policy of an ExternalName Service; upstream does so on reads. An
-  /// invalid value is kept, so that validation refuses it.
-  private static ObjectValue withoutTrafficPolicy(ObjectValue service) {
-    return Services.isExternalName(service)
-            && service
-                .text("spec", "internalTrafficPolicy")
-                .filter(Services.TRAFFIC_POLICIES::contains)
-                .isPresent()
-        ? service.withoutAt("spec", "internalTrafficPolicy")
-        : service;
   }
 
   private static ObjectValue copySpecField(ObjectValue service, ObjectValue old, String member) {
