@@ -54,11 +54,26 @@ final class JsonEncoder {
     return plain;
   }
 
+  /// Whether a character is ASCII and not escaped.
+  static boolean isPlain(int point) {
+    return point < 0x80 && UNESCAPED[point];
+  }
+
+  /// Returns the number of bytes of a character that is not ASCII.
+  static int utf8Length(int point) {
+    if (point < 0x800) {
+      return 2;
+    }
+    return point < 0x10000 ? 3 : 4;
+  }
+
   /// Writes compact JSON without a line break at the end.
   static byte[] write(Value value) {
-    JsonEncoder writer = new JsonEncoder(new byte[1024], /* pretty= */ false);
+    JsonEncoder writer = new JsonEncoder(new byte[JsonLength.of(value)], /* pretty= */ false);
     writer.writeValue(value);
-    return Arrays.copyOf(writer.buffer, writer.length);
+    return writer.length == writer.buffer.length
+        ? writer.buffer
+        : Arrays.copyOf(writer.buffer, writer.length);
   }
 
   /// Writes compact JSON as a String.
@@ -171,7 +186,7 @@ final class JsonEncoder {
 
   private void writeText(String text, boolean quoted) {
     int size = text.length();
-    ensureCapacity(size + 2);
+    ensureCapacity(quoted ? size + 2 : size);
     byte[] out = buffer;
     int end = length;
     if (quoted) {
@@ -180,7 +195,7 @@ final class JsonEncoder {
     int i = 0;
     for (; i < size; i++) {
       char c = text.charAt(i);
-      if (c >= 0x80 || !UNESCAPED[c]) {
+      if (!isPlain(c)) {
         break;
       }
       out[end++] = (byte) c;
@@ -219,7 +234,7 @@ final class JsonEncoder {
     if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
       point = 0xfffd;
     }
-    ensureCapacity(4);
+    ensureCapacity(utf8Length(point));
     if (point < 0x800) {
       buffer[length++] = (byte) (0xc0 | (point >> 6));
     } else {

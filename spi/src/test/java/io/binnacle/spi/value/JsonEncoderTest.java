@@ -3,7 +3,10 @@ package io.binnacle.spi.value;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class JsonEncoderTest {
@@ -43,6 +46,29 @@ class JsonEncoderTest {
     assertThat(inner.json).isNull();
     assertThat(large.json).isNull();
     assertThat(whole.json).isNull();
+  }
+
+  @Test
+  void theLengthIsKnownBeforeWriting() {
+    List<Value> values =
+        new ArrayList<>(
+            List.of(
+                NullValue.NULL,
+                BoolValue.TRUE,
+                BoolValue.FALSE,
+                ListValue.empty(),
+                ObjectValue.empty(),
+                new NumberValue.FloatNumber(-1.5e30)));
+    LongStream.of(0, 9, 10, -1, -10, Long.MIN_VALUE, Long.MAX_VALUE)
+        .forEach(number -> values.add(Value.of(number)));
+    for (int point = 0; point <= Character.MIN_SUPPLEMENTARY_CODE_POINT; point++) {
+      String text = Character.toString(point);
+      values.add(ObjectValue.of(text + "a", Value.of("a" + text)));
+    }
+    values.add(new ListValue(values));
+
+    assertThat(values)
+        .allMatch(value -> JsonLength.of(value) == value.toJson().getBytes(UTF_8).length);
   }
 
   private String[] randomPath() {
