@@ -36,7 +36,7 @@ final class TableWriter implements AutoCloseable {
       // Not memory-mapped, so that a shrinking file or a failing disk causes an ordinary exception.
       this.volume = RandomAccessFileVol.FACTORY.makeVolume(path.toString(), readOnly);
       this.sink =
-          SortedTableMap.create(volume, Serializer.BYTE_ARRAY, Serializer.BYTE_ARRAY)
+          SortedTableMap.create(volume, Serializer.BYTE_ARRAY, new BlockSerializer())
               .pageSize(PAGE_BYTES)
               .nodeSize(BLOCK_ROWS)
               .createFromSink();

@@ -1,0 +1,43 @@
+package io.binnacle.backend.raft.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.testing.Allocations;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mapdb.Serializer;
+import org.mapdb.SortedTableMap;
+import org.mapdb.serializer.GroupSerializer;
+import org.mapdb.volume.RandomAccessFileVol;
+import org.mapdb.volume.Volume;
+
+class BlockSerializerTest {
+  @Test
+  void writesTheSameTableAsMapDbWithLessGarbage(@TempDir Path directory) {
+    Path expected = directory.resolve("expected");
+    Path actual = directory.resolve("actual");
+
+    long ownBytes = Allocations.of(() -> write(actual, new BlockSerializer()));
+    long defaultBytes = Allocations.of(() -> write(expected, Serializer.BYTE_ARRAY));
+
+    assertThat(actual).hasSameBinaryContentAs(expected);
+    assertThat(ownBytes).isLessThan(defaultBytes * 3 / 4);
+  }
+
+  private static void write(Path path, GroupSerializer<byte[]> values) {
+    Random random = new Random(1);
+    boolean readOnly = false;
+    try (Volume volume = RandomAccessFileVol.FACTORY.makeVolume(path.toString(), readOnly)) {
+      var sink =
+          SortedTableMap.create(volume, Serializer.INTEGER, values).nodeSize(8).createFromSink();
+      for (int key = 0; key < 5000; key++) {
+        byte[] value = new byte[random.nextInt(1 << random.nextInt(16))];
+        random.nextBytes(value);
+        sink.put(key, value);
+      }
+      sink.create();
+    }
+  }
+}
