@@ -12,7 +12,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.ObjIntConsumer;
+import java.util.function.Consumer;
 
 /// Encodes and decodes log entries: a format version, then the operations one after the other.
 ///
@@ -49,21 +51,35 @@ public final class LogEntryCodec {
   private LogEntryCodec() {}
 
   public static byte[] encode(List<Operation> operations) {
-    int size = 0;
-    for (Operation operation : operations) {
-      size += estimateSize(operation);
+    int size = writeEntry(operations, OutputStream.nullOutputStream());
+    ExactOutput bytes = new ExactOutput(size);
+    var _ = writeEntry(operations, bytes);
+    return bytes.array();
+  }
+
+  /// Collects a known number of bytes, and returns them without the copy of `toByteArray`.
+  private static final class ExactOutput extends ByteArrayOutputStream {
+    ExactOutput(int size) {
+      super(size);
     }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(size);
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
+
+    byte[] array() {
+      return buf;
+    }
+  }
+
+  /// Returns the number of bytes written.
+  private static int writeEntry(List<Operation> operations, OutputStream target) {
+    try (DataOutputStream out = new DataOutputStream(target)) {
       out.writeByte(VERSION);
       out.writeInt(operations.size());
       for (Operation operation : operations) {
         write(operation, out);
       }
+      return out.size();
     } catch (IOException e) {
       throw new UncheckedIOException("writing to memory cannot fail", e);
     }
-    return bytes.toByteArray();
   }
 
   /// Estimates the bytes that an operation takes in a log entry.
@@ -85,32 +101,35 @@ public final class LogEntryCodec {
 
   /// @throws IOException when the bytes are not an entry of a known version
   public static List<Operation> decode(byte[] bytes) throws IOException {
-    return decode(new Input(bytes, (_, _) -> {}));
+    return decode(new Input(bytes));
   }
 
-  /// Passes each value that an entry would store to a consumer, in order, with its offset in the
-  /// entry.
+  /// Passes each value that an entry would store to a consumer, in order, as a buffer that wraps
+  /// the entry and is positioned at the value.
   ///
   /// @throws IOException when the bytes are not an entry of a known version
-  public static void forEachValue(byte[] bytes, ObjIntConsumer<Bytes> consumer) throws IOException {
-    var _ = decode(new Input(bytes, consumer));
+  public static void forEachValue(byte[] bytes, Consumer<ByteBuffer> consumer) throws IOException {
+    Input skippingValues =
+        new Input(bytes) {
+          @Override
+          Bytes readValue() throws IOException {
+            int length = readLength(this);
+            consumer.accept(ByteBuffer.wrap(bytes, bytes.length - available(), length));
+            skipNBytes(length);
+            return Bytes.empty();
+          }
+        };
+    var _ = decode(skippingValues);
   }
 
-  /// An encoded entry, which reports its values as they are read.
-  private static final class Input extends DataInputStream {
-    private final int length;
-    private final ObjIntConsumer<Bytes> values;
-
-    Input(byte[] bytes, ObjIntConsumer<Bytes> values) {
+  /// An encoded entry.
+  private static class Input extends DataInputStream {
+    Input(byte[] bytes) {
       super(new ByteArrayInputStream(bytes));
-      this.length = bytes.length;
-      this.values = values;
     }
 
     Bytes readValue() throws IOException {
-      Bytes value = readBytes(this);
-      values.accept(value, length - available() - value.length());
-      return value;
+      return LogEntryCodec.readBytes(this);
     }
   }
 
@@ -312,12 +331,16 @@ public final class LogEntryCodec {
   }
 
   private static Bytes readBytes(DataInputStream in) throws IOException {
+    byte[] bytes = new byte[readLength(in)];
+    in.readFully(bytes);
+    return Bytes.wrap(bytes);
+  }
+
+  private static int readLength(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 0 || length > in.available()) {
       throw new IOException("invalid length " + length + " with " + in.available() + " bytes left");
     }
-    byte[] bytes = new byte[length];
-    in.readFully(bytes);
-    return Bytes.wrap(bytes);
+    return length;
   }
 }

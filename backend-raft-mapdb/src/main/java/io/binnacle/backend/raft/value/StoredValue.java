@@ -3,7 +3,6 @@ package io.binnacle.backend.raft.value;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -88,8 +87,9 @@ public final class StoredValue implements Bytes.Source {
   }
 
   /// Returns whether the heap has these contents for the value. Never reads a file.
-  public boolean hasInHeap(byte[] contents) {
-    return Arrays.equals(array, contents);
+  public boolean hasInHeap(ByteBuffer contents) {
+    byte[] inHeap = array;
+    return inHeap != null && ByteBuffer.wrap(inHeap).equals(contents);
   }
 
   /// Moves to the location of a value that is known to have been written as the same one.

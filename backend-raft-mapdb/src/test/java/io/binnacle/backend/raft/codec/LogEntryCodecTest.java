@@ -11,6 +11,7 @@ import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,17 @@ class LogEntryCodecTest {
   void everyKindIsReadAsItWasWritten() throws IOException {
     assertThat(LogEntryCodec.decode(LogEntryCodec.encode(EVERY_KIND))).isEqualTo(EVERY_KIND);
     assertThat(LogEntryCodec.decode(LogEntryCodec.encode(List.of()))).isEmpty();
+  }
+
+  @Test
+  void valuesAreFoundInPlace() throws IOException {
+    byte[] entry = LogEntryCodec.encode(EVERY_KIND);
+    List<byte[]> values = new ArrayList<>();
+
+    LogEntryCodec.forEachValue(
+        entry, value -> values.add(Arrays.copyOfRange(entry, value.position(), value.limit())));
+
+    assertThat(values).containsExactly(new byte[3000], new byte[] {'1'});
   }
 
   @Test

@@ -126,9 +126,10 @@ public final class LogValueOffloader {
         // The entry may have further values, which are too short, compacted, or of failed writes.
         LogEntryCodec.forEachValue(
             data.bytes(),
-            (contents, offset) -> {
-              if (!values.isEmpty() && values.element().hasInHeap(contents.unsafeArray())) {
-                var _ = target.moveHere(values.remove(), new long[] {data.position() + offset});
+            contents -> {
+              if (!values.isEmpty() && values.element().hasInHeap(contents)) {
+                long position = data.position() + contents.position();
+                var _ = target.moveHere(values.remove(), new long[] {position});
               }
             });
       }
