@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /// @param bits its 32 or 128 bits
 /// @param form how it was written
 public record IpAddress(boolean isIpv4, BigInteger bits, Form form) {
-  private static final Pattern OCTET = Pattern.compile("[0-9]{1,9}");
+  private static final int OCTETS = 4;
+  private static final int MAX_OCTET_DIGITS = 9;
   private static final Pattern GROUP = Pattern.compile("[0-9a-fA-F]{1,4}");
   private static final BigInteger MAPPED = BigInteger.valueOf(0xffff).shiftLeft(32);
   private static final int GROUPS = 8;
@@ -39,20 +40,31 @@ public record IpAddress(boolean isIpv4, BigInteger bits, Form form) {
   }
 
   private static Optional<IpAddress> parseIpv4(String text) {
-    String[] parts = text.split("\\.", -1);
-    if (parts.length != 4) {
-      return Optional.empty();
-    }
     long bits = 0;
     boolean zeros = false;
-    for (String part : parts) {
-      if (!OCTET.matcher(part).matches() || Integer.parseInt(part) > 255) {
+    int start = 0;
+    for (int i = 1; i <= OCTETS; i++) {
+      int end = i < OCTETS ? text.indexOf('.', start) : text.length();
+      if (!isOctet(text, start, end)) {
         return Optional.empty();
       }
-      zeros |= part.length() > 1 && part.startsWith("0");
-      bits = (bits << 8) | Integer.parseInt(part);
+      zeros |= end - start > 1 && text.charAt(start) == '0';
+      bits = (bits << 8) | Integer.parseInt(text, start, end, 10);
+      start = end + 1;
     }
     return Optional.of(ipv4(BigInteger.valueOf(bits), zeros ? Form.LEADING_ZEROS : Form.PLAIN));
+  }
+
+  private static boolean isOctet(String text, int start, int end) {
+    if (end <= start || end - start > MAX_OCTET_DIGITS) {
+      return false;
+    }
+    for (int i = start; i < end; i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return Integer.parseInt(text, start, end, 10) <= 255;
   }
 
   private static Optional<IpAddress> parseIpv6(String text) {

@@ -30,7 +30,7 @@ public record LabelRequirement(String key, Operator operator, List<String> value
   }
 
   public LabelRequirement {
-    values = values.stream().sorted().distinct().toList();
+    values = values.size() < 2 ? List.copyOf(values) : values.stream().sorted().distinct().toList();
   }
 
   /// Returns whether labels meet the requirement.

@@ -1,9 +1,9 @@
 package io.binnacle.apimachinery.selector;
 
-import io.binnacle.spi.model.KubernetesVersion;
-import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.selector.LabelRequirement.Operator;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
@@ -29,7 +29,9 @@ public final class LabelSelector {
   private LabelSelector(List<LabelRequirement> requirements, boolean selectsNothing) {
     this.selectsNothing = selectsNothing;
     this.requirements =
-        requirements.stream().sorted(Comparator.comparing(LabelRequirement::key)).toList();
+        requirements.size() < 2
+            ? List.copyOf(requirements)
+            : requirements.stream().sorted(Comparator.comparing(LabelRequirement::key)).toList();
   }
 
   public static LabelSelector everything() {

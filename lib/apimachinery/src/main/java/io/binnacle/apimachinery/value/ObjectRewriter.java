@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /// Builds an object that often turns out to be a given one: with the same instances as members, in
 /// the same order. Copies nothing in that case. Confined to one thread.
 public final class ObjectRewriter {
-  /// Room for members that the original lacks, such as defaults.
-  private static final int SPARE_MEMBERS = 2;
 
   private final ObjectValue original;
 
@@ -40,7 +38,7 @@ public final class ObjectRewriter {
 
   private ObjectValue.Builder builder() {
     if (changed == null) {
-      changed = ObjectValue.builder(original.size() + SPARE_MEMBERS);
+      changed = ObjectValue.builder(original.size());
       for (int i = 0; i < kept; i++) {
         changed.append(original.nameAt(i), original.valueAt(i));
       }

@@ -36,9 +36,9 @@ public final class Subtrees {
       return NullValue.NULL;
     }
     String name = object.nameAt(position);
-    return position < other.size() && other.nameAt(position).equals(name)
-        ? other.valueAt(position)
-        : other.get(name).orElse(NullValue.NULL);
+    boolean isInPlace = position < other.size() && other.nameAt(position).equals(name);
+    int found = isInPlace ? position : other.positionOf(name);
+    return found < 0 ? NullValue.NULL : other.valueAt(found);
   }
 
   /// Returns the counterpart of the item at an index: the same instance if the other list has it at

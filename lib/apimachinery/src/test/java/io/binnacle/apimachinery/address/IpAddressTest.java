@@ -19,6 +19,15 @@ class IpAddressTest {
     "::1,                      ::1",
     "::ffff:1.2.3.4,           1.2.3.4",
     "not:an:address,",
+    "000000255.0.01.0,         255.0.1.0",
+    "0000000255.0.0.0,",
+    "1.2.3.256,",
+    "1.2.3,",
+    "1.2.3.,",
+    "1..3.4,",
+    "1.2.3.4.5,",
+    "1.2.3.+4,",
+    "1.2.3.٤,",
   })
   void isCanonical(String address, String canonical) {
     assertThat(IpAddress.parse(address).map(IpAddress::toString))

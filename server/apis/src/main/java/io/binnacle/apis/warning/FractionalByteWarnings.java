@@ -15,6 +15,9 @@ public final class FractionalByteWarnings {
   /// @param resource the name of the resource, such as `memory`
   public static void check(ValidatedField amounts, String resource, WarningList warnings) {
     ValidatedField amount = amounts.entry(resource);
+    if (!amount.isPresent()) {
+      return;
+    }
     Quantity.parse(amount.text())
         .filter(_ -> ResourceRules.isFractional(amount.text()))
         .ifPresent(

@@ -159,6 +159,9 @@ public final class AnnotationRules {
 
   /// Checks that annotations agree with the fields that replaced them.
   public static void checkFieldsAgree(ValidatedField annotations, ValidatedField spec) {
+    if (annotations.isEmpty()) {
+      return;
+    }
     ValidatedField context = spec.field("securityContext");
     checkAgrees(annotations.entry(SECCOMP_POD), context.field("seccompProfile"), "seccomp");
     for (ValidatedField container : Containers.all(spec)) {

@@ -61,8 +61,8 @@ final class VolumePathConflictWarnings {
 
   private static void checkItems(
       String volume, String sourceName, ValidatedField source, WarningList warnings) {
-    List<VolumeFile> files = itemFiles(source, "");
-    if (files.size() > 1) {
+    if (source.field("items").size() > 1) {
+      List<VolumeFile> files = itemFiles(source, "");
       addWarnings(volume, sourceName, new VolumeFiles(files.stream()), files, warnings);
     }
   }
