@@ -57,6 +57,7 @@ public final class SelectorIndex<O extends ResourceObject<O>> {
     for (int i = 0; i < labels.size(); i++) {
       candidates.addAll(byLabel.get(indexValue(object.namespace(), labels, i)));
     }
-    return candidates.stream().filter(owner -> selectorOf.apply(owner).matches(labels)).toList();
+    candidates.removeIf(owner -> !selectorOf.apply(owner).matches(labels));
+    return candidates;
   }
 }

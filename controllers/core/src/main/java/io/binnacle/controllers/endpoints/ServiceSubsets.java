@@ -46,7 +46,7 @@ final class ServiceSubsets {
   private static Optional<EndpointAddress> address(Service service, Pod pod) {
     boolean isIpv6 = service.spec().ipFamilies().stream().findFirst().equals(Optional.of("IPv6"));
     PodEndpoint endpoint = new PodEndpoint(service, pod);
-    return endpoint.addresses(isIpv6).findFirst().map(ip -> address(endpoint, ip));
+    return endpoint.addresses(isIpv6).stream().findFirst().map(ip -> address(endpoint, ip));
   }
 
   private static EndpointAddress address(PodEndpoint endpoint, String ip) {

@@ -42,7 +42,7 @@ record DesiredEndpoints(Map<List<EndpointPort>, List<Endpoint>> byPorts) {
     Map<List<EndpointPort>, List<Endpoint>> byPorts = new LinkedHashMap<>();
     for (Candidate candidate : candidates) {
       PodEndpoint pod = new PodEndpoint(service, candidate.pod());
-      List<String> addresses = pod.addresses(addressType == AddressType.IPV6).toList();
+      List<String> addresses = pod.addresses(addressType == AddressType.IPV6);
       List<Endpoint> group =
           byPorts.computeIfAbsent(
               portsOf(pod),

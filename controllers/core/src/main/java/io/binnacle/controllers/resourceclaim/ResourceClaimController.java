@@ -70,6 +70,9 @@ public final class ResourceClaimController implements TypedController {
   }
 
   private static List<String> templatesOfPod(Pod pod) {
+    if (pod.spec().resourceClaims().isEmpty()) {
+      return List.of();
+    }
     return PodDeviceClaim.of(pod).stream()
         .flatMap(entry -> entry.template().stream())
         .map(name -> new ObjectKey(pod.namespace(), name).toString())

@@ -13,9 +13,11 @@ import io.binnacle.views.core.v1.Volume;
 import io.binnacle.views.storage.v1.CSIDriver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The volumes that must be attached to nodes, because pods there use them.
@@ -45,10 +47,9 @@ final class WantedVolumes {
   }
 
   private static List<String> inlineStatusNames(Pod pod) {
-    return InlineVolumes.of(pod).stream()
-        .flatMap(volume -> KnownVolumes.statusName(volume).stream())
-        .distinct()
-        .toList();
+    Set<String> names = new LinkedHashSet<>();
+    InlineVolumes.of(pod).forEach(volume -> names.addAll(KnownVolumes.statusName(volume)));
+    return List.copyOf(names);
   }
 
   /// Returns the node on which a pod uses PVCs or attachable inline volumes; nothing for a pod that

@@ -6,14 +6,13 @@ import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
-import io.binnacle.views.core.v1.PodIP;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Assigns unique IP addresses to pods, as the network plugin of a node does. Thread-safe.
 final class PodAddresses {
@@ -39,11 +38,11 @@ final class PodAddresses {
 
   /// Returns the addresses in a pod's status, the primary one first.
   static List<String> of(Pod pod) {
-    return Stream.concat(
-            Stream.of(pod.status().podIP()), pod.status().podIPs().stream().map(PodIP::ip))
-        .filter(ip -> !ip.isEmpty())
-        .distinct()
-        .toList();
+    Set<String> addresses = new LinkedHashSet<>();
+    addresses.add(pod.status().podIP());
+    pod.status().podIPs().forEach(each -> addresses.add(each.ip()));
+    addresses.remove("");
+    return List.copyOf(addresses);
   }
 
   private static List<String> usedAddresses(Pod pod) {

@@ -21,6 +21,9 @@ public record PodDeviceClaim(
     String name, Optional<String> template, Optional<String> claim, boolean isUnneeded) {
 
   public static List<PodDeviceClaim> of(Pod pod) {
+    if (pod.spec().resourceClaims().isEmpty()) {
+      return List.of();
+    }
     Map<String, PodResourceClaimStatus> statuses =
         HashTables.firstBy(pod.status().resourceClaimStatuses(), PodResourceClaimStatus::name);
     return pod.spec().resourceClaims().stream().map(entry -> parse(entry, statuses)).toList();
@@ -47,7 +50,9 @@ public record PodDeviceClaim(
         .extendedResourceClaimStatus()
         .toOptional()
         .ifPresent(extended -> names.add(extended.resourceClaimName()));
-    return names.stream().map(name -> new ObjectKey(pod.namespace(), name)).toList();
+    return names.isEmpty()
+        ? List.of()
+        : names.stream().map(name -> new ObjectKey(pod.namespace(), name)).toList();
   }
 
   /// Whether no container of a pod runs or ever will.

@@ -11,9 +11,10 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodIP;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.core.v1.ServicePort;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// A pod as an endpoint of a Service that selects it.
 public final class PodEndpoint {
@@ -46,11 +47,14 @@ public final class PodEndpoint {
   }
 
   /// Returns the addresses of one family.
-  public Stream<String> addresses(boolean ipv6) {
-    return pod.status().podIPs().stream()
-        .map(PodIP::ip)
-        .map(IpText::canonical)
-        .filter(address -> address.contains(":") == ipv6);
+  public List<String> addresses(boolean ipv6) {
+    List<String> addresses = new ArrayList<>(1);
+    for (PodIP each : pod.status().podIPs()) {
+      if (each.ip().contains(":") == ipv6) {
+        addresses.add(IpText.canonical(each.ip()));
+      }
+    }
+    return addresses;
   }
 
   /// Returns the name that the pod has in the DNS below the Service; empty if it has none.

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The environment variables of a container, as in the kubelet's `makeEnvironmentVariables`.
 /// Confined to one thread.
@@ -62,12 +61,14 @@ public final class Environment {
   }
 
   static List<Use> uses(Pod pod, Container container) {
-    return Stream.concat(
-            container.envFrom().stream()
-                .map(source -> Use.in(pod, source.configMapRef(), source.secretRef())),
-            container.env().stream().map(each -> use(pod, each.valueFrom())))
-        .flatMap(Optional::stream)
-        .toList();
+    List<Use> uses = new ArrayList<>();
+    for (var source : container.envFrom()) {
+      Use.in(pod, source.configMapRef(), source.secretRef()).ifPresent(uses::add);
+    }
+    for (var variable : container.env()) {
+      use(pod, variable.valueFrom()).ifPresent(uses::add);
+    }
+    return uses;
   }
 
   private static Optional<Use> use(Pod pod, EnvVarSource source) {
