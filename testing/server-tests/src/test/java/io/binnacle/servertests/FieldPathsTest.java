@@ -43,6 +43,8 @@ class FieldPathsTest {
       List.of(
           // The operations of RFC 6902.
           "io.binnacle.apimachinery.patch.JsonPatch",
+          // The stored form of an object, which has a field that the API hides.
+          "io.binnacle.apimachinery.rawextension.EmbeddedJson",
           // metrics.k8s.io and the other APIs of metrics, which extension API servers serve.
           "io.binnacle.controllers.autoscaler.MetricsApis",
           // A KubeletConfiguration.
