@@ -92,6 +92,15 @@ public final class Flags {
     return text(name).map(value -> Path.of(value).toAbsolutePath());
   }
 
+  /// Returns a file that must exist.
+  public Optional<Path> file(String name) {
+    Optional<Path> file = path(name);
+    if (file.isPresent() && !Files.isRegularFile(file.get())) {
+      throw new IllegalArgumentException(name + ": " + file.get() + " is not a file");
+    }
+    return file;
+  }
+
   /// Returns a directory that must contain these programs.
   public Optional<Path> programs(String name, List<String> programs) {
     Optional<Path> directory = path(name);

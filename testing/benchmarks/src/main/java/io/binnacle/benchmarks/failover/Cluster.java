@@ -17,13 +17,13 @@ final class Cluster implements AutoCloseable {
   private static final long POLL_MILLIS = 20;
 
   private final Path folder;
-  private final Path jar;
+  private final FailoverOptions options;
   private final List<ClusterServer> servers = new ArrayList<>();
 
   /// @param folder gets a directory for each server
-  Cluster(Path folder, Path jar) {
+  Cluster(Path folder, FailoverOptions options) {
     this.folder = folder;
-    this.jar = jar;
+    this.options = options;
   }
 
   void start() throws IOException, InterruptedException, GeneralSecurityException {
@@ -35,7 +35,7 @@ final class Cluster implements AutoCloseable {
 
   private ClusterServer add(String name) throws IOException {
     ClusterServer server =
-        new ClusterServer(name, folder.resolve(name), jar, freePort(), freePort());
+        new ClusterServer(name, folder.resolve(name), options, freePort(), freePort());
     servers.add(server);
     return server;
   }
@@ -48,6 +48,11 @@ final class Cluster implements AutoCloseable {
 
   List<ClusterServer> servers() {
     return List.copyOf(servers);
+  }
+
+  /// The CPU time of the running servers, in milliseconds.
+  double cpuMillis() {
+    return servers.stream().mapToDouble(ClusterServer::cpuMillis).sum();
   }
 
   /// Waits until the first server knows a leader, and returns that.

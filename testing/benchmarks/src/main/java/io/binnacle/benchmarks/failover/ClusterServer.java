@@ -1,5 +1,7 @@
 package io.binnacle.benchmarks.failover;
 
+import io.binnacle.benchmarks.load.ApiClient;
+import java.util.concurrent.ExecutorService;
 import io.binnacle.benchmarks.load.AdminTlsContext;
 import java.io.IOException;
 import java.net.URI;
@@ -32,7 +34,7 @@ final class ClusterServer implements AutoCloseable {
 
   private final String name;
   private final Path directory;
-  private final Path jar;
+  private final FailoverOptions options;
   private final List<String> arguments;
   private @Nullable Process process;
   private int starts;
@@ -40,15 +42,16 @@ final class ClusterServer implements AutoCloseable {
 
   private record Connection(HttpClient http, String address) {}
 
-  ClusterServer(String name, Path directory, Path jar, int port, int peerPort) {
+  ClusterServer(String name, Path directory, FailoverOptions options, int port, int peerPort) {
     this.name = name;
     this.directory = directory;
-    this.jar = jar;
+    this.options = options;
     this.arguments =
         List.of(
             "server",
-            "--controllers=-*",
-            "--scheduler=false",
+            "--controllers=" + (options.hasPods() ? "*" : "-*"),
+            "--scheduler=" + options.hasPods(),
+            "--nodes=" + options.nodes(),
             "--name",
             name,
             "--data-dir",
@@ -71,6 +74,16 @@ final class ClusterServer implements AutoCloseable {
     return connection().address();
   }
 
+  /// Returns an administrator's client with a connection of its own.
+  ApiClient connect(ExecutorService threads) {
+    return new ApiClient(connection().http().sslContext(), address(), threads);
+  }
+
+  /// Returns 0 if the server is not running.
+  long cpuMillis() {
+    return process == null ? 0 : process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
+  }
+
   private Connection connection() {
     Connection current = connection;
     if (current == null) {
@@ -82,7 +95,9 @@ final class ClusterServer implements AutoCloseable {
   private List<String> command(List<String> subcommand) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx384m", "-jar", jar.toString()));
+    command.add("-Xmx384m");
+    command.addAll(options.jvmFlags());
+    command.addAll(List.of("-jar", options.jar().toString()));
     command.addAll(subcommand);
     return command;
   }
@@ -96,11 +111,15 @@ final class ClusterServer implements AutoCloseable {
     Path out = directory.resolve("out-" + ++starts + ".txt");
     List<String> allArguments = new ArrayList<>(arguments);
     allArguments.addAll(List.of(extraArguments));
-    Process started =
+    ProcessBuilder builder =
         new ProcessBuilder(command(allArguments))
             .redirectOutput(out.toFile())
-            .redirectError(directory.resolve("log-" + starts + ".txt").toFile())
-            .start();
+            .redirectError(directory.resolve("log-" + starts + ".txt").toFile());
+    if (options.hasPods()) {
+      // Otherwise the process that creates an AOT cache could run during one of the few rounds.
+      builder.environment().put("XDG_CACHE_HOME", "/dev/null");
+    }
+    Process started = builder.start();
     process = started;
     long deadline = System.nanoTime() + READY_TIMEOUT.toNanos();
     Matcher ready = READY.matcher(Files.readString(out));

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.failover;
 
+import java.util.Optional;
 import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.failover.FailoverOptions.Fault;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -40,9 +40,13 @@ public final class FailoverBenchmark {
   static void run(FailoverOptions options, Consumer<String> out) throws Exception {
     Path folder =
         Files.createTempDirectory(Files.createDirectories(options.directory()), "failover-");
-    try (Cluster cluster = new Cluster(folder, options.jar());
+    try (Cluster cluster = new Cluster(folder, options);
         ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.start();
+      Optional<PodFailover> pods =
+          options.hasPods()
+              ? Optional.of(PodFailover.prepare(cluster, options, clients, out))
+              : Optional.empty();
       boolean losesQuorum = options.fault() == Fault.QUORUM;
       String first = losesQuorum ? "first refusal" : "through one";
       String last = losesQuorum ? "last refusal" : "through both";
@@ -53,7 +57,7 @@ public final class FailoverBenchmark {
         List<Long> nanos =
             losesQuorum
                 ? loseQuorum(cluster, round)
-                : loseLeader(cluster, options.fault(), round, clients);
+                : loseLeader(cluster, options.fault(), round, clients, pods);
         firstTimes.add(nanos.getFirst());
         lastTimes.add(nanos.getLast());
         out.accept(
@@ -113,8 +117,8 @@ public final class FailoverBenchmark {
 
   /// @return nanoseconds from the fault to the first write through each survivor, ascending
   private static List<Long> loseLeader(
-      Cluster cluster, Fault fault, int round, ExecutorService clients)
-      throws IOException, InterruptedException, ExecutionException, GeneralSecurityException {
+      Cluster cluster, Fault fault, int round, ExecutorService clients, Optional<PodFailover> pods)
+      throws Exception {
     ClusterServer leader = cluster.leader();
     List<ClusterServer> survivors =
         cluster.servers().stream().filter(server -> server != leader).toList();
@@ -128,6 +132,9 @@ public final class FailoverBenchmark {
     for (ClusterServer server : survivors) {
       String name = "after-" + round + "-" + server.name();
       writes.add(clients.submit(() -> write(server, name, lost)));
+    }
+    if (pods.isPresent()) {
+      pods.get().measure(survivors.getFirst(), round, lost);
     }
     List<Long> nanos = new ArrayList<>();
     for (Future<Long> write : writes) {

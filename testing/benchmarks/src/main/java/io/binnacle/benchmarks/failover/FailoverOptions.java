@@ -1,5 +1,7 @@
 package io.binnacle.benchmarks.failover;
 
+import java.util.List;
+import java.time.Duration;
 import io.binnacle.benchmarks.Flags;
 import java.nio.file.Path;
 
@@ -8,9 +10,38 @@ import java.nio.file.Path;
 /// @param jar the server's jar
 /// @param directory where the servers keep their data
 /// @param rounds how often the fault happens
-record FailoverOptions(Path jar, Path directory, int rounds, Fault fault) {
+/// @param jvmFlags flags for the servers' JVMs
+/// @param nodes the number of hollow nodes; 0 for servers without controllers
+/// @param pods the number of pods on those nodes
+/// @param rest how long a cluster with pods runs before the first fault and after each recovery
+record FailoverOptions(
+    Path jar,
+    Path directory,
+    int rounds,
+    Fault fault,
+    List<String> jvmFlags,
+    int nodes,
+    int pods,
+    Duration rest) {
   static final String USAGE =
-      "failover [--jar FILE] [--directory DIR] [--rounds N] [--fault kill|freeze|quorum]\n";
+      """
+      failover [--jar FILE] [--directory DIR] [--rounds N] [--fault kill|freeze|quorum]
+               [--nodes N --pods N] [--rest SECONDS] [--server-flag JVM-FLAG]...
+      """;
+
+  FailoverOptions {
+    jvmFlags = List.copyOf(jvmFlags);
+    if ((nodes > 0) != (pods > 0)) {
+      throw new IllegalArgumentException("--nodes and --pods must be used together");
+    }
+    if (pods > 0 && fault == Fault.QUORUM) {
+      throw new IllegalArgumentException("--pods needs --fault kill or freeze");
+    }
+  }
+
+  boolean hasPods() {
+    return pods > 0;
+  }
 
   /// What happens in each round.
   enum Fault {
@@ -41,6 +72,10 @@ record FailoverOptions(Path jar, Path directory, int rounds, Fault fault) {
                 flags.jar(),
                 flags.directory(),
                 flags.positive("--rounds", 50),
-                Fault.named(flags.text("--fault").orElse("kill"))));
+                Fault.named(flags.text("--fault").orElse("kill")),
+                flags.jvmFlags(),
+                flags.positive("--nodes", 0),
+                flags.positive("--pods", 0),
+                Duration.ofSeconds(flags.positive("--rest", 60))));
   }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /// An HTTP/2 client with one TLS connection. Thread-safe.
-final class ApiClient implements AutoCloseable {
+public final class ApiClient implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String JSON = "application/json";
   private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
@@ -31,7 +31,7 @@ final class ApiClient implements AutoCloseable {
   private final Optional<String> token;
 
   /// Creates a client that authenticates by the certificate of `tls`.
-  ApiClient(SSLContext tls, String server, ExecutorService threads) {
+  public ApiClient(SSLContext tls, String server, ExecutorService threads) {
     this(tls, server, threads, Optional.empty());
   }
 

@@ -2,9 +2,14 @@ package io.binnacle.benchmarks.load;
 
 import static io.binnacle.benchmarks.load.Numbers.format;
 
+import java.util.Objects;
+import io.binnacle.benchmarks.ServerSetup;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import io.binnacle.benchmarks.load.Workload.Placement;
 import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.load.ComparisonTable.Column;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,23 +19,33 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Compares Binnacle with upstream Kubernetes in one run, and prints the table of the benchmarks
-/// page.
+/// Compares Binnacle with upstream Kubernetes and a release in one run, and prints the table of the
+/// benchmarks page.
 public final class CompareBenchmark {
-  /// Nothing sends heartbeats for static nodes, so this controller would evict their pods.
-  private static final String CONTROLLERS = "*,-node-lifecycle-controller";
-
+  private static final int IDLE_NODES = 3;
+  private static final Workload IDLE_WORKLOAD = Workload.of("idle", 30, Placement.STATIC_NODES);
   private static final Duration SETTLE_LIMIT = Duration.ofSeconds(20);
   private static final double IDLE_CPU_MILLIS_PER_SECOND = 300;
 
   private final CompareOptions options;
   private final ExecutorService threads;
   private final ComparisonTable table;
+  private final List<Contender> contenders = new ArrayList<>();
 
   private CompareBenchmark(CompareOptions options, ExecutorService threads, ComparisonTable table) {
     this.options = options;
     this.threads = threads;
     this.table = table;
+    ServerSetup server = options.server();
+    if (options.upstream().isPresent()) {
+      contenders.add(Contender.upstream(table.upstream(), options.upstream().get(), threads));
+    }
+    if (options.release().isPresent()) {
+      ServerSetup release =
+          new ServerSetup(options.release().get(), server.store(), server.jvmFlags());
+      contenders.add(Contender.binnacle(table.release(), release));
+    }
+    contenders.add(Contender.binnacle(table.binnacle(), server));
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -42,7 +57,9 @@ public final class CompareBenchmark {
   /// Returns false if a part failed. A part that reaches its time limit has not failed.
   static boolean run(CompareOptions options, Consumer<String> out) throws InterruptedException {
     try (ExecutorService threads = Executors.newCachedThreadPool();
-        ComparisonTable table = new ComparisonTable(options.upstream().isPresent(), out)) {
+        ComparisonTable table =
+            new ComparisonTable(
+                options.upstream().isPresent(), options.release().isPresent(), out)) {
       boolean succeeded = true;
       for (Part part : new CompareBenchmark(options, threads, table).parts()) {
         try {
@@ -68,16 +85,14 @@ public final class CompareBenchmark {
     if (includes("start")) {
       parts.add(this::measureStarts);
     }
-    boolean hasPods = Stream.of("pods", "anti-affinity", "delete").anyMatch(this::includes);
-    if (hasPods || includes("requests")) {
-      parts.add(() -> ServerProcess.awaitAotCache(options.server()));
-    }
     if (includes("requests")) {
-      parts.add(() -> LoadBenchmark.measure(options.requests(), threads, table));
+      parts.add(this::measureRequests);
     }
-    if (hasPods) {
-      options.upstream().ifPresent(programs -> parts.add(() -> measureUpstreamPods(programs)));
-      parts.add(this::measureBinnaclePods);
+    if (Stream.of("pods", "anti-affinity", "delete").anyMatch(this::includes)) {
+      contenders.forEach(contender -> parts.add(() -> measurePods(contender)));
+    }
+    if (includes("idle")) {
+      parts.add(this::measureIdle);
     }
     return parts;
   }
@@ -87,31 +102,26 @@ public final class CompareBenchmark {
   }
 
   private void measureStarts() throws Exception {
-    Starts theirs = new Starts();
-    Starts ours = new Starts();
+    Map<Column, Starts> starts = new LinkedHashMap<>();
     Starts installed = new Starts();
     for (int i = 0; i < options.starts(); i++) {
-      if (options.upstream().isPresent()) {
-        theirs.measure(() -> UpstreamCluster.apiServer(options.upstream().get(), threads));
+      for (Contender contender : contenders) {
+        starts
+            .computeIfAbsent(contender.column(), _ -> new Starts())
+            .measure(contender.firstStart());
       }
       if (options.archive().isPresent()) {
         installed.measure(
             () ->
                 ServerProcess.startFromArchive(options.archive().get(), options.server().store()));
       }
-      ours.measure(() -> ServerProcess.startWithoutAotCache(options.server(), List.of()));
     }
+    starts.forEach((column, measured) -> measured.addTo(column, "First start"));
     if (options.archive().isPresent()) {
-      addStarts("First start from the archive", theirs, installed);
+      starts.remove(table.release());
+      starts.put(table.binnacle(), installed);
+      starts.forEach((column, measured) -> measured.addTo(column, "First start from the archive"));
     }
-    addStarts("First start", theirs, ours);
-  }
-
-  private void addStarts(String row, Starts theirs, Starts ours) {
-    if (options.upstream().isPresent()) {
-      theirs.addTo(table.upstream(), row);
-    }
-    ours.addTo(table.binnacle(), row);
   }
 
   private static final class Starts {
@@ -131,27 +141,56 @@ public final class CompareBenchmark {
     }
   }
 
-  private void measureUpstreamPods(Path programs) throws Exception {
-    try (ControlPlane server = UpstreamCluster.withControllers(programs, threads, CONTROLLERS)) {
-      measurePods(server, table.upstream());
+  private void measureRequests() throws Exception {
+    try (ComparedServers servers = new ComparedServers()) {
+      for (Contender contender : contenders) {
+        servers.add(contender.column(), contender.apiServer().call());
+      }
+      LoadBenchmark.measure(options.requests(), threads, servers);
     }
   }
 
-  private void measureBinnaclePods() throws Exception {
-    List<String> arguments = List.of("--nodes=0", "--controllers=" + CONTROLLERS);
-    try (ControlPlane server = ServerProcess.start(options.server(), arguments)) {
-      measurePods(server, table.binnacle());
+  /// Idle clusters do not compete for the CPU, so all are measured at once.
+  private void measureIdle() throws Exception {
+    try (ComparedServers servers = new ComparedServers()) {
+      for (Contender contender : contenders) {
+        ControlPlane server = contender.withControllers().call();
+        servers.add(contender.column(), server);
+        createIdleWorkload(server);
+      }
+      Thread.sleep(options.rest());
+      Map<ControlPlane, Double> cpuBefore = new HashMap<>();
+      servers.byColumn().values().forEach(server -> cpuBefore.put(server, server.cpuMillis()));
+      Thread.sleep(options.rest());
+      String row = format("Idle with %d nodes and %d pods", IDLE_NODES, IDLE_WORKLOAD.pods());
+      for (Map.Entry<Column, ControlPlane> entry : servers.byColumn().entrySet()) {
+        ControlPlane server = entry.getValue();
+        double cpuMillis = server.cpuMillis() - Objects.requireNonNull(cpuBefore.get(server));
+        entry.getKey().add(row + ", CPU ms per second", cpuMillis / options.rest().toSeconds());
+        entry.getKey().add(row + ", resident MiB", server.residentMebibytes());
+      }
     }
   }
 
-  private void measurePods(ControlPlane server, Column column) throws Exception {
+  private void createIdleWorkload(ControlPlane server) throws Exception {
     try (ApiClient client = server.connect(threads)) {
+      createNodes(client, IDLE_NODES);
+      WorkloadDriver driver = new WorkloadDriver(server::cpuMillis, client, threads, IDLE_WORKLOAD);
+      driver.createNamespaces(options.limit());
+      driver.rollOutCompletely(options.limit());
+    }
+  }
+
+  private void measurePods(Contender contender) throws Exception {
+    Column column = contender.column();
+    try (ControlPlane server = contender.withControllers().call();
+        ApiClient client = server.connect(threads)) {
       Workload workload = options.workload();
-      WorkloadDriver driver = new WorkloadDriver(server, client, threads, workload);
+      WorkloadDriver driver = new WorkloadDriver(server::cpuMillis, client, threads, workload);
       Workload first = options.firstWorkload();
       settle(server);
       double cpuBefore = server.cpuMillis();
-      createNodes(client);
+      createNodes(client, options.nodes());
       column.add(
           format("Create the first %,d nodes after startup, CPU ms per node", options.nodes()),
           (server.cpuMillis() - cpuBefore) / options.nodes());
@@ -160,12 +199,9 @@ public final class CompareBenchmark {
       add(
           column,
           format("Create and bind the first %,d pods", first.pods()),
-          new WorkloadDriver(server, client, threads, first).rollOut(options.limit()));
+          new WorkloadDriver(server::cpuMillis, client, threads, first).rollOut(options.limit()));
       settle(server);
-      add(
-          column,
-          format("Create and bind %,d more pods on %,d nodes", workload.pods(), options.nodes()),
-          driver.rollOut(options.limit()));
+      measureMainLoad(server, client, driver, column);
       column.add(
           format("Resident memory with %,d pods, MiB", first.pods() + workload.pods()),
           server.residentMebibytes());
@@ -175,11 +211,41 @@ public final class CompareBenchmark {
         add(
             column,
             format("Add %,d pods with required anti-affinity", apart.pods()),
-            new WorkloadDriver(server, client, threads, apart).rollOut(options.limit()));
+            new WorkloadDriver(server::cpuMillis, client, threads, apart).rollOut(options.limit()));
       }
       if (includes("delete")) {
         settle(server);
         add(column, "Delete all their namespaces", driver.deleteNamespaces(options.limit()));
+      }
+    }
+  }
+
+  private void measureMainLoad(
+      ControlPlane server, ApiClient client, WorkloadDriver driver, Column column)
+      throws Exception {
+    boolean isJvm = server instanceof ServerProcess;
+    double allocatedBefore = isJvm ? ServerProcess.allocatedBytes(client) : 0;
+    try (WriteLatencyProbe bystander = new WriteLatencyProbe(server.connect(threads))) {
+      WorkloadDriver.Result result = driver.rollOut(options.limit());
+      Latencies writes = bystander.stop();
+      String work =
+          format("Create and bind %,d more pods on %,d nodes", options.pods(), options.nodes());
+      add(column, work, result);
+      column.add(work + ", s per 1,000 pods", 1e3 * result.seconds() / result.pods());
+      String allocation = work + ", KB allocated per pod";
+      if (isJvm) {
+        column.add(
+            allocation,
+            result.kilobytesPerPod(ServerProcess.allocatedBytes(client) - allocatedBefore));
+      } else {
+        column.addText(allocation, "");
+      }
+      for (int percent : List.of(50, 99)) {
+        String row = format("Another client's write meanwhile, p%d, ms", percent);
+        writes
+            .percentileMillis(percent)
+            .ifPresentOrElse(
+                millis -> column.add(row, millis), () -> column.addText(row, "failed"));
       }
     }
   }
@@ -196,11 +262,11 @@ public final class CompareBenchmark {
     }
   }
 
-  private void createNodes(ApiClient client) throws InterruptedException {
+  private void createNodes(ApiClient client, int count) throws InterruptedException {
     Deadline deadline = Deadline.after(options.limit());
     BulkRequests requests = new BulkRequests(client, deadline);
     requests.forEach(
-        options.nodes(),
+        count,
         i -> {
           requests.create("/api/v1/nodes", node(i));
           // Admission taints a new node as not ready, and the disabled controller would undo that.

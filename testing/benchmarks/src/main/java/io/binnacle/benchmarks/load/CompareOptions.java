@@ -13,6 +13,7 @@ import java.util.Set;
 ///
 /// @param archive the unpacked archive, whose first start is measured too
 /// @param upstream the directory of upstream's programs; empty to measure only Binnacle
+/// @param release the jar of a release to compare with
 /// @param only the parts to run; `anti-affinity` and `delete` also run `pods`
 /// @param starts how often each control plane is started for `start`
 /// @param timing how long each row of `requests` is measured
@@ -20,27 +21,28 @@ import java.util.Set;
 /// @param pods the number of pods for `pods`, which first creates a sixth as many; `anti-affinity`
 ///   adds a third as many
 /// @param limit the time limit of `pods`, `anti-affinity` and `delete`, each
+/// @param rest how long the clusters of `idle` settle, and then how long they are measured
 record CompareOptions(
     ServerSetup server,
     Optional<Path> archive,
     Optional<Path> upstream,
+    Optional<Path> release,
     Set<String> only,
     int starts,
     ClosedLoop.Timing timing,
     int nodes,
     int pods,
-    Duration limit) {
+    Duration limit,
+    Duration rest) {
 
   static final String USAGE =
       """
-      compare [--upstream DIR] [--jar FILE] [--archive DIR] [--store NAME]
-              [--only start,requests,pods,anti-affinity,delete] [--starts N]
+      compare [--upstream DIR] [--release FILE] [--jar FILE] [--archive DIR] [--store NAME]
+              [--only start,requests,pods,anti-affinity,delete,idle] [--starts N] [--rest SECONDS]
               [--warm-up SECONDS] [--slice SECONDS] [--slices N]
               [--nodes N] [--pods N] [--limit SECONDS] [--server-flag JVM-FLAG]...
       """;
 
-  private static final int PODS_PER_DEPLOYMENT = 30;
-  private static final int PODS_PER_NAMESPACE = 3_000;
   private static final int LISTED_PODS = 1_000;
 
   CompareOptions {
@@ -55,42 +57,44 @@ record CompareOptions(
                 flags.server(),
                 flags.programs("--archive", List.of("bin/binnacle")),
                 flags.programs("--upstream", UpstreamCluster.PROGRAMS),
-                flags.only("start", "requests", "pods", "anti-affinity", "delete"),
+                flags.file("--release"),
+                flags.only("start", "requests", "pods", "anti-affinity", "delete", "idle"),
                 flags.positive("--starts", 3),
                 ClosedLoop.Timing.of(flags),
                 flags.positive("--nodes", 1_000),
                 flags.positive("--pods", 9_000),
-                Duration.ofSeconds(flags.positive("--limit", 240))));
+                Duration.ofSeconds(flags.positive("--limit", 240)),
+                Duration.ofSeconds(flags.positive("--rest", 45))));
   }
 
   /// The pods that a control plane creates and binds before it has warmed up.
   Workload firstWorkload() {
     return new Workload(
-        "first", Math.ceilDiv(pods, 6), PODS_PER_DEPLOYMENT, namespaces(), Placement.STATIC_NODES);
+        "first",
+        Math.ceilDiv(pods, 6),
+        Workload.PODS_PER_DEPLOYMENT,
+        workload().namespaces(),
+        Placement.STATIC_NODES);
   }
 
   Workload workload() {
-    return new Workload("load", pods, PODS_PER_DEPLOYMENT, namespaces(), Placement.STATIC_NODES);
+    return Workload.of("load", pods, Placement.STATIC_NODES);
   }
 
   Workload antiAffinityWorkload() {
     return new Workload(
         "apart",
         Math.ceilDiv(pods, 3),
-        Math.min(PODS_PER_DEPLOYMENT, nodes),
-        namespaces(),
+        Math.min(Workload.PODS_PER_DEPLOYMENT, nodes),
+        workload().namespaces(),
         Placement.STATIC_NODES_APART);
-  }
-
-  private int namespaces() {
-    return Math.ceilDiv(pods, PODS_PER_NAMESPACE);
   }
 
   LoadOptions requests() {
     return new LoadOptions(
         server,
         upstream,
-        Set.of("get", "list", "config-map"),
+        Set.of("get", "list", "config-map", "update", "lease"),
         Math.min(LISTED_PODS, pods),
         timing,
         LoadOptions.Watches.DEFAULT);

@@ -2,6 +2,7 @@ package io.binnacle.benchmarks.load;
 
 import static io.binnacle.benchmarks.load.Numbers.number;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,8 +11,8 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// A Markdown table with the results of upstream and Binnacle and their ratio. It prints a row as
-/// soon as its results are known. Thread-safe.
+/// A Markdown table with the results of upstream, optionally a release, and Binnacle, and with
+/// Binnacle's ratios to the others. It prints a row as soon as its results are known. Thread-safe.
 final class ComparisonTable implements AutoCloseable {
   private static final Cell MISSING = new Cell("", OptionalDouble.empty());
 
@@ -19,16 +20,30 @@ final class ComparisonTable implements AutoCloseable {
   private final boolean hasUpstream;
   private final Column upstream = new Column("upstream");
   private final Column binnacle = new Column("Binnacle");
+  private final Column release = new Column("release");
+  private final List<Column> baselines;
   private final Set<String> incomplete = new LinkedHashSet<>();
 
   private record Cell(String text, OptionalDouble value) {}
 
   /// @param hasUpstream false if only Binnacle is measured
   ComparisonTable(boolean hasUpstream, Consumer<String> out) {
+    this(hasUpstream, /* hasRelease= */ false, out);
+  }
+
+  ComparisonTable(boolean hasUpstream, boolean hasRelease, Consumer<String> out) {
     this.hasUpstream = hasUpstream;
     this.out = out;
-    out.accept("| Measurement | Upstream | Binnacle | Ratio |");
-    out.accept("|---|---|---|---|");
+    this.baselines = hasRelease ? List.of(upstream, release) : List.of(upstream);
+    out.accept(
+        hasRelease
+            ? "| Measurement | Upstream | Release | This build | Ratio to upstream | Ratio to release |"
+            : "| Measurement | Upstream | Binnacle | Ratio |");
+    out.accept("|" + "---|---|".repeat(1 + baselines.size()));
+  }
+
+  Column release() {
+    return release;
   }
 
   Column upstream() {
@@ -71,20 +86,34 @@ final class ComparisonTable implements AutoCloseable {
     System.err.println("# " + column.name + ": " + title + ": " + cell.text());
     column.cells.put(title, cell);
     incomplete.add(title);
-    if (binnacle.cells.containsKey(title) && (!hasUpstream || upstream.cells.containsKey(title))) {
+    if (isComplete(title)) {
       incomplete.remove(title);
       print(title);
     }
   }
 
+  private boolean isComplete(String title) {
+    return binnacle.cells.containsKey(title)
+        && baselines.stream()
+            .filter(column -> hasUpstream || column != upstream)
+            .allMatch(column -> column.cells.containsKey(title));
+  }
+
   private void print(String title) {
-    Cell theirs = upstream.cells.getOrDefault(title, MISSING);
+    List<Cell> theirs =
+        baselines.stream().map(column -> column.cells.getOrDefault(title, MISSING)).toList();
     Cell ours = binnacle.cells.getOrDefault(title, MISSING);
-    String ratio =
-        ours.value().isPresent() && theirs.value().orElse(0) > 0
-            ? number(ours.value().getAsDouble() / theirs.value().getAsDouble())
-            : "";
-    out.accept("| " + String.join(" | ", title, theirs.text(), ours.text(), ratio) + " |");
+    List<String> row = new ArrayList<>(List.of(title));
+    theirs.forEach(cell -> row.add(cell.text()));
+    row.add(ours.text());
+    theirs.forEach(cell -> row.add(ratio(ours, cell)));
+    out.accept("| " + String.join(" | ", row) + " |");
+  }
+
+  private static String ratio(Cell ours, Cell theirs) {
+    return ours.value().isPresent() && theirs.value().orElse(0) > 0
+        ? number(ours.value().getAsDouble() / theirs.value().getAsDouble())
+        : "";
   }
 
   /// Prints the rows for which one control plane has no result.

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import java.util.OptionalDouble;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,6 @@ final class Latencies {
     if (started == 0) {
       return "not measured";
     }
-    nanos.sort(null);
     return String.format(
         Locale.ROOT,
         "%s (median %s, max %s; %,d measured, %,d failed)",
@@ -52,9 +52,16 @@ final class Latencies {
   }
 
   private String percentile(int percent) {
+    OptionalDouble millis = percentileMillis(percent);
+    return millis.isEmpty() ? "failed" : Numbers.format("%.3f s", millis.getAsDouble() / 1e3);
+  }
+
+  /// Returns empty if the operation at this rank failed. At least one must have started.
+  synchronized OptionalDouble percentileMillis(int percent) {
+    nanos.sort(null);
     int rank = Math.ceilDiv(started * percent, 100);
     return rank > nanos.size()
-        ? "failed"
-        : String.format(Locale.ROOT, "%.3f s", nanos.get(rank - 1) / 1e9);
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(nanos.get(rank - 1) / 1e6);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import java.util.ArrayList;
 import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.load.ComparisonTable.Column;
 import java.util.List;
@@ -20,25 +21,24 @@ public final class LoadBenchmark {
 
   static void run(LoadOptions options, Consumer<String> out) throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool();
-        ComparisonTable table = new ComparisonTable(options.upstream().isPresent(), out)) {
-      measure(options, threads, table);
+        ComparisonTable table = new ComparisonTable(options.upstream().isPresent(), out);
+        ComparedServers servers = new ComparedServers()) {
+      servers.add(
+          table.binnacle(), ServerProcess.start(options.server(), ServerProcess.API_SERVER_ONLY));
+      if (options.upstream().isPresent()) {
+        servers.add(table.upstream(), UpstreamCluster.apiServer(options.upstream().get(), threads));
+      }
+      measure(options, threads, servers);
     }
   }
 
-  static void measure(LoadOptions options, ExecutorService threads, ComparisonTable table)
-      throws Exception {
-    try (ControlPlane binnacle =
-        ServerProcess.start(options.server(), ServerProcess.API_SERVER_ONLY)) {
-      AlternatingLoads.Load<Column> ours = load(options, threads, binnacle, table.binnacle());
-      if (options.upstream().isEmpty()) {
-        AlternatingLoads.run(threads, List.of(ours));
-        return;
-      }
-      try (ControlPlane upstream = UpstreamCluster.apiServer(options.upstream().get(), threads)) {
-        AlternatingLoads.run(
-            threads, List.of(ours, load(options, threads, upstream, table.upstream())));
-      }
-    }
+  static void measure(LoadOptions options, ExecutorService threads, ComparedServers servers)
+      throws InterruptedException {
+    List<AlternatingLoads.Load<Column>> loads = new ArrayList<>();
+    servers
+        .byColumn()
+        .forEach((column, server) -> loads.add(load(options, threads, server, column)));
+    AlternatingLoads.run(threads, loads);
   }
 
   private static AlternatingLoads.Load<Column> load(

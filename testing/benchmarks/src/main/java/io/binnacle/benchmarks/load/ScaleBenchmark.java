@@ -87,8 +87,9 @@ public final class ScaleBenchmark {
 
   private void load(ApiClient client) throws Exception {
     Workload workload = options.workload();
-    WorkloadDriver driver = new WorkloadDriver(server, client, threads, workload);
+    WorkloadDriver driver = new WorkloadDriver(server::cpuMillis, client, threads, workload);
     driver.createNamespaces(options.limit());
+    double allocatedBefore = ServerProcess.allocatedBytes(client);
     try (WriteLatencyProbe bystander = new WriteLatencyProbe(server.connect(threads));
         StatusAgeProbe statuses = new StatusAgeProbe(server, threads, workload)) {
       CpuUsage cpu = new CpuUsage();
@@ -102,6 +103,8 @@ public final class ScaleBenchmark {
       table.row("load", "CPU time per pod", number(result.cpuMillisPerPod()) + " ms");
       table.row("load", "CPU cores", cpu.cores());
       table.row("load", "Another client's writes, p99", bystander.stop().p99());
+      double allocated = ServerProcess.allocatedBytes(client) - allocatedBefore;
+      table.row("load", "Allocated per pod", number(result.kilobytesPerPod(allocated)) + " KB");
       table.row("load", "Resident memory", mebibytes(server.residentMebibytes()));
       table.row("load", "Age of a ReplicaSet's status, p99", statuses.await().p99());
     }
@@ -162,9 +165,9 @@ public final class ScaleBenchmark {
     server.startAgain(options.limit());
     table.row("restart", "Start to ready", format("%.1f s", starting.elapsedSeconds()));
     // Needs the Deployment and ReplicaSet controllers, the scheduler and a node.
-    Workload probe = new Workload("restarted", 1, 1, 1, Placement.HOLLOW_NODES);
+    Workload probe = Workload.of("restarted", 1, Placement.HOLLOW_NODES);
     try (ApiClient client = server.connect(threads)) {
-      WorkloadDriver driver = new WorkloadDriver(server, client, threads, probe);
+      WorkloadDriver driver = new WorkloadDriver(server::cpuMillis, client, threads, probe);
       boolean isReady = driver.rollOut(starting.remaining()).isComplete();
       table.row(
           "restart",
@@ -177,7 +180,7 @@ public final class ScaleBenchmark {
   private void delete(ApiClient client) throws InterruptedException {
     try (WriteLatencyProbe bystander = new WriteLatencyProbe(server.connect(threads))) {
       WorkloadDriver.Result result =
-          new WorkloadDriver(server, client, threads, options.workload())
+          new WorkloadDriver(server::cpuMillis, client, threads, options.workload())
               .deleteNamespaces(options.limit());
       table.row("delete", "All namespaces deleted", time(result));
       table.row("delete", "CPU time per pod", number(result.cpuMillisPerPod()) + " ms");

@@ -53,7 +53,7 @@ record ScaleOptions(
 
   private static Workload workload(Flags flags) {
     int pods = flags.positive("--pods", 150_000);
-    int podsPerDeployment = flags.positive("--pods-per-deployment", 30);
+    int podsPerDeployment = flags.positive("--pods-per-deployment", Workload.PODS_PER_DEPLOYMENT);
     int namespaces = flags.positive("--namespaces", Math.max(1, pods / podsPerDeployment / 100));
     return new Workload("load", pods, podsPerDeployment, namespaces, Placement.HOLLOW_NODES);
   }

@@ -35,8 +35,6 @@ final class ServerProcess implements ControlPlane {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
   private static final Duration TRAINING_LIMIT = Duration.ofMinutes(3);
   private static final Pattern READY = Pattern.compile("binnacle is ready at (\\S+) .*");
-  private static final Pattern STORE_BYTES =
-      Pattern.compile("^binnacle_storage_used_bytes\\S* (\\S+)", Pattern.MULTILINE);
 
   private final ProcessBuilder command;
   private final Path directory;
@@ -192,11 +190,24 @@ final class ServerProcess implements ControlPlane {
 
   /// The size of the keys and values in the store of the client's server, in MiB.
   static double storeMebibytes(ApiClient client) throws IOException {
-    Matcher bytes = STORE_BYTES.matcher(client.text("/metrics"));
-    if (!bytes.find()) {
-      throw new IOException("/metrics has no binnacle_storage_used_bytes");
+    return metric(client.text("/metrics"), "binnacle_storage_used_bytes\\S*") / (1 << 20);
+  }
+
+  /// The bytes that the client's server has allocated on its heap so far.
+  static double allocatedBytes(ApiClient client) throws IOException {
+    String metrics = client.text("/metrics");
+    // The counter lacks what was allocated since the last collection, which is still in eden.
+    return metric(metrics, "jvm_gc_memory_allocated_bytes_total")
+        + metric(metrics, "jvm_memory_used_bytes\\{.*(?:Eden|Young).*}");
+  }
+
+  /// @param series a regular expression for the name and the labels
+  private static double metric(String metrics, String series) throws IOException {
+    Matcher value = Pattern.compile("^" + series + " (\\S+)", Pattern.MULTILINE).matcher(metrics);
+    if (!value.find()) {
+      throw new IOException("/metrics has no " + series);
     }
-    return Double.parseDouble(bytes.group(1)) / (1 << 20);
+    return Double.parseDouble(value.group(1));
   }
 
   /// Returns a tool of the JDK that runs this process, so that the jar's launcher need not start

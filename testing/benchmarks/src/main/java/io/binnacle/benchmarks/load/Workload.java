@@ -8,6 +8,9 @@ package io.binnacle.benchmarks.load;
 /// @param namespaces the number of namespaces; all workloads share them
 /// @param placement where the pods run
 record Workload(String name, int pods, int podsPerDeployment, int namespaces, Placement placement) {
+  static final int PODS_PER_DEPLOYMENT = 30;
+  private static final int PODS_PER_NAMESPACE = 3_000;
+
   static final String CONTAINERS =
       """
       "containers":[{"name":"c","image":"example.test/app:1",\
@@ -21,6 +24,12 @@ record Workload(String name, int pods, int podsPerDeployment, int namespaces, Pl
     STATIC_NODES,
     /// The same, with required anti-affinity between the pods of a Deployment.
     STATIC_NODES_APART
+  }
+
+  /// Returns a workload with Deployments and namespaces of the usual size.
+  static Workload of(String name, int pods, Placement placement) {
+    return new Workload(
+        name, pods, PODS_PER_DEPLOYMENT, Math.ceilDiv(pods, PODS_PER_NAMESPACE), placement);
   }
 
   int deployments() {

@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks.load;
 
+import java.util.function.DoubleSupplier;
 import io.binnacle.benchmarks.load.Workload.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class WorkloadDriver {
   private static final Pattern ROW = Pattern.compile("\"cells\":");
   private static final Pattern REMAINING = Pattern.compile("\"remainingItemCount\":(\\d+)");
 
-  private final ControlPlane server;
+  private final DoubleSupplier serverCpuMillis;
   private final ApiClient client;
   private final ExecutorService threads;
   private final Workload workload;
@@ -33,8 +34,11 @@ final class WorkloadDriver {
   private final Pattern deploymentRow;
 
   WorkloadDriver(
-      ControlPlane server, ApiClient client, ExecutorService threads, Workload workload) {
-    this.server = server;
+      DoubleSupplier serverCpuMillis,
+      ApiClient client,
+      ExecutorService threads,
+      Workload workload) {
+    this.serverCpuMillis = serverCpuMillis;
     this.client = client;
     this.threads = threads;
     this.workload = workload;
@@ -50,6 +54,10 @@ final class WorkloadDriver {
   record Result(boolean isComplete, int pods, double seconds, double cpuMillis) {
     double cpuMillisPerPod() {
       return cpuMillis / Math.max(1, pods);
+    }
+
+    double kilobytesPerPod(double bytes) {
+      return bytes / 1e3 / Math.max(1, pods);
     }
   }
 
@@ -72,7 +80,7 @@ final class WorkloadDriver {
   /// Creates the Services and Deployments, and waits until all pods are ready or, on static nodes,
   /// bound.
   Result rollOut(Duration limit) throws Exception {
-    double cpuBefore = server.cpuMillis();
+    double cpuBefore = serverCpuMillis.getAsDouble();
     Deadline deadline = Deadline.after(limit);
     Future<Boolean> creation = threads.submit(() -> createDeployments(deadline));
     int[] pods = new int[workload.deployments()];
@@ -82,7 +90,9 @@ final class WorkloadDriver {
       if (creation.isDone()) {
         creation.get();
       }
-      deadline.await(() -> read("/apis/apps/v1/deployments?resourceVersion=0", pods));
+      if (!unfinished(pods).isEmpty()) {
+        deadline.await(() -> read("/apis/apps/v1/deployments?resourceVersion=0", pods));
+      }
       unfinished = unfinished(pods);
       report(deadline, hasKubelets() ? "ready" : "created", IntStream.of(pods).sum(), cpuBefore);
     }
@@ -90,11 +100,18 @@ final class WorkloadDriver {
         unfinished.isEmpty()
             && (hasKubelets() || deadline.await(() -> rows(UNBOUND_PODS + "&limit=1") == 0));
     double seconds = deadline.elapsedSeconds();
-    double cpuMillis = server.cpuMillis() - cpuBefore;
+    double cpuMillis = serverCpuMillis.getAsDouble() - cpuBefore;
     int unbound = isComplete || hasKubelets() ? 0 : rows(UNBOUND_PODS);
     creation.get();
     return new Result(
         isComplete, Math.max(0, IntStream.of(pods).sum() - unbound), seconds, cpuMillis);
+  }
+
+  /// Like [#rollOut], for pods without which the benchmark cannot continue.
+  void rollOutCompletely(Duration limit) throws Exception {
+    if (!rollOut(limit).isComplete()) {
+      throw new IllegalStateException("timed out waiting for the pods of " + workload.name());
+    }
   }
 
   private boolean hasKubelets() {
@@ -153,7 +170,7 @@ final class WorkloadDriver {
   /// Deletes the namespaces, and waits until they are gone.
   Result deleteNamespaces(Duration limit) throws InterruptedException {
     int before = podsInCluster();
-    double cpuBefore = server.cpuMillis();
+    double cpuBefore = serverCpuMillis.getAsDouble();
     Deadline deadline = Deadline.after(limit);
     BulkRequests requests = new BulkRequests(client, deadline);
     requests.forEach(workload.namespaces(), i -> requests.delete(workload.namespacePath(i)));
@@ -169,7 +186,7 @@ final class WorkloadDriver {
       }
     }
     double seconds = deadline.elapsedSeconds();
-    double cpuMillis = server.cpuMillis() - cpuBefore;
+    double cpuMillis = serverCpuMillis.getAsDouble() - cpuBefore;
     return new Result(gone == workload.namespaces(), before - podsInCluster(), seconds, cpuMillis);
   }
 
@@ -196,6 +213,6 @@ final class WorkloadDriver {
         deadline.elapsedSeconds(),
         pods,
         state,
-        (server.cpuMillis() - cpuBefore) / 1e3);
+        (serverCpuMillis.getAsDouble() - cpuBefore) / 1e3);
   }
 }

@@ -33,4 +33,20 @@ class FailoverIT {
     assertThat(lines).hasSize(3);
     assertThat(lines.getFirst()).matches("round 1: through one \\d+ ms, through both \\d+ ms");
   }
+
+  @Test
+  void aNewPodRunsAfterTheLeaderIsKilled(@TempDir Path directory) throws Exception {
+    FailoverOptions small =
+        FailoverOptions.parse(
+            "--rounds 1 --nodes 5 --pods 60 --rest 1 --directory %s --jar %s"
+                .formatted(directory, System.getProperty("binnacle.jar"))
+                .split(" ", -1));
+    List<String> lines = new ArrayList<>();
+
+    FailoverBenchmark.run(small, lines::add);
+
+    assertThat(lines)
+        .anyMatch(line -> line.matches("round 1: a new Deployment's pod ready \\d+ ms"))
+        .contains("round 1: 0 nodes have been NotReady");
+  }
 }

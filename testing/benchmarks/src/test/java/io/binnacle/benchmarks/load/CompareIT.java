@@ -16,18 +16,21 @@ class CompareIT {
 
   @Test
   void everyPartFinishesAndReportsNumbers() throws Exception {
+    String jar = System.getProperty("binnacle.jar");
     CompareOptions small =
         CompareOptions.parse(
-            ("--starts 1 --warm-up 1 --slice 1 --slices 1 --nodes 10 --pods 60 --jar "
-                    + System.getProperty("binnacle.jar"))
+            ("--starts 1 --warm-up 1 --slice 1 --slices 1 --nodes 10 --pods 60 --rest 1 --release "
+                    + jar
+                    + " --jar "
+                    + jar)
                 .split(" ", -1));
     List<String> table = new ArrayList<>();
 
     boolean succeeded = CompareBenchmark.run(small, table::add);
 
     assertThat(table.stream().skip(2))
-        .hasSize(16)
-        .allMatch(row -> row.matches("\\| [^|]+ \\|  \\| [0-9.,]+ \\|  \\|"));
+        .hasSize(24)
+        .allMatch(row -> row.matches("\\| [^|]+ \\|  \\| ([0-9.,]+ \\| ){2} \\| [0-9.,]* \\|"));
     assertThat(succeeded).isTrue();
   }
 }

@@ -21,6 +21,20 @@ class ComparisonTableTest {
   }
 
   @Test
+  void waitsForTheReleaseAndPrintsBothRatios() {
+    List<String> rows = new ArrayList<>();
+    ComparisonTable three =
+        new ComparisonTable(/* hasUpstream= */ true, /* hasRelease= */ true, rows::add);
+
+    three.upstream().add("Get", 8);
+    three.binnacle().add("Get", 2);
+    three.release().add("Get", 4);
+
+    assertThat(rows.stream().skip(1))
+        .containsExactly("|---|---|---|---|---|---|", "| Get | 8.00 | 4.00 | 2.00 | 0.25 | 0.50 |");
+  }
+
+  @Test
   void incompleteResultsHaveNoRatio() {
     table.upstream().add("Delete", 8);
     table.upstream().addText("Bind", "timed out");

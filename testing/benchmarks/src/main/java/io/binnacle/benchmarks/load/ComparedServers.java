@@ -1,0 +1,27 @@
+package io.binnacle.benchmarks.load;
+
+import io.binnacle.benchmarks.load.ComparisonTable.Column;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Collections;
+
+/// Control planes that run at the same time, each with the column for its results.
+final class ComparedServers implements AutoCloseable {
+  private final Map<Column, ControlPlane> servers = new LinkedHashMap<>();
+
+  void add(Column column, ControlPlane server) {
+    servers.put(column, server);
+  }
+
+  Map<Column, ControlPlane> byColumn() {
+    return Collections.unmodifiableMap(servers);
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (ControlPlane server : servers.values()) {
+      server.close();
+    }
+  }
+}
