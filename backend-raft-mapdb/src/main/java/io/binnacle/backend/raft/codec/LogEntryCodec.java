@@ -101,20 +101,23 @@ public final class LogEntryCodec {
 
   /// @throws IOException when the bytes are not an entry of a known version
   public static List<Operation> decode(byte[] bytes) throws IOException {
-    return decode(new Input(bytes));
+    return decode(new Input(ByteBuffer.wrap(bytes)));
   }
 
   /// Passes each value that an entry would store to a consumer, in order, as a buffer that wraps
   /// the entry and is positioned at the value.
   ///
+  /// @param entry a heap buffer
   /// @throws IOException when the bytes are not an entry of a known version
-  public static void forEachValue(byte[] bytes, Consumer<ByteBuffer> consumer) throws IOException {
+  public static void forEachValue(ByteBuffer entry, Consumer<ByteBuffer> consumer)
+      throws IOException {
     Input skippingValues =
-        new Input(bytes) {
+        new Input(entry) {
           @Override
           Bytes readValue() throws IOException {
             int length = readLength(this);
-            consumer.accept(ByteBuffer.wrap(bytes, bytes.length - available(), length));
+            int start = entry.limit() - available();
+            consumer.accept(entry.duplicate().position(start).limit(start + length));
             skipNBytes(length);
             return Bytes.empty();
           }
@@ -124,8 +127,10 @@ public final class LogEntryCodec {
 
   /// An encoded entry.
   private static class Input extends DataInputStream {
-    Input(byte[] bytes) {
-      super(new ByteArrayInputStream(bytes));
+    Input(ByteBuffer entry) {
+      super(
+          new ByteArrayInputStream(
+              entry.array(), entry.arrayOffset() + entry.position(), entry.remaining()));
     }
 
     Bytes readValue() throws IOException {

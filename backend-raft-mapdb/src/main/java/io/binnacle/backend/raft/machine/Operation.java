@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.machine;
 
+import java.util.ArrayList;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;
@@ -21,7 +22,9 @@ public sealed interface Operation {
       implements Operation {
     public Write {
       conditions = List.copyOf(conditions);
-      changes = changes.stream().map(Write::inMemory).toList();
+      List<Change> loaded = new ArrayList<>(changes);
+      loaded.replaceAll(Write::inMemory);
+      changes = List.copyOf(loaded);
     }
 
     /// Loads a value that has a [source][Bytes#source] on the writer's thread. The leader applies

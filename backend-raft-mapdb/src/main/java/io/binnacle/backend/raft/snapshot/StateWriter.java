@@ -69,10 +69,7 @@ final class StateWriter {
     // numbers.
     nextSplitValue = 0;
     visitAll(
-        entry -> {
-          writeEntry(entry);
-          endRow(SnapshotSection.ENTRIES.key(entry.key().unsafeArray()));
-        },
+        entry -> endRowWithEntry(SnapshotSection.ENTRIES.key(entry.key().unsafeArray()), entry),
         this::writeEvent);
     table.finish();
     return values;
@@ -148,13 +145,15 @@ final class StateWriter {
     row.writeBoolean(event instanceof Event.Put);
     row.writeInt(event.key().length());
     row.write(event.key().unsafeArray());
+    byte[] key = SnapshotSection.REVISIONS.key(batch.revision(), eventIndex);
     if (event instanceof Event.Put put) {
-      writeEntry(put.entry());
+      endRowWithEntry(key, put.entry());
+    } else {
+      endRow(key);
     }
-    endRow(SnapshotSection.REVISIONS.key(batch.revision(), eventIndex));
   }
 
-  private void writeEntry(Entry entry) throws IOException {
+  private void endRowWithEntry(byte[] key, Entry entry) throws IOException {
     row.writeLong(entry.createRevision());
     row.writeLong(entry.modRevision());
     row.writeLong(entry.version());
@@ -163,15 +162,20 @@ final class StateWriter {
     row.writeBoolean(inPieces);
     if (inPieces) {
       row.writeLong(nextSplitValue++);
+      endRow(key);
     } else {
       values.add(entry.value(), table.rows());
-      row.write(entry.value().unsafeArray());
+      endRow(key, entry.value());
     }
   }
 
   /// Adds the current row to the table, and begins a new one.
   private void endRow(byte[] key) throws IOException {
-    table.put(key, bytes.toByteArray());
+    endRow(key, Bytes.empty());
+  }
+
+  private void endRow(byte[] key, Bytes tail) throws IOException {
+    table.put(key, bytes.toByteArray(), tail);
     bytes.reset();
   }
 }

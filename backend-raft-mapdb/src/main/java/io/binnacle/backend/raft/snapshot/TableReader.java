@@ -64,7 +64,7 @@ final class TableReader implements AutoCloseable {
     return row.getKey();
   }
 
-  /// Returns the value of the current row.
+  /// Returns the value of the current row, which is valid until [#advance].
   ByteBuffer value() {
     return row.getValue().contents().duplicate();
   }
@@ -86,8 +86,9 @@ final class TableReader implements AutoCloseable {
 
   /// Moves to the next row.
   void advance() throws IOException {
-    checksum.add(key(), value());
-    throttle.countAndPause(key().length + value().remaining());
+    ByteBuffer value = row.getValue().contents();
+    throttle.countAndPause(key().length + value.remaining());
+    checksum.add(key(), value);
     try {
       row = rows.next();
     } catch (RuntimeException e) {

@@ -10,7 +10,13 @@ import org.mapdb.volume.Volume;
 /// A read-only file for MapDB that remembers the position of the last block read, which MapDB does
 /// not tell a serializer. Used by one thread.
 final class TableVolume extends Volume {
+  /// MapDB's iterator reads the keys and values of the next block before it returns the last row of
+  /// the current one.
+  private static final int BUFFERS = 4;
+
   private final Volume file;
+  private final byte[][] buffers = new byte[BUFFERS][0];
+  private int lastBuffer;
   private long blockPosition;
 
   TableVolume(Path path) {
@@ -25,7 +31,11 @@ final class TableVolume extends Volume {
 
   @Override
   public DataInput2 getDataInput(long offset, int size) {
-    byte[] block = new byte[size];
+    lastBuffer = (lastBuffer + 1) % BUFFERS;
+    if (buffers[lastBuffer].length < size) {
+      buffers[lastBuffer] = new byte[size];
+    }
+    byte[] block = buffers[lastBuffer];
     file.getData(offset, block, 0, size);
     blockPosition = offset;
     return new DataInput2.ByteArray(block);

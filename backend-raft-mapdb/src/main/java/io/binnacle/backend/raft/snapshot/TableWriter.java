@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.snapshot;
 
+import io.binnacle.backend.raft.value.StoredValue;
+import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -24,7 +26,8 @@ final class TableWriter implements AutoCloseable {
 
   private final Path path;
   private final Volume volume;
-  private final SortedTableMap.Sink<byte[], byte[]> sink;
+  private final SortedTableMap.Sink<byte[], ByteBuffer> sink;
+  private final BlockSerializer blocks = new BlockSerializer();
   private final RowChecksum checksum = new RowChecksum();
   private final SnapshotThrottle throttle;
 
@@ -36,7 +39,7 @@ final class TableWriter implements AutoCloseable {
       // Not memory-mapped, so that a shrinking file or a failing disk causes an ordinary exception.
       this.volume = RandomAccessFileVol.FACTORY.makeVolume(path.toString(), readOnly);
       this.sink =
-          SortedTableMap.create(volume, Serializer.BYTE_ARRAY, new BlockSerializer())
+          SortedTableMap.create(volume, Serializer.BYTE_ARRAY, blocks)
               .pageSize(PAGE_BYTES)
               .nodeSize(BLOCK_ROWS)
               .createFromSink();
@@ -47,15 +50,19 @@ final class TableWriter implements AutoCloseable {
 
   /// Adds a row.
   void put(byte[] key, byte[] value) throws IOException {
-    if (key.length + value.length > MAX_ROW_BYTES) {
-      throw new IOException(
-          "a row of "
-              + (key.length + value.length)
-              + " bytes exceeds the limit of "
-              + MAX_ROW_BYTES);
+    put(key, value, Bytes.empty());
+  }
+
+  /// Adds a row whose value consists of two parts.
+  void put(byte[] key, byte[] head, Bytes tail) throws IOException {
+    int length = key.length + head.length + tail.length();
+    if (length > MAX_ROW_BYTES) {
+      throw new IOException("a row of " + length + " bytes exceeds the limit of " + MAX_ROW_BYTES);
     }
-    checksum.add(key, ByteBuffer.wrap(value));
-    append(key, value);
+    ByteBuffer value = blocks.rowBuffer(length - key.length).put(head);
+    StoredValue.copy(tail, value);
+    checksum.add(key, value.flip());
+    append(key, value.rewind());
   }
 
   /// Returns the number of rows that were added.
@@ -65,7 +72,7 @@ final class TableWriter implements AutoCloseable {
 
   /// Completes the table, but does not force it to the disk.
   void finish() throws IOException {
-    append(SnapshotSection.END.key(), checksum.toBytes());
+    append(SnapshotSection.END.key(), ByteBuffer.wrap(checksum.toBytes()));
     try {
       sink.create();
     } catch (DBException e) {
@@ -73,11 +80,11 @@ final class TableWriter implements AutoCloseable {
     }
   }
 
-  private void append(byte[] key, byte[] value) throws IOException {
+  private void append(byte[] key, ByteBuffer value) throws IOException {
     try {
       sink.put(key, value);
       // Syncs after each step: one long sync at the end would delay the syncs of the log.
-      throttle.countAndPause(key.length + value.length, volume::sync);
+      throttle.countAndPause(key.length + value.limit(), volume::sync);
     } catch (DBException e) {
       throw toIoException(path, e);
     }

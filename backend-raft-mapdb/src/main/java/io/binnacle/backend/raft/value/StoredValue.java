@@ -59,7 +59,7 @@ public final class StoredValue implements Bytes.Source {
       ValueLocation from = location;
       if (from != null) {
         try {
-          return read(from);
+          return readAndCache(from);
         } catch (IOException e) {
           // Otherwise the value has moved meanwhile, and its former file may be closed.
           if (location == from) {
@@ -70,15 +70,41 @@ public final class StoredValue implements Bytes.Source {
     }
   }
 
-  private byte[] read(ValueLocation from) throws IOException {
-    byte[] contents = from.read();
-    if (checksum(ByteBuffer.wrap(contents)) != checksum) {
-      throw new IOException(
-          "the value at byte " + from.position() + " does not match its checksum");
+  /// Appends bytes to a heap buffer. Unlike [#load], keeps no copy of a value that is in a file.
+  public static void copy(Bytes bytes, ByteBuffer target) {
+    if (!(bytes.source().orElse(null) instanceof StoredValue value && value.tryRead(target))) {
+      target.put(bytes.unsafeArray());
     }
+  }
+
+  private boolean tryRead(ByteBuffer target) {
+    ValueLocation from = location;
+    if (from == null || array != null) {
+      return false;
+    }
+    try {
+      read(from, target.array(), target.arrayOffset() + target.position());
+    } catch (IOException e) {
+      return false; // Loading follows a value that has moved, and reports a damaged one.
+    }
+    target.position(target.position() + length);
+    return true;
+  }
+
+  private byte[] readAndCache(ValueLocation from) throws IOException {
+    byte[] contents = new byte[length];
+    read(from, contents, 0);
     array = contents;
     from.file().cache().add(this);
     return contents;
+  }
+
+  private void read(ValueLocation from, byte[] target, int start) throws IOException {
+    from.read(target, start);
+    if (checksum(ByteBuffer.wrap(target, start, length)) != checksum) {
+      throw new IOException(
+          "the value at byte " + from.position() + " does not match its checksum");
+    }
   }
 
   /// Returns whether the heap has the only copy that this value knows.

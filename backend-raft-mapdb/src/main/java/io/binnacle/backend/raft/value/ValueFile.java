@@ -86,8 +86,7 @@ public final class ValueFile {
     return true;
   }
 
-  byte[] read(long[] positions, int length) throws IOException {
-    byte[] contents = new byte[length];
+  void read(long[] positions, byte[] target, int start, int length) throws IOException {
     RandomAccessFile reader =
         readers.get((int) (Thread.currentThread().threadId() % readers.size()));
     synchronized (reader) {
@@ -96,14 +95,13 @@ public final class ValueFile {
         int bytes = Math.min(pieceBytes, length - offset);
         reader.seek(position);
         try {
-          reader.readFully(contents, offset, bytes);
+          reader.readFully(target, start + offset, bytes);
         } catch (EOFException e) {
           throw new IOException("it is truncated before byte " + (position + bytes), e);
         }
         offset += bytes;
       }
     }
-    return contents;
   }
 
   /// Reports that a value cannot be read, and returns the exception for its reader.

@@ -49,7 +49,7 @@ final class ValueLocation extends WeakReference<StoredValue> {
     return value != null && value.isOnlyInHeap();
   }
 
-  byte[] read() throws IOException {
-    return file.read(positions(), length);
+  void read(byte[] target, int start) throws IOException {
+    file.read(positions(), target, start, length);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.codec;
 
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +63,8 @@ class LogEntryCodecTest {
     List<byte[]> values = new ArrayList<>();
 
     LogEntryCodec.forEachValue(
-        entry, value -> values.add(Arrays.copyOfRange(entry, value.position(), value.limit())));
+        ByteBuffer.wrap(entry),
+        value -> values.add(Arrays.copyOfRange(entry, value.position(), value.limit())));
 
     assertThat(values).containsExactly(new byte[3000], new byte[] {'1'});
   }

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.snapshot;
 
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.Allocations;
@@ -19,14 +20,17 @@ class BlockSerializerTest {
     Path expected = directory.resolve("expected");
     Path actual = directory.resolve("actual");
 
-    long ownBytes = Allocations.of(() -> write(actual, new BlockSerializer()));
-    long defaultBytes = Allocations.of(() -> write(expected, Serializer.BYTE_ARRAY));
+    BlockSerializer blocks = new BlockSerializer();
+    long ownBytes =
+        Allocations.of(
+            () -> write(actual, blocks, row -> blocks.rowBuffer(row.length).put(row).flip()));
+    long defaultBytes = Allocations.of(() -> write(expected, Serializer.BYTE_ARRAY, row -> row));
 
     assertThat(actual).hasSameBinaryContentAs(expected);
     assertThat(ownBytes).isLessThan(defaultBytes * 3 / 4);
   }
 
-  private static void write(Path path, GroupSerializer<byte[]> values) {
+  private static <V> void write(Path path, GroupSerializer<V> values, Function<byte[], V> toRow) {
     Random random = new Random(1);
     boolean readOnly = false;
     try (Volume volume = RandomAccessFileVol.FACTORY.makeVolume(path.toString(), readOnly)) {
@@ -35,7 +39,7 @@ class BlockSerializerTest {
       for (int key = 0; key < 5000; key++) {
         byte[] value = new byte[random.nextInt(1 << random.nextInt(16))];
         random.nextBytes(value);
-        sink.put(key, value);
+        sink.put(key, toRow.apply(value));
       }
       sink.create();
     }

@@ -65,6 +65,20 @@ class OpenValueFilesTest {
   }
 
   @Test
+  void aCopyIsVerifiedAndNotCached() throws IOException {
+    Bytes value = load("a", VALUES).get(1);
+    ByteBuffer target = ByteBuffer.allocate(3 + LENGTH).position(3);
+
+    StoredValue.copy(value, target);
+
+    assertThat(target.flip().position(3)).isEqualTo(ByteBuffer.wrap(contents(1)));
+    Files.write(directory.resolve("a"), new byte[2 * LENGTH]);
+    assertThatThrownBy(() -> StoredValue.copy(value, target))
+        .hasMessageContaining("does not match its checksum");
+    assertThat(failures).hasSize(1);
+  }
+
+  @Test
   void aScanDoesNotDisplaceValuesThatAreReadRepeatedly() throws IOException {
     List<Bytes> values = load("a", VALUES);
     Bytes popular = values.getFirst();

@@ -1,5 +1,8 @@
 package io.binnacle.backend.raft.peer.log;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
+import java.io.BufferedInputStream;
+import java.nio.ByteBuffer;
 import java.io.Closeable;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -15,45 +18,75 @@ import org.apache.ratis.thirdparty.com.google.protobuf.WireFormat;
 final class LogDataReader implements Closeable {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /// The encoded operations of an entry, and their position in the file.
-  @SuppressWarnings("ArrayRecordComponent")
-  record LogData(byte[] bytes, long position) {}
+  /// The encoded operations of an entry, which are valid until the next entry is read.
+  ///
+  /// @param position the position in the file of the buffer's index 0
+  record LogData(ByteBuffer operations, long position) {}
 
   private final InputStream stream;
-  private final CodedInputStream in;
+
+  /// Holds the last entry that was read.
+  private byte[] buffer = new byte[BUFFER_BYTES];
+
+  /// The number of bytes that were read from the file.
+  private long position;
 
   /// The index of the next entry.
   private long next;
 
   LogDataReader(LogFile file) throws IOException {
-    stream = new FileInputStream(file.path().toFile());
-    in = CodedInputStream.newInstance(stream, BUFFER_BYTES);
+    stream = new BufferedInputStream(new FileInputStream(file.path().toFile()), BUFFER_BYTES);
     next = file.first();
   }
 
   /// Reads an entry with operations, which comes after all that were read before.
   LogData read(long index) throws IOException {
-    if (in.getTotalBytesRead() == 0) {
-      in.skipRawBytes(LogFile.HEADER_BYTES);
+    if (position == 0) {
+      skip(LogFile.HEADER_BYTES);
     }
     for (; next < index; next++) {
-      in.skipRawBytes(in.readRawVarint32() + LogFrame.CHECKSUM_BYTES);
+      skip(readLength() + LogFrame.CHECKSUM_BYTES);
     }
-    int outerLimit = in.pushLimit(in.readRawVarint32());
-    skipTo(LogEntryProto.STATEMACHINELOGENTRY_FIELD_NUMBER);
-    var _ = in.readRawVarint32(); // The length of that field.
-    skipTo(StateMachineLogEntryProto.LOGDATA_FIELD_NUMBER);
-    byte[] bytes = in.readByteArray();
-    long position = (long) in.getTotalBytesRead() - bytes.length;
-    in.skipRawBytes(in.getBytesUntilLimit());
-    in.popLimit(outerLimit);
-    in.skipRawBytes(LogFrame.CHECKSUM_BYTES);
+    int length = readLength();
+    if (buffer.length < length) {
+      buffer = new byte[length];
+    }
+    if (stream.readNBytes(buffer, 0, length) < length) {
+      throw new IOException("log entry " + next + " is truncated");
+    }
+    LogData data = new LogData(findOperations(length), position);
+    position += length;
+    skip(LogFrame.CHECKSUM_BYTES);
     next++;
-    return new LogData(bytes, position);
+    return data;
+  }
+
+  private int readLength() throws IOException {
+    int length = CodedInputStream.readRawVarint32(stream.read(), stream);
+    if (length < 0 || length > LogLimits.MAX_ENTRY_BYTES) {
+      throw new IOException("log entry " + next + " has the invalid length " + length);
+    }
+    position += CodedOutputStream.computeUInt32SizeNoTag(length);
+    return length;
+  }
+
+  private void skip(int bytes) throws IOException {
+    stream.skipNBytes(bytes);
+    position += bytes;
+  }
+
+  private ByteBuffer findOperations(int entryLength) throws IOException {
+    CodedInputStream in = CodedInputStream.newInstance(buffer, 0, entryLength);
+    skipTo(in, LogEntryProto.STATEMACHINELOGENTRY_FIELD_NUMBER);
+    var _ = in.readRawVarint32(); // The length of that field.
+    skipTo(in, StateMachineLogEntryProto.LOGDATA_FIELD_NUMBER);
+    int length = in.readRawVarint32();
+    in.skipRawBytes(length);
+    return ByteBuffer.wrap(buffer, in.getTotalBytesRead() - length, length);
   }
 
   /// Reads up to the contents of a field.
-  private void skipTo(int field) throws IOException {
+  private void skipTo(CodedInputStream in, int field) throws IOException {
     for (int tag = in.readTag(); WireFormat.getTagFieldNumber(tag) != field; tag = in.readTag()) {
       if (tag == 0 || !in.skipField(tag)) {
         throw new IOException("log entry " + next + " has no operations");

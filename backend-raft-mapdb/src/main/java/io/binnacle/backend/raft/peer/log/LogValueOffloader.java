@@ -125,7 +125,7 @@ public final class LogValueOffloader {
         Queue<StoredValue> values = entry.valuesInHeap();
         // The entry may have further values, which are too short, compacted, or of failed writes.
         LogEntryCodec.forEachValue(
-            data.bytes(),
+            data.operations(),
             contents -> {
               if (!values.isEmpty() && values.element().hasInHeap(contents)) {
                 long position = data.position() + contents.position();
