@@ -1,5 +1,7 @@
 package io.binnacle.spi.value;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -31,6 +33,14 @@ final class JsonEncoder {
 
   /// The ASCII characters that are not escaped.
   private static final boolean[] UNESCAPED = unescapedCharacters();
+
+  /// Copying JSON out of this buffer is faster than computing its length first. Null while a thread
+  /// uses it.
+  private static final AtomicReference<byte @Nullable []> SCRATCH =
+      new AtomicReference<>(new byte[32 << 10]);
+
+  /// The value whose exact length the buffer gets when it is full; null to double its length.
+  private @Nullable Value whole;
 
   private byte[] buffer;
   private int length;
@@ -68,12 +78,22 @@ final class JsonEncoder {
   }
 
   /// Writes compact JSON without a line break at the end.
+  @SuppressWarnings("ReferenceEquality")
   static byte[] write(Value value) {
-    JsonEncoder writer = new JsonEncoder(new byte[JsonLength.of(value)], /* pretty= */ false);
-    writer.writeValue(value);
-    return writer.length == writer.buffer.length
-        ? writer.buffer
-        : Arrays.copyOf(writer.buffer, writer.length);
+    byte[] scratch = SCRATCH.getAndSet(null);
+    try {
+      JsonEncoder writer =
+          new JsonEncoder(scratch == null ? new byte[0] : scratch, /* pretty= */ false);
+      writer.whole = value;
+      writer.writeValue(value);
+      return writer.buffer != scratch && writer.length == writer.buffer.length
+          ? writer.buffer
+          : Arrays.copyOf(writer.buffer, writer.length);
+    } finally {
+      if (scratch != null) {
+        SCRATCH.set(scratch);
+      }
+    }
   }
 
   /// Writes compact JSON as a String.
@@ -302,7 +322,12 @@ final class JsonEncoder {
 
   private void ensureCapacity(int more) {
     if (buffer.length - length < more) {
-      buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, length + more));
+      grow(length + more);
     }
+  }
+
+  private void grow(int needed) {
+    int wanted = whole == null ? buffer.length * 2 : JsonLength.of(whole);
+    buffer = Arrays.copyOf(buffer, Math.max(wanted, needed));
   }
 }

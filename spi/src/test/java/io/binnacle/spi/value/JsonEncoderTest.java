@@ -1,5 +1,6 @@
 package io.binnacle.spi.value;
 
+import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,6 +47,21 @@ class JsonEncoderTest {
     assertThat(inner.json).isNull();
     assertThat(large.json).isNull();
     assertThat(whole.json).isNull();
+  }
+
+  @Test
+  void resultsNeverShareTheScratchBuffer() {
+    List<String> texts =
+        IntStream.range(-50, 50)
+            .mapToObj(i -> Character.toString('n' + i % 10).repeat((32 << 10) + i))
+            .toList();
+
+    List<byte[]> results =
+        texts.parallelStream().map(text -> Value.of(text).toJsonBytes()).toList();
+
+    for (int i = 0; i < texts.size(); i++) {
+      assertThat(results.get(i)).asString(UTF_8).isEqualTo('"' + texts.get(i) + '"');
+    }
   }
 
   @Test
