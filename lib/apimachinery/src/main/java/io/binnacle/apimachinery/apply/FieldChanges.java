@@ -36,25 +36,50 @@ record FieldChanges(FieldSet written, FieldSet removed) {
     if (level >= LEVELS_WITH_SHORTCUT) {
       return Values.identical(before.value(), after.value()) ? NONE : ofParts(before, after, level);
     }
-    if (!(before.value() instanceof ObjectValue old && after.value() instanceof ObjectValue now)) {
-      return Values.equal(before.value(), after.value()) ? NONE : ofParts(before, after, level);
+    if (before.hasShapeOf(after)
+        && before.value() instanceof ObjectValue old
+        && after.value() instanceof ObjectValue now) {
+      return ofMembers(before, old, now, level);
     }
-    // Members usually keep their positions, so the equal ones can be left out without a search.
-    ObjectValue.Builder oldRest = ObjectValue.builder(2);
-    ObjectValue.Builder nowRest = ObjectValue.builder(2);
-    for (int i = 0; i < Math.max(old.size(), now.size()); i++) {
-      boolean isPair = i < old.size() && i < now.size() && old.nameAt(i).equals(now.nameAt(i));
-      if (!isPair || !Values.equal(old.valueAt(i), now.valueAt(i))) {
-        copyMember(old, i, oldRest);
-        copyMember(now, i, nowRest);
-      }
-    }
-    return ofParts(before.with(oldRest.build()), after.with(nowRest.build()), level);
+    return Values.equal(before.value(), after.value()) ? NONE : ofParts(before, after, level);
   }
 
-  private static void copyMember(ObjectValue from, int position, ObjectValue.Builder to) {
-    if (position < from.size()) {
-      to.append(from.nameAt(position), from.valueAt(position));
+  /// Does the same as [#ofParts] for two objects with the shape of `parent`, but creates no parts
+  /// for their equal members.
+  private static FieldChanges ofMembers(Part parent, ObjectValue old, ObjectValue now, int level)
+      throws SchemaMismatchException {
+    List<FieldSet.Branch> written = new ArrayList<>();
+    List<FieldSet.Branch> removed = new ArrayList<>();
+    int added = now.size();
+    for (int i = 0; i < old.size(); i++) {
+      String name = old.nameAt(i);
+      int position = i < now.size() && now.nameAt(i).equals(name) ? i : now.positionOf(name);
+      if (position < 0) {
+        removed.add(everything(parent.member(old, i)));
+        continue;
+      }
+      added--;
+      if (!Values.equal(old.valueAt(i), now.valueAt(position))) {
+        Part member = parent.member(old, i);
+        between(member, parent.member(now, position), level + 1)
+            .addTo(member.step(), written, removed);
+      }
+    }
+    for (int i = 0; added > 0 && i < now.size(); i++) {
+      if (!old.has(now.nameAt(i))) {
+        written.add(everything(parent.member(now, i)));
+      }
+    }
+    return new FieldChanges(FieldSet.of(false, written), FieldSet.of(false, removed));
+  }
+
+  private void addTo(
+      Step step, List<FieldSet.Branch> allWritten, List<FieldSet.Branch> allRemoved) {
+    if (!written.isEmpty()) {
+      allWritten.add(new FieldSet.Branch(step, written));
+    }
+    if (!removed.isEmpty()) {
+      allRemoved.add(new FieldSet.Branch(step, removed));
     }
   }
 
@@ -70,11 +95,7 @@ record FieldChanges(FieldSet written, FieldSet removed) {
         continue;
       }
       inBoth++;
-      FieldChanges below = between(old, now, level + 1);
-      if (!below.isEmpty()) {
-        written.add(new FieldSet.Branch(old.step(), below.written));
-        removed.add(new FieldSet.Branch(old.step(), below.removed));
-      }
+      between(old, now, level + 1).addTo(old.step(), written, removed);
     }
     if (inBoth < after.distinctParts().size()) {
       for (Part now : after.distinctParts()) {

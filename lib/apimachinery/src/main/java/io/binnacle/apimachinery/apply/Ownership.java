@@ -129,14 +129,16 @@ record Ownership(VersionConverter converter, String apiVersion, ResetFields rese
       ManagedFields managed, Write write, @Nullable ManagerId applier)
       throws SchemaMismatchException {
     Map<String, FieldChanges> byVersion = new HashMap<>();
-    byVersion.put(apiVersion, write.changes());
     Map<ManagerId, FieldSet> taken = new HashMap<>();
     for (ManagerEntry entry : managed.all()) {
       if (entry.id().equals(applier)) {
         managed.putOrRemove(entry);
         continue;
       }
-      FieldChanges changes = byVersion.get(entry.apiVersion());
+      FieldChanges changes =
+          entry.apiVersion().equals(apiVersion)
+              ? write.changes()
+              : byVersion.get(entry.apiVersion());
       if (changes == null) {
         changes = changesIn(entry.apiVersion(), write);
         byVersion.put(entry.apiVersion(), changes);

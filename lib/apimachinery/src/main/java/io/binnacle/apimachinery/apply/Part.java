@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// A value seen through its shape, as a tree of parts. It hides whether those are the members of an
 /// object or the items of a list. Confined to one thread.
 final class Part {
+  private static final Step ROOT = Step.member("");
+
   private final Property place;
   private final Shape shape;
   private final Value value;
@@ -41,7 +43,7 @@ final class Part {
   }
 
   static Part root(ObjectShape shape, ObjectValue object) {
-    return at(Step.member(""), shape, object);
+    return at(ROOT, shape, object);
   }
 
   static Part root(TypedObject typed) {
@@ -88,9 +90,9 @@ final class Part {
       return List.of();
     }
     List<Part> found = new ArrayList<>();
-    if (shape instanceof ObjectShape members && value instanceof ObjectValue object) {
+    if (shape instanceof ObjectShape && value instanceof ObjectValue object) {
       for (int i = 0; i < object.size(); i++) {
-        found.add(at(members.property(object.nameAt(i)), object.valueAt(i)));
+        found.add(member(object, i));
       }
     } else if (shape instanceof ListShape list && value instanceof ListValue items) {
       for (Value item : items) {
@@ -101,9 +103,14 @@ final class Part {
     return found;
   }
 
+  /// Returns a member of an object that has this part's shape, which must be an [ObjectShape].
+  Part member(ObjectValue object, int position) {
+    return at(((ObjectShape) shape).property(object.nameAt(position)), object.valueAt(position));
+  }
+
   /// Returns one part for each step. Items that share a step count as one, which has no parts.
   Collection<Part> distinctParts() throws SchemaMismatchException {
-    return shape instanceof ListShape ? itemsByStep().values() : parts();
+    return shape instanceof ListShape && parts().size() > 1 ? itemsByStep().values() : parts();
   }
 
   /// Returns the one of [#distinctParts] at a step; null if there is none.
