@@ -110,7 +110,7 @@ public record WriteOptions(
   /// The options as an object for admission.
   ObjectValue toValue() {
     ObjectValue.Builder value =
-        ObjectValue.builder().put("kind", kind.kind).put("apiVersion", "meta.k8s.io/v1");
+        ObjectValue.builder(2).put("kind", kind.kind).put("apiVersion", "meta.k8s.io/v1");
     if (dryRun) {
       value.put("dryRun", ListValue.of(Value.of("All")));
     }

@@ -1,10 +1,10 @@
 package io.binnacle.spi.model;
 
+import java.util.List;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// `resource.Quantity`: a number with a binary, decimal or exponent suffix, and its canonical text.
@@ -26,13 +26,10 @@ public record Quantity(BigDecimal amount, Format format) implements Comparable<Q
       "quantities must match the regular expression"
           + " '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
-  private static final Pattern QUANTITY =
-      Pattern.compile(
-          "([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+))((?:[KMGTPE]i)|[numkMGTPE]|(?:[eE][+-]?\\d+))?");
+  private static final Pattern EXPONENT = Pattern.compile("[eE][+-]?\\d+");
   private static final String BINARY_SUFFIXES = "KMGTPE";
-  private static final String[] DECIMAL_SUFFIXES = {
-    "n", "u", "m", "", "k", "M", "G", "T", "P", "E"
-  };
+  private static final List<String> DECIMAL_SUFFIXES =
+      List.of("n", "u", "m", "", "k", "M", "G", "T", "P", "E");
 
   /// The index of the empty suffix in `DECIMAL_SUFFIXES`.
   private static final int UNIT_INDEX = 3;
@@ -61,27 +58,50 @@ public record Quantity(BigDecimal amount, Format format) implements Comparable<Q
 
   /// Parses a quantity; empty when the text is not one.
   public static Optional<Quantity> parse(String text) {
-    Matcher matcher = QUANTITY.matcher(text);
-    if (!matcher.matches() || text.length() > MAX_LENGTH) {
+    int end = endOfNumber(text);
+    String suffix = text.substring(end);
+    if (end == 0 || text.length() > MAX_LENGTH || !isSuffix(suffix)) {
       return Optional.empty();
     }
-    BigDecimal number = new BigDecimal(matcher.group(1));
-    String suffix = matcher.group(2) == null ? "" : matcher.group(2);
+    BigDecimal number = new BigDecimal(text.toCharArray(), 0, end);
     Format format = Format.DECIMAL_SI;
     if (suffix.endsWith("i")) {
       format = Format.BINARY_SI;
-      number = number.multiply(KIBI.pow(BINARY_SUFFIXES.indexOf(suffix.charAt(0)) + 1));
+      int power = BINARY_SUFFIXES.indexOf(suffix.charAt(0)) + 1;
+      number = number.multiply(BigDecimal.valueOf(1L << (10 * power)));
       number = number.min(MAX_BINARY).max(MAX_BINARY.negate());
     } else if (suffix.length() > 1) {
       format = Format.DECIMAL_EXPONENT;
       number = number.scaleByPowerOfTen(limitedExponent(suffix.substring(1)));
     } else {
-      number = number.scaleByPowerOfTen(3 * (decimalIndex(suffix) - UNIT_INDEX));
+      number = number.scaleByPowerOfTen(3 * (DECIMAL_SUFFIXES.indexOf(suffix) - UNIT_INDEX));
     }
     if (number.scale() > NANO_SCALE) {
       number = number.setScale(NANO_SCALE, RoundingMode.UP);
     }
     return Optional.of(new Quantity(number, format));
+  }
+
+  /// Returns the length of the decimal number with which a text begins; 0 if there is none.
+  private static int endOfNumber(String text) {
+    int start = text.startsWith("+") || text.startsWith("-") ? 1 : 0;
+    int point = endOfDigits(text, start);
+    int end = text.startsWith(".", point) ? endOfDigits(text, point + 1) : point;
+    return point > start || end > point + 1 ? end : 0;
+  }
+
+  private static int endOfDigits(String text, int start) {
+    int end = start;
+    while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
+      end++;
+    }
+    return end;
+  }
+
+  private static boolean isSuffix(String text) {
+    return (text.length() == 2 && text.endsWith("i"))
+        ? BINARY_SUFFIXES.indexOf(text.charAt(0)) >= 0
+        : DECIMAL_SUFFIXES.contains(text) || EXPONENT.matcher(text).matches();
   }
 
   /// Returns the exponent, limited to a range in which sums can still be computed.
@@ -133,15 +153,6 @@ public record Quantity(BigDecimal amount, Format format) implements Comparable<Q
     return canonical();
   }
 
-  private static int decimalIndex(String suffix) {
-    for (int i = 0; i < DECIMAL_SUFFIXES.length; i++) {
-      if (DECIMAL_SUFFIXES[i].equals(suffix)) {
-        return i;
-      }
-    }
-    throw new IllegalArgumentException("no suffix " + suffix);
-  }
-
   /// The canonical text.
   public String canonical() {
     if (amount.signum() == 0) {
@@ -171,9 +182,9 @@ public record Quantity(BigDecimal amount, Format format) implements Comparable<Q
   }
 
   private String decimalText() {
-    int exponent = wholeNumberExponent(DECIMAL_SUFFIXES.length - 1 - UNIT_INDEX);
+    int exponent = wholeNumberExponent(DECIMAL_SUFFIXES.size() - 1 - UNIT_INDEX);
     return amount.scaleByPowerOfTen(-exponent).toBigIntegerExact()
-        + DECIMAL_SUFFIXES[exponent / 3 + UNIT_INDEX];
+        + DECIMAL_SUFFIXES.get(exponent / 3 + UNIT_INDEX);
   }
 
   private String exponentText() {

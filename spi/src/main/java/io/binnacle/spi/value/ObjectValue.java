@@ -161,9 +161,13 @@ public final class ObjectValue implements Value {
   ///
   /// @since 1.3
   public List<ObjectValue> objects(String... path) {
-    List<ObjectValue> objects = new ArrayList<>();
-    for (Value item : items(path)) {
-      if (item instanceof ObjectValue object) {
+    List<Value> items = items(path);
+    if (items.isEmpty()) {
+      return Collections.emptyList();
+    }
+    List<ObjectValue> objects = new ArrayList<>(items.size());
+    for (int i = 0; i < items.size(); i++) {
+      if (items.get(i) instanceof ObjectValue object) {
         objects.add(object);
       }
     }
@@ -414,8 +418,8 @@ public final class ObjectValue implements Value {
       if (expectedSize < 0) {
         throw new IllegalArgumentException("the expected size is negative: " + expectedSize);
       }
-      names = new String[expectedSize];
-      values = new Value[expectedSize];
+      names = expectedSize == 0 ? EMPTY.names : new String[expectedSize];
+      values = expectedSize == 0 ? EMPTY.values : new Value[expectedSize];
     }
 
     /// Sets a member; an existing name keeps its position and gets the new value.

@@ -152,7 +152,8 @@ public record IpAddress(boolean isIpv4, BigInteger bits, Form form) {
   }
 
   private boolean startsWith(int prefix, int prefixLength) {
-    return bits.shiftRight(bitLength() - prefixLength).equals(BigInteger.valueOf(prefix));
+    int first = isIpv4 ? bits.intValue() : bits.shiftRight(bitLength() - Integer.SIZE).intValue();
+    return first >>> (Integer.SIZE - prefixLength) == prefix;
   }
 
   /// Formats the address as RFC 5952 recommends.

@@ -21,6 +21,10 @@ public record ParsedDocument(Value value, List<String> duplicates, List<String> 
     this(
         value,
         duplicates,
-        duplicates.stream().map(path -> "duplicate field " + FieldError.quote(path)).toList());
+        duplicates.isEmpty()
+            ? List.of()
+            : duplicates.stream()
+                .map(path -> "duplicate field " + FieldError.quote(path))
+                .toList());
   }
 }

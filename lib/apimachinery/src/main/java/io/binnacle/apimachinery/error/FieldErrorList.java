@@ -39,7 +39,9 @@ public final class FieldErrorList {
   }
 
   public void addAll(List<FieldError> errors) {
-    errors.forEach(this::add);
+    for (int i = 0; i < errors.size(); i++) {
+      add(errors.get(i));
+    }
   }
 
   public List<FieldError> toList() {

@@ -34,16 +34,11 @@ public final class NameRules {
 
   private static final String LABEL_VALUE = "(" + NAME_PART + ")?";
 
-  private static final Pattern DNS_LABEL_PATTERN = Pattern.compile(DNS_LABEL);
-
-  /// Matches like `SUBDOMAIN`. Its `*+` needs no stack for each part of a long name, unlike `*`.
-  private static final Pattern SUBDOMAIN_PATTERN =
-      Pattern.compile(DNS_LABEL + "(\\." + DNS_LABEL + ")*+");
-
+  /// Its `*+` needs no stack for each part of a long name, unlike the `*` in `SUBDOMAIN`.
   private static final Pattern CASELESS_SUBDOMAIN_PATTERN =
-      Pattern.compile(SUBDOMAIN_PATTERN.pattern(), Pattern.CASE_INSENSITIVE);
+      Pattern.compile(DNS_LABEL + "(\\." + DNS_LABEL + ")*+", Pattern.CASE_INSENSITIVE);
+
   private static final Pattern DNS_1035_PATTERN = Pattern.compile(DNS_1035);
-  private static final Pattern NAME_PART_PATTERN = Pattern.compile(NAME_PART);
 
   private static final String NAME_PART_RULE =
       "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an"
@@ -64,9 +59,9 @@ public final class NameRules {
   private static List<String> label(String name, String unit) {
     List<String> errors = new ArrayList<>();
     checkLength(name, LONGEST_DNS_LABEL, "", unit, errors);
-    if (!DNS_LABEL_PATTERN.matcher(name).matches()) {
+    if (!NameSyntax.isDnsLabel(name)) {
       errors.add(
-          SUBDOMAIN_PATTERN.matcher(name).matches()
+          NameSyntax.isSubdomain(name)
               ? "must not contain dots"
               : ruleMessage(
                   "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or"
@@ -106,7 +101,7 @@ public final class NameRules {
   private static List<String> subdomain(String name, String unit) {
     List<String> errors = new ArrayList<>();
     checkLength(name, LONGEST_SUBDOMAIN, "", unit, errors);
-    if (!SUBDOMAIN_PATTERN.matcher(name).matches()) {
+    if (!NameSyntax.isSubdomain(name)) {
       errors.add(
           ruleMessage(
               "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters,"
@@ -186,7 +181,7 @@ public final class NameRules {
     } else {
       checkLength(name, LONGEST_LABEL_PART, "name part ", unit, errors);
     }
-    if (!NAME_PART_PATTERN.matcher(name).matches()) {
+    if (!NameSyntax.isNamePart(name)) {
       errors.add("name part " + namePartMessage());
     }
     return errors;
@@ -208,7 +203,7 @@ public final class NameRules {
   private static List<String> labelValue(String value, String unit) {
     List<String> errors = new ArrayList<>();
     checkLength(value, LONGEST_LABEL_PART, "", unit, errors);
-    if (!value.isEmpty() && !NAME_PART_PATTERN.matcher(value).matches()) {
+    if (!value.isEmpty() && !NameSyntax.isNamePart(value)) {
       errors.add(
           ruleMessage(
               "a valid label must be an empty string or consist of alphanumeric characters, '-',"

@@ -55,13 +55,18 @@ public final class LabelSelector {
   /// Converts a `metav1.LabelSelector`. An empty one selects everything, and one with an unknown
   /// operator selects nothing.
   public static LabelSelector of(ObjectValue selector) {
-    List<LabelRequirement> requirements = new ArrayList<>();
-    ObjectValue labels = selector.object("matchLabels").orElse(ObjectValue.empty());
+    return of(
+        selector.object("matchLabels").orElse(ObjectValue.empty()),
+        selector.items("matchExpressions"));
+  }
+
+  private static LabelSelector of(ObjectValue labels, List<Value> expressions) {
+    List<LabelRequirement> requirements = new ArrayList<>(labels.size() + expressions.size());
     for (int i = 0; i < labels.size(); i++) {
       String value = labels.valueAt(i) instanceof TextValue text ? text.text() : "";
       requirements.add(new LabelRequirement(labels.nameAt(i), Operator.EQUALS, List.of(value)));
     }
-    for (Value item : selector.items("matchExpressions")) {
+    for (Value item : expressions) {
       if (!(item instanceof ObjectValue expression) || operator(expression).isEmpty()) {
         return NOTHING;
       }
@@ -82,7 +87,7 @@ public final class LabelSelector {
   /// Converts the plain map of labels that Services and ReplicationControllers have. An empty map
   /// selects nothing.
   public static LabelSelector ofLabels(ObjectValue labels) {
-    return labels.isEmpty() ? NOTHING : of(ObjectValue.of("matchLabels", labels));
+    return labels.isEmpty() ? NOTHING : of(labels, List.of());
   }
 
   private static Optional<Operator> operator(ObjectValue expression) {

@@ -193,15 +193,12 @@ public final class ValidatedField extends FieldContent {
 
   /// The field at a path of names.
   public ValidatedField field(String... names) {
-    ValidatedField part = this;
+    FieldPath partPath = path;
     for (String name : names) {
-      part =
-          part.with(
-              part.path.field(name),
-              member(part.value, name),
-              part.shownAsIs ? Optional.empty() : member(part.shown, name));
+      partPath = partPath.field(name);
     }
-    return part;
+    return with(
+        partPath, member(value, names), shownAsIs ? Optional.empty() : member(shown, names));
   }
 
   /// Returns a part of this value.
@@ -213,12 +210,13 @@ public final class ValidatedField extends FieldContent {
         : new ValidatedField(validation, partPath, part, shownPart);
   }
 
-  private static Optional<Value> member(Optional<Value> whole, String name) {
-    if (whole.isEmpty() || !(whole.get() instanceof ObjectValue object)) {
-      return Optional.empty();
+  private static Optional<Value> member(Optional<Value> whole, String[] names) {
+    if (names.length == 0) {
+      return whole;
     }
-    Optional<Value> member = object.get(name);
-    return member.isPresent() && member.get() instanceof NullValue ? Optional.empty() : member;
+    return whole.orElse(NullValue.NULL) instanceof ObjectValue object
+        ? object.at(names).filter(member -> member != NullValue.NULL)
+        : Optional.empty();
   }
 
   /// The value that a map has for a key.
@@ -233,13 +231,16 @@ public final class ValidatedField extends FieldContent {
 
   /// The items of a list; none when the list is absent.
   public List<ValidatedField> items() {
-    List<ValidatedField> items = new ArrayList<>();
+    List<ValidatedField> items = new ArrayList<>(size());
     if (value.orElse(NullValue.NULL) instanceof ListValue list) {
-      ListValue all = shown.orElse(list) instanceof ListValue l ? l : list;
+      ListValue all =
+          shown.orElse(list) instanceof ListValue l && l.size() == list.size() ? l : list;
       for (int i = 0; i < list.size(); i++) {
-        Value item = list.get(i);
-        Value shownItem = all.size() == list.size() ? all.get(i) : item;
-        items.add(with(path.item(i), Optional.of(item), Optional.of(shownItem)));
+        items.add(
+            with(
+                path.item(i),
+                Optional.of(list.get(i)),
+                shownAsIs ? Optional.empty() : Optional.of(all.get(i))));
       }
     }
     return items;

@@ -84,23 +84,23 @@ public final class Subtrees {
   }
 
   private static ObjectValue shareMembers(ObjectValue object, ObjectValue other) {
-    Value[] members = new Value[object.size()];
-    boolean isOther = object.size() == other.size();
-    for (int i = 0; i < members.length; i++) {
-      members[i] = share(object.valueAt(i), memberCounterpart(object, i, other));
-      isOther =
-          isOther
-              && isSame(members[i], other.valueAt(i))
-              && object.nameAt(i).equals(other.nameAt(i));
+    // Null as long as the result can be the other object.
+    ObjectRewriter result = object.size() == other.size() ? null : new ObjectRewriter(object);
+    for (int i = 0; i < object.size(); i++) {
+      String name = object.nameAt(i);
+      Value member = share(object.valueAt(i), memberCounterpart(object, i, other));
+      if (result == null) {
+        if (isSame(member, other.valueAt(i)) && name.equals(other.nameAt(i))) {
+          continue;
+        }
+        result = new ObjectRewriter(object);
+        for (int earlier = 0; earlier < i; earlier++) {
+          result.append(object.nameAt(earlier), other.valueAt(earlier));
+        }
+      }
+      result.append(name, member);
     }
-    if (isOther) {
-      return other;
-    }
-    ObjectRewriter result = new ObjectRewriter(object);
-    for (int i = 0; i < members.length; i++) {
-      result.append(object.nameAt(i), members[i]);
-    }
-    return result.build();
+    return result == null ? other : result.build();
   }
 
   private static ListValue shareItems(ListValue list, ListValue other) {

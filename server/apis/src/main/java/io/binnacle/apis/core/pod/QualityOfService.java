@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.pod;
 
+import java.util.ArrayList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.pod.PodResources;
@@ -64,11 +65,15 @@ public final class QualityOfService {
 
   private static List<BigDecimal> positiveAmounts(
       List<ObjectValue> consumers, String field, String resource) {
-    return consumers.stream()
-        .flatMap(consumer -> consumer.at("resources", field, resource).stream())
-        .map(QualityOfService::amount)
-        .filter(amount -> amount.signum() > 0)
-        .toList();
+    List<BigDecimal> amounts = new ArrayList<>();
+    for (ObjectValue consumer : consumers) {
+      consumer
+          .at("resources", field, resource)
+          .map(QualityOfService::amount)
+          .filter(amount -> amount.signum() > 0)
+          .ifPresent(amounts::add);
+    }
+    return amounts;
   }
 
   private static BigDecimal total(List<BigDecimal> amounts) {

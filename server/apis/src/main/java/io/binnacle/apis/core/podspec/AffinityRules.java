@@ -21,6 +21,9 @@ public final class AffinityRules {
   private AffinityRules() {}
 
   static void check(ValidatedField affinity, PodValidationOptions options) {
+    if (!affinity.isPresent()) {
+      return;
+    }
     ValidatedField nodes = affinity.field("nodeAffinity");
     if (nodes.field(REQUIRED).isPresent()) {
       NodeSelectorRules.check(nodes.field(REQUIRED), options.allowInvalidNodeValues());

@@ -82,6 +82,9 @@ public final class ContainerRules {
   }
 
   void checkEphemeral(ValidatedField containers, ValidatedField spec) {
+    if (containers.isEmpty()) {
+      return;
+    }
     Set<String> targetNames = names(spec.field("containers"));
     targetNames.addAll(names(spec.field("initContainers")));
     Set<String> names = new HashSet<>(targetNames);

@@ -63,6 +63,10 @@ final class MountRules {
   /// list, not on the mount.
   private static void checkPropagation(
       ValidatedField mounts, ValidatedField mount, boolean privileged) {
+    if (!mount.field("mountPropagation").isPresent()
+        && !mount.field("recursiveReadOnly").isPresent()) {
+      return;
+    }
     ValidatedField propagation =
         mount.field("mountPropagation").withPath(mounts.path() + ".mountPropagation");
     if (propagation.isPresent()) {
@@ -91,6 +95,9 @@ final class MountRules {
   }
 
   static void checkDevices(ValidatedField container, Map<String, ValidatedField> volumes) {
+    if (container.field("volumeDevices").isEmpty()) {
+      return;
+    }
     Map<String, String> mounts = paths(container.field("volumeMounts"), "mountPath");
     Set<String> mountPaths = HashTables.setOf(mounts.values());
     Set<String> paths = new HashSet<>();

@@ -185,11 +185,11 @@ public final class PodDefaults {
   /// Keeps `podIP` equal to the first item of `podIPs`; `podIP` takes precedence.
   private static ObjectValue withMatchingPodIps(ObjectValue status) {
     String single = status.text("podIP").orElse("");
+    List<Value> all = status.items("podIPs");
     String first =
-        status.items("podIPs").stream()
-            .findFirst()
-            .flatMap(v -> v instanceof ObjectValue address ? address.text("ip") : Optional.empty())
-            .orElse("");
+        !all.isEmpty() && all.getFirst() instanceof ObjectValue address
+            ? address.text("ip").orElse("")
+            : "";
     if (single.equals(first)) {
       return status;
     }
