@@ -63,10 +63,6 @@ final class MountRules {
   /// list, not on the mount.
   private static void checkPropagation(
       ValidatedField mounts, ValidatedField mount, boolean privileged) {
-    if (!mount.field("mountPropagation").isPresent()
-        && !mount.field("recursiveReadOnly").isPresent()) {
-      return;
-    }
     ValidatedField propagation =
         mount.field("mountPropagation").withPath(mounts.path() + ".mountPropagation");
     if (propagation.isPresent()) {
