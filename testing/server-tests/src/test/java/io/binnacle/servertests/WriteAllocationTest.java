@@ -85,24 +85,24 @@ class WriteAllocationTest {
 
   @Test
   void creatingAPod() {
-    assertThat(leastBytes(_ -> request("POST", PODS, POD))).isLessThan(120_000);
+    assertThat(leastBytes(_ -> request("POST", PODS, POD))).isLessThan(105_000);
   }
 
   @Test
   void bindingAPod() {
-    assertThat(leastBytes(_ -> binding(create(PODS, POD)))).isLessThan(37_000);
+    assertThat(leastBytes(_ -> binding(create(PODS, POD)))).isLessThan(35_000);
   }
 
   @Test
   void updatingThePodStatus() {
-    assertThat(leastBytes(_ -> statusUpdate(create(PODS, POD)))).isLessThan(103_000);
+    assertThat(leastBytes(_ -> statusUpdate(create(PODS, POD)))).isLessThan(96_000);
   }
 
   @Test
   void renewingALease() {
     create(LEASES, named("node").withAt(Value.of("node"), "spec", "holderIdentity"));
 
-    assertThat(leastBytes(round -> renewal(LEASES + "/node", round))).isLessThan(47_000);
+    assertThat(leastBytes(round -> renewal(LEASES + "/node", round))).isLessThan(43_000);
   }
 
   private static RawRequest binding(ObjectValue pod) {
