@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.analysis.InterceptedResponses;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.controllermanager.time.ControlledTime.WorkSource;
 import io.binnacle.embedded.Fault.Effect;
@@ -98,23 +99,11 @@ final class ControlledWatch implements WatchBody {
       return new Batch(frames, batch.next());
     }
     if (expires) {
-      frames.add(lastFrameAfterExpiry());
+      body.fail(InjectedErrors.expired().status());
+      InterceptedResponses.drain(body).ifPresent(frames::add);
     }
     body.close();
     return new Batch(frames, Next.END);
-  }
-
-  /// Ends the watch with an error, and returns the frame that reports it.
-  private byte[] lastFrameAfterExpiry() {
-    body.fail(InjectedErrors.expired().status());
-    byte[] last = new byte[0];
-    Next next = Next.MORE;
-    while (next == Next.MORE) {
-      Batch rest = body.take();
-      last = rest.frames().isEmpty() ? last : rest.frames().getLast();
-      next = rest.next();
-    }
-    return last;
   }
 
   private static boolean isBookmark(byte[] frame) {

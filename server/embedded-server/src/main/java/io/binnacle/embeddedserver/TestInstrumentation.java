@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.analysis.InterceptedResponses;
 import io.binnacle.apimachinery.storage.ObservedStore;
 import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.apimachinery.thread.RequestContext;
@@ -10,7 +11,6 @@ import io.binnacle.embedded.FaultHandle;
 import io.binnacle.embedded.ObjectChange;
 import io.binnacle.embeddedserver.FaultRules.Subject;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.rendering.StatusRendering;
@@ -25,7 +25,6 @@ import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -146,11 +145,10 @@ final class TestInstrumentation implements RequestInterceptor {
   }
 
   private static String failureMessage(Response response) {
-    return response.status() >= 400
-            && response instanceof Response.Content content
-            && content.auditObject() instanceof AuditObject.StatusObject(ObjectValue status)
-        ? status.text("message").map(text -> "  " + text.replaceAll("\\R", " ")).orElse("")
-        : "";
+    return InterceptedResponses.failureStatus(response)
+        .text("message")
+        .map(text -> "  " + text.replaceAll("\\R", " "))
+        .orElse("");
   }
 
   private Response respond(

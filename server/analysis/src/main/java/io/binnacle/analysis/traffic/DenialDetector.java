@@ -1,5 +1,6 @@
 package io.binnacle.analysis.traffic;
 
+import io.binnacle.analysis.InterceptedResponses;
 import java.util.List;
 import io.binnacle.apimachinery.cache.LruMap;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class DenialDetector {
   /// Admission responds with 403 too, but with another message.
   static boolean isDenied(ObservedRequest request, Response response) {
     return response.status() == 403
-        && ObservedRequest.statusOf(response)
+        && InterceptedResponses.failureStatus(response)
             .text("message")
             .filter(
                 message -> message.contains("\" cannot " + request.verb().word() + " resource \""))

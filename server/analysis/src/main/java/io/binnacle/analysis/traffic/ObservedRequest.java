@@ -3,14 +3,11 @@ package io.binnacle.analysis.traffic;
 import io.binnacle.analysis.PeriodicWrites;
 import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.diff.SecretValues;
-import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
-import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.request.RequestInfo;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
-import io.binnacle.spi.value.ObjectValue;
 
 /// A request for a resource. Its texts are cut, so that an analyzer can keep them.
 final class ObservedRequest {
@@ -34,14 +31,6 @@ final class ObservedRequest {
 
   static String cut(String text) {
     return Excerpt.of(text, MAX_TEXT_LENGTH);
-  }
-
-  /// Returns the Status of a failure; an empty object if the response has none.
-  static ObjectValue statusOf(Response response) {
-    return response instanceof Response.Content content
-            && content.auditObject() instanceof AuditObject.StatusObject(ObjectValue status)
-        ? status
-        : ObjectValue.empty();
   }
 
   String user() {

@@ -1,5 +1,6 @@
 package io.binnacle.analysis.traffic;
 
+import io.binnacle.analysis.InterceptedResponses;
 import java.util.List;
 import io.binnacle.apimachinery.cache.LruMap;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class StormDetector {
     String name =
         request.name().isEmpty()
             ? ObservedRequest.cut(
-                ObservedRequest.statusOf(response).text("details", "name").orElse(""))
+                InterceptedResponses.failureStatus(response).text("details", "name").orElse(""))
             : request.name();
     Streak streak =
         streaks.compute(
@@ -119,7 +120,7 @@ final class StormDetector {
     String action = verb + " " + request.describe(name);
     // A message may quote the request.
     String reason =
-        ObservedRequest.statusOf(response)
+        InterceptedResponses.failureStatus(response)
             .text(request.isForSecret() ? "reason" : "message")
             .orElse("");
     String outcome =

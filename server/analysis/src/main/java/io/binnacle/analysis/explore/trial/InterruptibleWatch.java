@@ -1,9 +1,9 @@
 package io.binnacle.analysis.explore.trial;
 
+import io.binnacle.analysis.InterceptedResponses;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.exchange.WatchBody;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A watch that can stop delivering events, and then ends as if they had been compacted.
@@ -46,22 +46,11 @@ final class InterruptibleWatch implements WatchBody {
       case SILENT -> new Batch(List.of(), Next.LATER);
       case EXPIRED -> {
         // A watch that has ended in the meantime gets no error frame, and must not end in an event.
-        var _ = drain();
+        var _ = InterceptedResponses.drain(body);
         body.fail(ApiErrors.expired("too old resource version").status());
-        yield new Batch(drain().stream().toList(), Next.END);
+        yield new Batch(InterceptedResponses.drain(body).stream().toList(), Next.END);
       }
     };
-  }
-
-  /// Takes all frames that are ready, and returns the last.
-  private Optional<byte[]> drain() {
-    Optional<byte[]> last = Optional.empty();
-    Batch batch;
-    do {
-      batch = body.take();
-      last = batch.frames().isEmpty() ? last : Optional.of(batch.frames().getLast());
-    } while (batch.next() == Next.MORE);
-    return last;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.binnacle.analysis.explore.trial;
 
+import io.binnacle.apimachinery.client.ApiPath;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.analysis.PeriodicWrites;
 import io.binnacle.analysis.explore.state.ObjectName;
 import io.binnacle.embedded.EmbeddedControlPlane;
@@ -43,17 +46,12 @@ final class LeaderLocks {
 
   void noteHeld(GroupVersionResource resource, ObjectValue lock) {
     ObjectName name = ObjectName.of(lock);
-    String root = resource.group().isEmpty() ? "/api" : "/apis/" + resource.group();
-    held.put(
-        String.join(
-            "/",
-            root,
-            resource.version(),
-            "namespaces",
-            name.namespace(),
-            resource.resource(),
-            name.name()),
-        releasingPatch(lock).orElseThrow());
+    ObjectKey key = new ObjectKey(name.namespace(), name.name());
+    try {
+      held.put(ApiPath.ofObject(resource, key, ""), releasingPatch(lock).orElseThrow());
+    } catch (ApiFailure e) {
+      throw new IllegalStateException("the server has accepted the invalid name " + key, e);
+    }
   }
 
   /// A lock that cannot be released expires by itself.

@@ -1,5 +1,6 @@
 package io.binnacle.analysis.explore.trial;
 
+import io.binnacle.analysis.InterceptedResponses;
 import io.binnacle.analysis.PeriodicWrites;
 import io.binnacle.analysis.explore.state.ChangeLog;
 import io.binnacle.analysis.explore.state.ChangeLog.Pending;
@@ -11,7 +12,6 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.storage.DelegatingStore;
 import io.binnacle.apimachinery.thread.RequestContext;
-import io.binnacle.kernel.exchange.AuditObject;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.registry.StorageKeys;
@@ -130,10 +130,8 @@ final class RunObserver implements RequestInterceptor {
 
   private void noteRejection(ResourceInfo request, Response response) {
     boolean isLookup = response.status() == 404 && request.verbWord().equals("get");
-    if (response.status() >= 400
-        && !isLookup
-        && response instanceof Response.Content content
-        && content.auditObject() instanceof AuditObject.StatusObject(ObjectValue status)) {
+    ObjectValue status = InterceptedResponses.failureStatus(response);
+    if (!status.isEmpty() && !isLookup) {
       // The message of a conflict adds nothing, and that about an invalid Secret can quote its
       // values.
       boolean omitsMessage =
