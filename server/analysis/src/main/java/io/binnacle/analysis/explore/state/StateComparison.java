@@ -1,5 +1,6 @@
 package io.binnacle.analysis.explore.state;
 
+import java.util.IdentityHashMap;
 import io.binnacle.analysis.ValueExcerpts;
 import io.binnacle.analysis.explore.state.ObjectWrite.Action;
 import io.binnacle.analysis.explore.state.ObjectWrite.Author;
@@ -30,6 +31,7 @@ public final class StateComparison {
   private static final int MAX_VALUE_LENGTH = 100;
   private static final int MAX_SYMPTOMS = 200;
 
+  private final List<List<ClusterState>> referencesByStep;
   private final List<ClusterState> references;
   private final ClusterState actual;
   private final IgnoredFields ignored;
@@ -38,6 +40,8 @@ public final class StateComparison {
   private final Set<ObjectName> writtenByClients = new LinkedHashSet<>();
   private final Set<ObjectName> withBuiltInStatus = new HashSet<>();
   private final Map<ObjectName, VaryingFields> varyingFields = new HashMap<>();
+  private final IdentityHashMap<ClusterState, Map<ObjectName, List<ObjectValue>>> objectsByRun =
+      new IdentityHashMap<>();
 
   /// @param referencesByStep at least one for each step
   public StateComparison(
@@ -45,34 +49,34 @@ public final class StateComparison {
       int step,
       ClusterState actual,
       IgnoredFields ignored) {
-
+    this.referencesByStep = referencesByStep;
     this.references = referencesByStep.get(step);
     this.actual = actual;
     this.ignored = ignored;
     this.names = new RandomNames(references);
     references.forEach(this::index);
     index(actual);
-    // The order of a Go map can be the same in all runs of one step by chance.
-    referencesByStep.forEach(this::learnVaryingFields);
   }
 
-  private void learnVaryingFields(List<ClusterState> runs) {
-    Map<ObjectName, List<ObjectValue>> first = new HashMap<>();
-    for (ClusterState run : runs) {
-      objectsOf(run)
-          .forEach(
-              (name, objects) -> {
-                List<ObjectValue> model = first.computeIfAbsent(name, _ -> objects);
-                for (int i = 0; i < Math.min(model.size(), objects.size()); i++) {
-                  varyingFieldsOf(name)
-                      .learn(ignored.differences(name, model.get(i), objects.get(i)));
-                }
-              });
-    }
-  }
-
+  /// Learned on demand, since most comparisons find no difference in most objects.
   private VaryingFields varyingFieldsOf(ObjectName name) {
-    return varyingFields.computeIfAbsent(name, _ -> new VaryingFields());
+    return varyingFields.computeIfAbsent(name, this::learnVaryingFields);
+  }
+
+  private VaryingFields learnVaryingFields(ObjectName name) {
+    VaryingFields varying = new VaryingFields();
+    // The order of a Go map can be the same in all runs of one step by chance.
+    for (List<ClusterState> runs : referencesByStep) {
+      List<ObjectValue> model = List.of();
+      for (ClusterState run : runs) {
+        List<ObjectValue> objects = objectsOf(run).getOrDefault(name, List.of());
+        for (int i = 0; i < Math.min(model.size(), objects.size()); i++) {
+          varying.learn(ignored.differences(name, model.get(i), objects.get(i)));
+        }
+        model = model.isEmpty() ? objects : model;
+      }
+    }
+    return varying;
   }
 
   private void index(ClusterState run) {
@@ -120,6 +124,10 @@ public final class StateComparison {
   }
 
   private Map<ObjectName, List<ObjectValue>> objectsOf(ClusterState run) {
+    return objectsByRun.computeIfAbsent(run, this::groupByPattern);
+  }
+
+  private Map<ObjectName, List<ObjectValue>> groupByPattern(ClusterState run) {
     Map<ObjectName, ObjectValue> existing = new LinkedHashMap<>(originals);
     run.changed().forEach((name, object) -> existing.compute(name, (_, _) -> object.orElse(null)));
     Map<ObjectName, List<ObjectValue>> byPattern = new HashMap<>();
@@ -155,14 +163,13 @@ public final class StateComparison {
               describeCount(found, nearest)));
     }
     List<ObjectValue> model = Collections.max(expected, Comparator.comparingInt(List::size));
-    VaryingFields varying = varyingFieldsOf(name);
     List<Symptom> symptoms = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {
       ObjectValue object = found.get(i);
       Function<ObjectValue, List<FieldChange>> differencesFrom =
           other ->
               ignored.differences(name, other, object).stream()
-                  .filter(change -> !varying.explain(change))
+                  .filter(change -> !varyingFieldsOf(name).explain(change))
                   .toList();
       List<FieldChange> differences = differencesFrom.apply(model.get(i));
       // After a fault, objects with one pattern can be created in another order.
