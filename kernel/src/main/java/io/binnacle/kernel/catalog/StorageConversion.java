@@ -45,9 +45,9 @@ public interface StorageConversion {
     return false;
   }
 
-  /// Returns whether the served version cannot represent every stored object, so that a write must
-  /// keep the parts that it does not address as they are stored.
-  default boolean isLossy() {
+  /// Returns whether a served object may lack parts of the stored one, so that a write must keep
+  /// the parts that it does not address as they are stored.
+  default boolean isLossy(ObjectValue served) {
     return false;
   }
 

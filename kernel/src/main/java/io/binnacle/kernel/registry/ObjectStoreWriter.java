@@ -248,7 +248,7 @@ final class ObjectStoreWriter {
       case UpdateAction.None _ -> new UpdateOutcome.Done(current);
       case UpdateAction.Put put -> {
         Optional<ObjectValue> before =
-            conversion(resource).isLossy() || !put.keptFields().isEmpty()
+            conversion(resource).isLossy(put.object()) || !put.keptFields().isEmpty()
                 ? storedAt(resource, key, expected, deadline)
                 : Optional.empty();
         EncodedWrite encoded =

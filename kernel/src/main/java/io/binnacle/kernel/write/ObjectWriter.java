@@ -161,7 +161,7 @@ public final class ObjectWriter {
   /// Converts the object of a dry run as the store would: the conversion may refuse or change it.
   private static ObjectValue afterConversion(RequestTarget target, ObjectValue object) {
     StorageConversion conversion = target.resource().storageConversion();
-    return conversion.mayFail() || conversion.isLossy()
+    return conversion.mayFail() || conversion.isLossy(object)
         ? conversion.toServed(conversion.toStorage(object))
         : object;
   }
@@ -342,7 +342,7 @@ public final class ObjectWriter {
 
     /// Whether upstream may store an object although it equals the one that it has read.
     private boolean mayChangeAnyway(ObjectValue stored) {
-      return target.resource().storageConversion().isLossy()
+      return target.resource().storageConversion().isLossy(stored)
           || (target.strategy().lacksDefaultWhenCreated(stored)
               && store.isAsCreated(target.definition(), target.key(), target.request().deadline()));
     }

@@ -45,7 +45,7 @@ public final class ServerUpdate {
 
   /// Returns the top-level fields that a change leaves alone, if the store needs to know them.
   static List<String> keptFields(ServedResource resource, ObjectValue changed, ObjectValue old) {
-    return resource.storageConversion().isLossy()
+    return resource.storageConversion().isLossy(old)
         ? old.names().stream()
             .filter(name -> !name.equals("metadata") && changed.get(name).equals(old.get(name)))
             .toList()

@@ -359,7 +359,7 @@ public final class BuiltInResource implements ServedResource {
     }
 
     @Override
-    public boolean isLossy() {
+    public boolean isLossy(ObjectValue served) {
       return conversion.isLossy();
     }
 

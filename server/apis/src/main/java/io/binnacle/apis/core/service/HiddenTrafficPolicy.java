@@ -17,8 +17,8 @@ record HiddenTrafficPolicy() implements StorageConversion {
   }
 
   @Override
-  public boolean isLossy() {
-    return true;
+  public boolean isLossy(ObjectValue served) {
+    return Services.isExternalName(served);
   }
 
   @Override
