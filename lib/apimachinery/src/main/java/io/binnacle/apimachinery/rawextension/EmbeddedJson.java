@@ -23,15 +23,17 @@ public final class EmbeddedJson {
   public static final EmbeddedJson NONE =
       new EmbeddedJson(List.of(), List.of(), ObjectValue.empty());
 
-  private final List<FieldTexts> allFields;
+  private final List<RawExtensionTexts> allFields;
 
   /// The fields that the write may change.
-  private final List<FieldTexts> writtenFields;
+  private final List<RawExtensionTexts> writtenFields;
 
   private final ObjectValue storedTexts;
 
   private EmbeddedJson(
-      List<FieldTexts> allFields, List<FieldTexts> writtenFields, ObjectValue storedTexts) {
+      List<RawExtensionTexts> allFields,
+      List<RawExtensionTexts> writtenFields,
+      ObjectValue storedTexts) {
     this.allFields = allFields;
     this.writtenFields = writtenFields;
     this.storedTexts = storedTexts;
@@ -57,17 +59,17 @@ public final class EmbeddedJson {
                 .get()
                 .flatMap(object -> object.object(STORED_FIELD))
                 .orElse(ObjectValue.empty());
-    List<FieldTexts> fields = new ArrayList<>();
+    List<RawExtensionTexts> fields = new ArrayList<>();
     try {
       for (EmbeddedField field : all) {
         List<String> storedTexts = texts.texts(field.path());
-        fields.add(FieldTexts.of(field, request.format(), request.body(), old, storedTexts));
+        fields.add(RawExtensionTexts.of(field, request.format(), request.body(), old, storedTexts));
       }
     } catch (MalformedException malformed) {
       // Decoding skips a protobuf field that a later one replaces.
       throw ApiErrors.badRequest(String.valueOf(malformed.getMessage()));
     }
-    List<FieldTexts> written =
+    List<RawExtensionTexts> written =
         fields.stream()
             .filter(each -> each.field().isWithin("status") == request.writesStatus())
             .toList();
@@ -77,7 +79,7 @@ public final class EmbeddedJson {
   /// Returns the submitted object with the order of keys and the numbers that upstream decodes.
   public ObjectValue decoded(ObjectValue submitted) {
     ObjectValue object = submitted;
-    for (FieldTexts texts : allFields) {
+    for (RawExtensionTexts texts : allFields) {
       object = texts.decoded(object);
     }
     return object;
@@ -87,7 +89,7 @@ public final class EmbeddedJson {
   public EmbeddedJson afterAdmissionPatch() {
     return new EmbeddedJson(
         allFields,
-        writtenFields.stream().map(FieldTexts::afterAdmissionPatch).toList(),
+        writtenFields.stream().map(RawExtensionTexts::afterAdmissionPatch).toList(),
         storedTexts);
   }
 
@@ -108,7 +110,7 @@ public final class EmbeddedJson {
   /// Returns errors that quote the object's embedded JSON with the client's escapes.
   public List<FieldError> withEscapes(List<FieldError> errors, ObjectValue object) {
     List<FieldError> result = new ArrayList<>(errors);
-    for (FieldTexts texts : writtenFields) {
+    for (RawExtensionTexts texts : writtenFields) {
       result.replaceAll(
           error ->
               texts.field().isWithin(error.path())
@@ -140,9 +142,9 @@ public final class EmbeddedJson {
   }
 
   private ObjectValue fold(
-      ObjectValue start, BiFunction<FieldTexts, ObjectValue, ObjectValue> step) {
+      ObjectValue start, BiFunction<RawExtensionTexts, ObjectValue, ObjectValue> step) {
     ObjectValue result = start;
-    for (FieldTexts texts : writtenFields) {
+    for (RawExtensionTexts texts : writtenFields) {
       result = step.apply(texts, result);
     }
     return result;

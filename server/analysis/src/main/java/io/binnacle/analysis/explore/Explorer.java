@@ -35,8 +35,8 @@ public record Explorer(
   /// @throws SpiException if the scenario cannot run, or does not settle without faults
   public ExploreReport explore(Scenario scenario, Set<TrialFault.Type> types)
       throws SpiException, InterruptedException {
-    ReferenceRuns references = learn(scenario);
-    List<TrialFault> faults = new FaultPlan(references.baseline(), scenario.lastStep()).all();
+    BaselineLearner learner = learn(scenario);
+    List<TrialFault> faults = new FaultPlan(learner.baseline(), scenario.lastStep()).all();
     List<TrialFault> selected =
         faults.stream().filter(fault -> types.contains(fault.type())).toList();
     FindingGroups findings = new FindingGroups();
@@ -48,10 +48,10 @@ public record Explorer(
         parallel,
         index -> {
           Trial trial =
-              new FaultInvestigation(selected.get(index), references, findings, progress)
+              new FaultInvestigation(selected.get(index), learner, findings, progress)
                   .run(/* confirms= */ true);
           trials.put(trial.fault(), trial);
-          if (!references.context().isStopped().getAsBoolean()) {
+          if (!learner.context().isStopped().getAsBoolean()) {
             progress.accept(
                 "[%s/%s] %s"
                     .formatted(finished.incrementAndGet(), selected.size(), describe(trial)));
@@ -69,11 +69,11 @@ public record Explorer(
                             new Trial(
                                 fault, Result.SKIPPED, "not selected by --faults", Duration.ZERO)))
                 .toList());
-    if (references.latePause().isEmpty()) {
+    if (learner.latePause().isEmpty()) {
       return report;
     }
     try {
-      return explore(afterLatePause(scenario, references.latePause().get()), types);
+      return explore(afterLatePause(scenario, learner.latePause().get()), types);
     } catch (StoppedException stopped) {
       return report.unconfirmed("no time was left to try again with a longer --settle");
     }
@@ -94,10 +94,10 @@ public record Explorer(
     return new ExploreReport(scenario.settleTime(), findings.all(), List.of(trial));
   }
 
-  private ReferenceRuns learn(Scenario scenario) throws SpiException, InterruptedException {
-    ReferenceRuns references = new ReferenceRuns(scenario, clusters, isStopped, progress);
-    references.learn();
-    return references;
+  private BaselineLearner learn(Scenario scenario) throws SpiException, InterruptedException {
+    BaselineLearner learner = new BaselineLearner(scenario, clusters, isStopped, progress);
+    learner.learn();
+    return learner;
   }
 
   private Scenario afterLatePause(Scenario scenario, Duration pause) {

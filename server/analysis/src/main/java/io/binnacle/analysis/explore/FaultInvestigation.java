@@ -35,7 +35,7 @@ final class FaultInvestigation implements FaultTrial.Listener {
 
   private final TrialFault fault;
   private final Scenario scenario;
-  private final ReferenceRuns references;
+  private final BaselineLearner learner;
   private final FindingGroups findings;
   private final Consumer<String> progress;
   private final long start = System.nanoTime();
@@ -47,12 +47,12 @@ final class FaultInvestigation implements FaultTrial.Listener {
 
   FaultInvestigation(
       TrialFault fault,
-      ReferenceRuns references,
+      BaselineLearner learner,
       FindingGroups findings,
       Consumer<String> progress) {
     this.fault = fault;
-    this.scenario = references.context().scenario();
-    this.references = references;
+    this.scenario = learner.context().scenario();
+    this.learner = learner;
     this.findings = findings;
     this.progress = progress;
   }
@@ -90,17 +90,17 @@ final class FaultInvestigation implements FaultTrial.Listener {
   }
 
   private TrialOutcome attempt() throws SpiException, InterruptedException {
-    TrialOutcome outcome = FaultTrial.run(references.context(), fault, this);
+    TrialOutcome outcome = FaultTrial.run(learner.context(), fault, this);
     for (int i = 1; i < MAX_ATTEMPTS && outcome instanceof TrialOutcome.Varied varied; i++) {
-      references.add(varied.steps());
-      outcome = FaultTrial.run(references.context(), fault, this);
+      learner.add(varied.steps());
+      outcome = FaultTrial.run(learner.context(), fault, this);
     }
     return outcome;
   }
 
   private Trial confirm(Diverged first) throws SpiException, InterruptedException {
     Symptom suspect = lasting.getFirst();
-    references.challenge(first.step());
+    learner.challenge(first.step());
     for (int i = 0; i < REPEATS && !findings.unexplained(lasting).isEmpty(); i++) {
       List<Symptom> again =
           attempt() instanceof Diverged repeat && repeat.step() == first.step()
@@ -129,7 +129,7 @@ final class FaultInvestigation implements FaultTrial.Listener {
 
   /// Only those of the objects with symptoms: others are often merged into one by chance.
   private List<String> omittedWrites(Diverged diverged) {
-    Baseline baseline = references.baseline();
+    Baseline baseline = learner.baseline();
     RandomNames names = baseline.names(diverged.step());
     Map<String, ObjectWrite> usual = baseline.writes(diverged.step());
     WriteIds ids = new WriteIds(names);

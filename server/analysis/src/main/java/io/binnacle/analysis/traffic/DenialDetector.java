@@ -12,16 +12,16 @@ final class DenialDetector {
   private static final int MAX_ALLOWED = 2000;
   private static final int MAX_DENIED = 200;
 
-  private record Denial(Client client, String name) {}
+  private record Denial(ObservedClient client, String name) {}
 
   /// The value is `roleChanges` at the last use.
   private final Map<Permission, Long> allowed = new LruMap<>(MAX_ALLOWED);
 
   private final Map<Permission, Denial> denied = new LruMap<>(MAX_DENIED);
-  private final Clients clients;
+  private final ObservedClients clients;
   private long roleChanges;
 
-  DenialDetector(Clients clients) {
+  DenialDetector(ObservedClients clients) {
     this.clients = clients;
   }
 
@@ -42,7 +42,7 @@ final class DenialDetector {
     }
   }
 
-  void allowed(Client client, ObservedRequest request) {
+  void allowed(ObservedClient client, ObservedRequest request) {
     if (request.isSuperuser()) {
       return;
     }
@@ -52,7 +52,7 @@ final class DenialDetector {
     denied.remove(permission, new Denial(client, request.name()));
   }
 
-  void denied(Client client, ObservedRequest request) {
+  void denied(ObservedClient client, ObservedRequest request) {
     Permission permission = Permission.of(request);
     if (!permission.verb().isEmpty()
         && allowed.getOrDefault(permission, roleChanges) == roleChanges) {

@@ -13,16 +13,17 @@ import java.util.Set;
 final class DeprecationDetector {
   private static final int MAX_USES = 100;
 
-  private record Use(Client client, String warning, boolean isBuiltIn, boolean hasRemovalDate) {}
+  private record Use(
+      ObservedClient client, String warning, boolean isBuiltIn, boolean hasRemovalDate) {}
 
   private final Set<Use> uses = Collections.newSetFromMap(new LruMap<>(MAX_USES));
-  private final Clients clients;
+  private final ObservedClients clients;
 
-  DeprecationDetector(Clients clients) {
+  DeprecationDetector(ObservedClients clients) {
     this.clients = clients;
   }
 
-  void requested(Client client, GroupVersionResource address, ResourceCatalog catalog) {
+  void requested(ObservedClient client, GroupVersionResource address, ResourceCatalog catalog) {
     Optional<ServedResource> served = catalog.findServed(address);
     served
         .flatMap(ServedResource::deprecationWarning)

@@ -35,7 +35,7 @@ final class EditSampler {
   /// Must get every write.
   ///
   /// @return empty if the edit is not wanted or not known
-  Optional<Edit> sample(Write write, boolean isWanted) {
+  Optional<ChangedFields> sample(Write write, boolean isWanted) {
     Version previous = versions.remove(write.key());
     bytes -= previous == null ? 0 : previous.json().length();
     if (!isWanted) {
@@ -44,14 +44,14 @@ final class EditSampler {
     RateLimit diffs = previous == null ? new RateLimit() : previous.diffs();
     write.json().ifPresent(json -> keep(write.key(), new Version(json, write.revision(), diffs)));
     if (write.isCreation() || write.json().isEmpty()) {
-      return Optional.of(Edit.ofWholeObject(write));
+      return Optional.of(ChangedFields.ofWholeObject(write));
     }
     // Concurrent commits may be reported in the wrong order.
     return previous != null
             && previous.revision() == write.previousRevision()
             && diffs.tryAcquire(write.time(), MAX_OBJECT_DIFFS_PER_SECOND)
             && allDiffs.tryAcquire(write.time(), MAX_DIFFS_PER_SECOND)
-        ? Optional.of(Edit.ofUpdate(write, previous.json()))
+        ? Optional.of(ChangedFields.ofUpdate(write, previous.json()))
         : Optional.empty();
   }
 

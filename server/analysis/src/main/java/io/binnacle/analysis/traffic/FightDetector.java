@@ -27,13 +27,14 @@ final class FightDetector {
   /// @param handovers how often the writer has changed
   /// @param edit the last one that is known
   /// @param reversals how many edits in a row have undone that of another client
-  private record Turn(Client client, int handovers, Optional<Edit> edit, int reversals) {}
+  private record Turn(
+      ObservedClient client, int handovers, Optional<ChangedFields> edit, int reversals) {}
 
   private final Map<Part, Turn> turns = new LruMap<>(MAX_OBJECTS);
   private final Findings fights = new Findings();
-  private final Clients clients;
+  private final ObservedClients clients;
 
-  FightDetector(Clients clients) {
+  FightDetector(ObservedClients clients) {
     this.clients = clients;
   }
 
@@ -47,9 +48,9 @@ final class FightDetector {
     return last != null && last.handovers() >= 2;
   }
 
-  void written(Write write, Optional<Edit> edit) {
+  void written(Write write, Optional<ChangedFields> edit) {
     Part part = Part.of(write);
-    Client client = write.client();
+    ObservedClient client = write.client();
     Turn last = turns.get(part);
     if (write.json().isEmpty() || !(client.isBuiltIn() || clients.isReaction(write))) {
       turns.remove(part);
@@ -60,14 +61,15 @@ final class FightDetector {
     }
   }
 
-  private Turn next(Turn last, Write write, Optional<Edit> edit) {
-    Client client = write.client();
+  private Turn next(Turn last, Write write, Optional<ChangedFields> edit) {
+    ObservedClient client = write.client();
     int handovers = last.handovers() + (client.equals(last.client()) ? 0 : 1);
-    Optional<Edit> opposing = last.edit().filter(earlier -> !earlier.client().equals(client));
+    Optional<ChangedFields> opposing =
+        last.edit().filter(earlier -> !earlier.client().equals(client));
     if (edit.isEmpty() || opposing.isEmpty()) {
       return new Turn(client, handovers, edit.or(last::edit), last.reversals());
     }
-    Optional<Edit.Field> undone = edit.get().undoneFieldOf(opposing.get());
+    Optional<ChangedFields.Field> undone = edit.get().undoneFieldOf(opposing.get());
     int reversals = undone.isPresent() ? last.reversals() + 1 : 0;
     if (isFight(List.of(client, opposing.get().client()), reversals)) {
       fights.add(describe(write, undone.orElseThrow(), edit.get(), opposing.get()));
@@ -75,7 +77,7 @@ final class FightDetector {
     return new Turn(client, handovers, edit, reversals);
   }
 
-  private boolean isFight(List<Client> sides, int reversals) {
+  private boolean isFight(List<ObservedClient> sides, int reversals) {
     return sides.stream().anyMatch(clients::isReported)
         && reversals
             == (sides.stream().anyMatch(clients::mayBeTest)
@@ -83,7 +85,8 @@ final class FightDetector {
                 : MIN_REVERSALS);
   }
 
-  private static Finding describe(Write write, Edit.Field field, Edit edit, Edit opposing) {
+  private static Finding describe(
+      Write write, ChangedFields.Field field, ChangedFields edit, ChangedFields opposing) {
     return new Finding(
         Finding.Kind.FIGHT,
         Finding.fieldSubject(write, field),

@@ -31,10 +31,10 @@ final class FinalizerDetector {
   /// Objects that a test has created with a finalizer, perhaps to keep them on purpose.
   private final Set<Bytes> fixtures = Collections.newSetFromMap(new LruMap<>(MAX_OBJECTS));
 
-  private final Clients clients;
+  private final ObservedClients clients;
   private long lastDisturbance;
 
-  FinalizerDetector(Clients clients, long now) {
+  FinalizerDetector(ObservedClients clients, long now) {
     this.clients = clients;
     this.lastDisturbance = now;
   }
@@ -82,7 +82,8 @@ final class FinalizerDetector {
           if (object.finalizers().isEmpty() || now - due < 0) {
             return;
           }
-          Optional<Client> controller = clients.controllerWatchingUntil(object.resource(), due);
+          Optional<ObservedClient> controller =
+              clients.controllerWatchingUntil(object.resource(), due);
           if (controller.isPresent() || clients.reportsOnAll()) {
             boolean isProblem =
                 controller.isPresent() && !fixtures.contains(key) && !mayAwaitKubernetes(object);
@@ -102,7 +103,7 @@ final class FinalizerDetector {
   }
 
   private static Finding describe(
-      Terminating object, Optional<Client> controller, boolean isProblem, long now) {
+      Terminating object, Optional<ObservedClient> controller, boolean isProblem, long now) {
     return new Finding(
         Finding.Kind.STUCK,
         object.resource() + " " + object.finalizers(),

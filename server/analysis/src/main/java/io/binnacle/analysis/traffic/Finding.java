@@ -28,7 +28,7 @@ record Finding(Kind kind, String subject, boolean isProblem, String summary, Lis
     }
   }
 
-  static String fieldSubject(Write write, Edit.Field field) {
+  static String fieldSubject(Write write, ChangedFields.Field field) {
     return write.request().resource() + " " + field.path();
   }
 

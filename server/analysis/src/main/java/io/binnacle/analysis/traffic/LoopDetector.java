@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 /// Finds objects that are rewritten without end and without outside cause.
 ///
 /// A write that is not part of a streak counts as a cause for all streaks, since the server cannot
-/// know what a controller reacts to. At the [throttled pace][Pace#THROTTLED], the writer must also
-/// never be idle, which tells a loop from a timer.
+/// know what a controller reacts to. At the [throttled pace][LoopThresholds#THROTTLED], the writer
+/// must also never be idle, which tells a loop from a timer.
 final class LoopDetector {
   private static final int MAX_OBJECTS = 1000;
 
@@ -21,17 +21,21 @@ final class LoopDetector {
   /// The longest loop that is attributed to a test.
   private static final int MAX_TEST_WRITES = 1000;
 
-  private final Map<Bytes, Rewrites> objects = new LruMap<>(MAX_OBJECTS);
-  private final Pace pace;
-  private final Clients clients;
+  private final Map<Bytes, RepeatedWrites> objects = new LruMap<>(MAX_OBJECTS);
+  private final LoopThresholds thresholds;
+  private final ObservedClients clients;
   private final Suspects suspects;
   private final Supplier<ResourceCatalog> catalog;
   private long causes;
   private long builtInWrites;
   private long possibleTestWrites;
 
-  LoopDetector(Pace pace, Clients clients, Suspects suspects, Supplier<ResourceCatalog> catalog) {
-    this.pace = pace;
+  LoopDetector(
+      LoopThresholds thresholds,
+      ObservedClients clients,
+      Suspects suspects,
+      Supplier<ResourceCatalog> catalog) {
+    this.thresholds = thresholds;
     this.clients = clients;
     this.suspects = suspects;
     this.catalog = catalog;
@@ -49,20 +53,21 @@ final class LoopDetector {
         .isPresent();
   }
 
-  private Optional<Rewrites> current(Write write) {
+  private Optional<RepeatedWrites> current(Write write) {
     return Optional.ofNullable(objects.get(write.key()))
         .filter(rewrites -> !rewrites.streak().hasEnded(write.time()));
   }
 
-  void written(Write write, Optional<Edit> edit) {
+  void written(Write write, Optional<ChangedFields> edit) {
     if (write.client().isBuiltIn()) {
       builtInWrites++;
-      current(write).ifPresent(Rewrites::noteBuiltInWrite);
-    } else if (pace == Pace.THROTTLED && clients.mayBeTest(write.client())) {
+      current(write).ifPresent(RepeatedWrites::noteBuiltInWrite);
+    } else if (thresholds == LoopThresholds.THROTTLED && clients.mayBeTest(write.client())) {
       // A test that polls is never idle either.
       causes++;
     } else if (clients.isReported(write.client()) && clients.isReaction(write)) {
-      Rewrites rewrites = current(write).orElseGet(() -> new Rewrites(pace, write.time()));
+      RepeatedWrites rewrites =
+          current(write).orElseGet(() -> new RepeatedWrites(thresholds, write.time()));
       objects.put(write.key(), rewrites);
       rewritten(rewrites, write, edit);
     } else {
@@ -71,7 +76,7 @@ final class LoopDetector {
     }
   }
 
-  private void rewritten(Rewrites rewrites, Write write, Optional<Edit> edit) {
+  private void rewritten(RepeatedWrites rewrites, Write write, Optional<ChangedFields> edit) {
     boolean isProgress = edit.filter(rewrites::isProgress).isPresent();
     edit.ifPresent(
         known ->
@@ -92,16 +97,16 @@ final class LoopDetector {
     }
   }
 
-  private long causesOf(Rewrites rewrites, Client writer) {
+  private long causesOf(RepeatedWrites rewrites, ObservedClient writer) {
     return causes
-        + (pace == Pace.THROTTLED ? writer.pauses() : 0)
+        + (thresholds == LoopThresholds.THROTTLED ? writer.pauses() : 0)
         + (rewrites.drivesBuiltInController() ? 0 : builtInWrites)
         + (rewrites.mayBeTest() ? 0 : possibleTestWrites - rewrites.possibleTestWrites());
   }
 
-  private boolean isLoop(Rewrites rewrites) {
+  private boolean isLoop(RepeatedWrites rewrites) {
     return rewrites.isSampled()
-        && (pace == Pace.FAST || !rewrites.mayBePeriodic())
+        && (thresholds == LoopThresholds.FAST || !rewrites.mayBePeriodic())
         && rewrites.streak().isSelfSustaining()
         && (!rewrites.mayBeTest() || rewrites.streak().count() > MAX_TEST_WRITES);
   }

@@ -18,13 +18,13 @@ final class StormDetector {
   private static final int MAX_UNCERTAIN_REQUESTS = 500;
 
   private record Target(
-      Client client,
+      ObservedClient client,
       Verb verb,
       String resource,
       String subresource,
       String namespace,
       String name) {
-    static Target of(Client client, ObservedRequest request, String name) {
+    static Target of(ObservedClient client, ObservedRequest request, String name) {
       return new Target(
           client,
           request.verb(),
@@ -36,12 +36,12 @@ final class StormDetector {
   }
 
   private final Map<Target, Streak> streaks = new LruMap<>(MAX_TARGETS);
-  private final Clients clients;
+  private final ObservedClients clients;
   private final Suspects suspects;
   private final Supplier<ResourceCatalog> catalog;
   private long causes;
 
-  StormDetector(Clients clients, Suspects suspects, Supplier<ResourceCatalog> catalog) {
+  StormDetector(ObservedClients clients, Suspects suspects, Supplier<ResourceCatalog> catalog) {
     this.clients = clients;
     this.suspects = suspects;
     this.catalog = catalog;
@@ -58,7 +58,7 @@ final class StormDetector {
     }
   }
 
-  void responded(Client client, ObservedRequest request, Response response, long now) {
+  void responded(ObservedClient client, ObservedRequest request, Response response, long now) {
     if (!clients.hasController(client) || request.isPeriodic()) {
       return;
     }
@@ -75,7 +75,9 @@ final class StormDetector {
         streaks.compute(
             Target.of(client, request, name),
             (_, known) ->
-                known == null || known.hasEnded(now) ? new Streak(Pace.FAST, now) : known);
+                known == null || known.hasEnded(now)
+                    ? new Streak(LoopThresholds.FAST, now)
+                    : known);
     streak.add(now, causes);
     boolean isUncertain =
         clients.mayBeTest(client) || (name.isEmpty() && request.verb() == Verb.CREATE);
@@ -93,7 +95,7 @@ final class StormDetector {
     }
   }
 
-  private boolean isFutile(Client client, ObservedRequest request, int status) {
+  private boolean isFutile(ObservedClient client, ObservedRequest request, int status) {
     boolean isRejected = status >= 400 && status != 429;
     return switch (request.verb()) {
       // To poll for an object is a way to wait.
@@ -112,7 +114,11 @@ final class StormDetector {
   }
 
   private static Supplier<Finding> describe(
-      Client client, ObservedRequest request, String name, Response response, Streak streak) {
+      ObservedClient client,
+      ObservedRequest request,
+      String name,
+      Response response,
+      Streak streak) {
     String verb =
         request.verb().word()
             + (request.subresource().isEmpty() ? "" : " " + request.subresource() + " of");

@@ -8,7 +8,7 @@ final class Streak {
   /// More repetitions than one cause explains, however fast they are.
   private static final int MANY_UNCAUSED = 40;
 
-  private final Pace pace;
+  private final LoopThresholds thresholds;
   private final long start;
   private long last;
   private long count;
@@ -17,8 +17,8 @@ final class Streak {
   private long uncausedCount;
   private OptionalLong interruption = OptionalLong.empty();
 
-  Streak(Pace pace, long now) {
-    this.pace = pace;
+  Streak(LoopThresholds thresholds, long now) {
+    this.thresholds = thresholds;
     start = now;
     last = now;
     uncausedSince = now;
@@ -26,7 +26,7 @@ final class Streak {
 
   /// @param causes a counter of the events that would explain a repetition
   void add(long now, long causes) {
-    if (causes != knownCauses || now - last > pace.maxInterval) {
+    if (causes != knownCauses || now - last > thresholds.maxInterval) {
       knownCauses = causes;
       uncausedSince = now;
       uncausedCount = 0;
@@ -42,20 +42,21 @@ final class Streak {
 
   /// Whether it is too brief so far to be worth a closer look.
   boolean isBurst() {
-    return last - start < pace.maxInterval;
+    return last - start < thresholds.maxInterval;
   }
 
   boolean hasEnded(long now) {
-    return now - last > pace.pause();
+    return now - last > thresholds.pause();
   }
 
   /// Whether it is fast and long, and continues without a cause.
   boolean isSelfSustaining() {
-    return last - (uncausedCount >= MANY_UNCAUSED ? start : uncausedSince) >= pace.minDuration;
+    return last - (uncausedCount >= MANY_UNCAUSED ? start : uncausedSince)
+        >= thresholds.minDuration;
   }
 
   boolean isRunning(long now) {
-    return now - last <= pace.interruptionWindow();
+    return now - last <= thresholds.interruptionWindow();
   }
 
   /// Notes an event that can end even an endless loop, such as a deletion.
@@ -66,7 +67,8 @@ final class Streak {
   }
 
   boolean isInterrupted() {
-    return interruption.isPresent() && last - interruption.getAsLong() <= pace.interruptionWindow();
+    return interruption.isPresent()
+        && last - interruption.getAsLong() <= thresholds.interruptionWindow();
   }
 
   @Override

@@ -23,7 +23,7 @@ public final class TrafficAnalyzer implements AutoCloseable {
   private final Supplier<ResourceCatalog> catalog;
   private final LongSupplier nanoTime;
   private final Consumer<TrafficAnalyzer> onClose;
-  private final Clients clients;
+  private final ObservedClients clients;
   private final EditSampler edits = new EditSampler();
   private final Suspects suspects = new Suspects();
   private final UnusedPermissions permissions = new UnusedPermissions();
@@ -47,9 +47,9 @@ public final class TrafficAnalyzer implements AutoCloseable {
     this.catalog = catalog;
     this.nanoTime = nanoTime;
     this.onClose = onClose;
-    this.clients = new Clients(operator);
-    this.loops = new LoopDetector(Pace.FAST, clients, suspects, catalog);
-    this.throttledLoops = new LoopDetector(Pace.THROTTLED, clients, suspects, catalog);
+    this.clients = new ObservedClients(operator);
+    this.loops = new LoopDetector(LoopThresholds.FAST, clients, suspects, catalog);
+    this.throttledLoops = new LoopDetector(LoopThresholds.THROTTLED, clients, suspects, catalog);
     this.fights = new FightDetector(clients);
     this.storms = new StormDetector(clients, suspects, catalog);
     this.denials = new DenialDetector(clients);
@@ -58,7 +58,7 @@ public final class TrafficAnalyzer implements AutoCloseable {
   }
 
   synchronized void responded(ObservedRequest request, Response response) {
-    Client client = clients.of(request);
+    ObservedClient client = clients.of(request);
     long now = nanoTime.getAsLong();
     clients.noteRequest(client, request, now);
     if (!clients.isReported(client)) {
@@ -108,7 +108,7 @@ public final class TrafficAnalyzer implements AutoCloseable {
       suspects.interrupt(write.time());
     }
     clients.noteWrite(write);
-    Optional<Edit> edit =
+    Optional<ChangedFields> edit =
         edits.sample(
             write,
             loops.wantsEdit(write) || throttledLoops.wantsEdit(write) || fights.wantsEdit(write));

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param time in nanoseconds
 record Write(
     ObservedRequest request,
-    Client client,
+    ObservedClient client,
     Bytes key,
     Optional<Bytes> json,
     long previousRevision,

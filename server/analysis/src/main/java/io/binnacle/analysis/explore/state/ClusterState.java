@@ -24,7 +24,7 @@ public record ClusterState(
   public boolean isTerminating(ObjectName name) {
     return changed
         .getOrDefault(name, Optional.empty())
-        .filter(ChangeLog::isTerminating)
+        .filter(ClusterStateRecorder::isTerminating)
         .isPresent();
   }
 }

@@ -185,7 +185,7 @@ public final class StateComparison {
       return found.size() + " instead of " + expected;
     }
     return found.stream()
-        .filter(ChangeLog::isTerminating)
+        .filter(ClusterStateRecorder::isTerminating)
         .findFirst()
         .map(object -> "it waits for the finalizers " + object.texts("metadata", "finalizers"))
         .orElse("");

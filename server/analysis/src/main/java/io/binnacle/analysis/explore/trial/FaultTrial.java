@@ -158,14 +158,14 @@ public final class FaultTrial {
     run.markMissed();
     performUnseen(step + 1);
     run.story().add("the operator's watches expire, and it can connect again");
-    run.activity().note();
+    run.settleTimer().reset();
     run.operator().connection().reconnect();
     return awaitResult(/* isDisturbed= */ true).or(() -> Optional.of(new TrialOutcome.Passed()));
   }
 
   private void performUnseen(int step) throws SpiException, InterruptedException {
     run.perform(step, usualLimit(step));
-    var _ = run.await(usualLimit(step), () -> run.activity().isQuietFor(CONTROLLER_QUIET));
+    var _ = run.await(usualLimit(step), () -> run.settleTimer().isQuietFor(CONTROLLER_QUIET));
   }
 
   private Optional<TrialOutcome> startWithLag(String resource)
@@ -229,7 +229,7 @@ public final class FaultTrial {
     return run.await(time, isFine)
         || (hasPaused
             && run.await(
-                time, () -> isFine.getAsBoolean() || run.activity().isOperatorQuietFor(time))
+                time, () -> isFine.getAsBoolean() || run.settleTimer().isOperatorQuietFor(time))
             && isFine.getAsBoolean());
   }
 

@@ -17,15 +17,15 @@ import java.util.function.Supplier;
 final class OperatorConnection {
   private static final int MAX_REQUEST_TYPES = 1_000;
 
-  private final Activity activity;
+  private final SettleTimer settleTimer;
   private final Set<String> requestTypes = new HashSet<>();
   private final Map<String, String> watched = new TreeMap<>();
   private final Set<InterruptibleWatch> watches = ConcurrentHashMap.newKeySet();
   private boolean isCutOff;
   private boolean isClosed;
 
-  OperatorConnection(Activity activity) {
-    this.activity = activity;
+  OperatorConnection(SettleTimer settleTimer) {
+    this.settleTimer = settleTimer;
   }
 
   Response handle(String user, ResourceInfo request, Supplier<Response> next) {
@@ -49,7 +49,7 @@ final class OperatorConnection {
   /// The first request of each type shows that a starting operator makes progress.
   private synchronized void noteRequest(String type) {
     if (requestTypes.size() < MAX_REQUEST_TYPES && requestTypes.add(type)) {
-      activity.note();
+      settleTimer.reset();
     }
   }
 
@@ -57,7 +57,7 @@ final class OperatorConnection {
     InterruptibleWatch watch = new InterruptibleWatch(body, watches::remove);
     watches.add(watch);
     if (watched.put(resource, user) == null) {
-      activity.note();
+      settleTimer.reset();
     }
     if (isCutOff) {
       watch.silence();

@@ -11,7 +11,7 @@ final class OperatorSupervisor {
   /// Some operators handle every error by exiting, which is correct if a restart then helps.
   private static final int MAX_EXITS = 5;
 
-  private final Activity activity;
+  private final SettleTimer settleTimer;
   private final Story story;
   private final LeaderLocks locks = new LeaderLocks();
   private volatile OperatorConnection connection;
@@ -20,10 +20,10 @@ final class OperatorSupervisor {
   private boolean isRunning;
   private int exits;
 
-  OperatorSupervisor(Activity activity, Story story) {
-    this.activity = activity;
+  OperatorSupervisor(SettleTimer settleTimer, Story story) {
+    this.settleTimer = settleTimer;
     this.story = story;
-    this.connection = new OperatorConnection(activity);
+    this.connection = new OperatorConnection(settleTimer);
   }
 
   OperatorConnection connection() {
@@ -42,7 +42,7 @@ final class OperatorSupervisor {
 
   void start(TrialCluster cluster) throws SpiException {
     locks.release(cluster.controlPlane());
-    connection = new OperatorConnection(activity);
+    connection = new OperatorConnection(settleTimer);
     program = Optional.of(cluster.startOperator());
     isRunning = true;
     story.add("the operator starts");

@@ -54,9 +54,9 @@ public record ReferenceRun(
   private static Optional<Duration> awaitLateChange(ScenarioRun run, Duration linger)
       throws SpiException, InterruptedException {
     List<Symptom> settled = run.symptoms();
-    Duration lastChange = run.activity().duration();
+    Duration lastChange = run.settleTimer().duration();
     return run.await(linger, () -> !run.symptoms().equals(settled))
-        ? Optional.of(run.activity().duration().minus(lastChange))
+        ? Optional.of(run.settleTimer().duration().minus(lastChange))
         : Optional.empty();
   }
 }

@@ -2,8 +2,8 @@ package io.binnacle.analysis.explore.trial;
 
 import io.binnacle.analysis.InterceptedResponses;
 import io.binnacle.analysis.PeriodicWrites;
-import io.binnacle.analysis.explore.state.ChangeLog;
-import io.binnacle.analysis.explore.state.ChangeLog.Pending;
+import io.binnacle.analysis.explore.state.ClusterStateRecorder;
+import io.binnacle.analysis.explore.state.ClusterStateRecorder.Pending;
 import io.binnacle.analysis.explore.state.ObjectWrite;
 import io.binnacle.analysis.explore.state.ObjectWrite.Author;
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -48,8 +48,8 @@ final class RunObserver implements RequestInterceptor {
 
   private static final RequestContext.Key<Origin> ORIGIN = new RequestContext.Key<>();
 
-  private final ChangeLog changes;
-  private final Activity activity;
+  private final ClusterStateRecorder changes;
+  private final SettleTimer settleTimer;
   private final Story story;
   private final OperatorSupervisor operator;
   private final Optional<WriteFault> fault;
@@ -72,13 +72,13 @@ final class RunObserver implements RequestInterceptor {
   }
 
   RunObserver(
-      ChangeLog changes,
-      Activity activity,
+      ClusterStateRecorder changes,
+      SettleTimer settleTimer,
       Story story,
       OperatorSupervisor operator,
       Optional<WriteFault> fault) {
     this.changes = changes;
-    this.activity = activity;
+    this.settleTimer = settleTimer;
     this.story = story;
     this.operator = operator;
     this.fault = fault;
@@ -197,11 +197,11 @@ final class RunObserver implements RequestInterceptor {
   private void record(Pending committed) {
     ObjectWrite write = committed.write();
     if (write.isByOperator()) {
-      activity.noteOperatorWrite();
+      settleTimer.noteOperatorWrite();
       story.add(write.describe());
       fault.ifPresent(armed -> armed.count(write));
     } else {
-      activity.note();
+      settleTimer.reset();
     }
     changes.add(committed);
   }
@@ -211,7 +211,7 @@ final class RunObserver implements RequestInterceptor {
   }
 
   private void strike(Origin origin, ObjectWrite write) {
-    activity.note();
+    settleTimer.reset();
     origin.isHit().set(true);
     story.begin(fault.orElseThrow().describe(write));
     if (fault.orElseThrow().type() == TrialFault.Type.KILL) {

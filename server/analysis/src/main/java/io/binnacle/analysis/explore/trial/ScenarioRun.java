@@ -1,6 +1,6 @@
 package io.binnacle.analysis.explore.trial;
 
-import io.binnacle.analysis.explore.state.ChangeLog;
+import io.binnacle.analysis.explore.state.ClusterStateRecorder;
 import io.binnacle.analysis.explore.state.ClusterState;
 import io.binnacle.analysis.explore.state.ObjectWrite;
 import io.binnacle.analysis.explore.state.RandomNames;
@@ -32,10 +32,10 @@ final class ScenarioRun implements AutoCloseable {
 
   private final RunContext context;
   private final Scenario scenario;
-  private final Activity activity = new Activity();
+  private final SettleTimer settleTimer = new SettleTimer();
   private final Story story = new Story();
-  private final OperatorSupervisor operator = new OperatorSupervisor(activity, story);
-  private final ChangeLog changes;
+  private final OperatorSupervisor operator = new OperatorSupervisor(settleTimer, story);
+  private final ClusterStateRecorder changes;
   private final RunObserver observer;
   private final TrialCluster cluster;
   private int step;
@@ -51,8 +51,8 @@ final class ScenarioRun implements AutoCloseable {
     }
     this.context = context;
     this.scenario = context.scenario();
-    this.changes = new ChangeLog(scenario.ignored());
-    this.observer = new RunObserver(changes, activity, story, operator, fault);
+    this.changes = new ClusterStateRecorder(scenario.ignored());
+    this.observer = new RunObserver(changes, settleTimer, story, operator, fault);
     this.cluster = context.clusters().open(observer, observer::observe);
     observer.startRecording();
   }
@@ -65,8 +65,8 @@ final class ScenarioRun implements AutoCloseable {
     return operator;
   }
 
-  Activity activity() {
-    return activity;
+  SettleTimer settleTimer() {
+    return settleTimer;
   }
 
   Story story() {
@@ -91,7 +91,7 @@ final class ScenarioRun implements AutoCloseable {
     step = number;
     compared = Optional.empty();
     changes.beginStep(number);
-    activity.beginStep();
+    settleTimer.beginStep();
     if (number == 0) {
       operator.start(cluster);
       return;
@@ -106,7 +106,7 @@ final class ScenarioRun implements AutoCloseable {
     } catch (ControlPlaneException e) {
       throw stepFailure(String.valueOf(e.getMessage()), List.of());
     }
-    activity.note();
+    settleTimer.reset();
   }
 
   private void runScript(Path file, Duration timeout) throws SpiException, InterruptedException {
@@ -156,7 +156,7 @@ final class ScenarioRun implements AutoCloseable {
         () ->
             hasEndedAsUsual()
                 || isQuietFor(
-                    expectsReaction && activity.operatorWrites() == 0
+                    expectsReaction && settleTimer.operatorWrites() == 0
                         ? firstReaction
                         : scenario.settleTime());
     if (!await(
@@ -181,7 +181,7 @@ final class ScenarioRun implements AutoCloseable {
 
   boolean hasEndedAsUsual() {
     return isAsExpectedFor(BRIEF_QUIET)
-        && activity.operatorWrites() >= context.baseline().fewestWrites(step).orElseThrow();
+        && settleTimer.operatorWrites() >= context.baseline().fewestWrites(step).orElseThrow();
   }
 
   /// Whether the cluster has had the state of the baseline for some time, with the operator
@@ -203,7 +203,7 @@ final class ScenarioRun implements AutoCloseable {
   }
 
   boolean isQuietFor(Duration time) {
-    return isOperatorUp() && !observer.isFull() && activity.isQuietFor(time);
+    return isOperatorUp() && !observer.isFull() && settleTimer.isQuietFor(time);
   }
 
   private boolean isOperatorUp() {
@@ -254,8 +254,8 @@ final class ScenarioRun implements AutoCloseable {
     return new StepResult(
         changes.state(),
         operator.connection().watched(),
-        activity.duration(),
-        activity.longestPause());
+        settleTimer.duration(),
+        settleTimer.longestPause());
   }
 
   @Override

@@ -23,7 +23,7 @@ class StateComparisonTest {
 
   /// A run of a cluster that begins with the ConfigMap `old`.
   private final class Run {
-    private final ChangeLog log = new ChangeLog(ignored);
+    private final ClusterStateRecorder log = new ClusterStateRecorder(ignored);
     private final Map<String, ObjectValue> store =
         new HashMap<>(Map.of("old", object("ConfigMap", "old", "{a: 1}")));
     private Author author = Author.OPERATOR;

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /// When something last happened in a step. Requests that the operator repeats do not count, so one
 /// that polls also comes to rest. Thread-safe.
-final class Activity {
+final class SettleTimer {
   private long stepStart = System.nanoTime();
   private long last = stepStart;
   private long lastOperatorWrite = stepStart;
@@ -19,7 +19,7 @@ final class Activity {
     operatorWrites = 0;
   }
 
-  synchronized void note() {
+  synchronized void reset() {
     last = System.nanoTime();
   }
 

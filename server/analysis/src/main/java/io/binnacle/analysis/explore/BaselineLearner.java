@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Learns the [Baseline], and challenges it before a finding rests on it. Thread-safe.
-final class ReferenceRuns {
+final class BaselineLearner {
   private static final int FIRST_RUNS = 3;
 
   /// A value that depends on a race can be the same in the first runs, so each suspect adds some.
@@ -35,7 +35,7 @@ final class ReferenceRuns {
   private final Set<Integer> stepsAtRest = new HashSet<>();
   private volatile Optional<Duration> latePause = Optional.empty();
 
-  ReferenceRuns(
+  BaselineLearner(
       Scenario scenario,
       TrialCluster.Factory clusters,
       BooleanSupplier isStopped,

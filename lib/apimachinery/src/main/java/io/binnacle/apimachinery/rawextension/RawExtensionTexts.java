@@ -18,14 +18,14 @@ import java.util.stream.Collectors;
 ///
 /// @param lost the stored values whose text is unknown, each by itself: those with unsorted keys
 ///   from an import or an earlier release. Any text of an equal value leaves them as they are
-record FieldTexts(
+record RawExtensionTexts(
     EmbeddedField field,
     WriteFormat format,
     Spellings stored,
     Spellings sent,
     Map<Value, Value> lost) {
 
-  static FieldTexts of(
+  static RawExtensionTexts of(
       EmbeddedField field,
       WriteFormat format,
       Supplier<byte[]> body,
@@ -39,15 +39,16 @@ record FieldTexts(
         lost.put(value, value);
       }
     }
-    return new FieldTexts(field, format, stored, format.spellings(field, body, stored), lost);
+    return new RawExtensionTexts(
+        field, format, stored, format.spellings(field, body, stored), lost);
   }
 
   private static boolean isCanonical(Value value, Spellings spellings) {
     return spellings.textOf(value).equals(GoValues.json(value));
   }
 
-  FieldTexts afterAdmissionPatch() {
-    return new FieldTexts(field, format, stored, sent.compacted(), lost);
+  RawExtensionTexts afterAdmissionPatch() {
+    return new RawExtensionTexts(field, format, stored, sent.compacted(), lost);
   }
 
   ObjectValue decoded(ObjectValue object) {

@@ -7,7 +7,7 @@ import io.binnacle.kernel.operation.Verb;
 
 /// A program with one identity, and what its requests reveal about it. In envtest, the test and the
 /// operator are one client.
-final class Client {
+final class ObservedClient {
   private static final int MAX_RESOURCES = 200;
 
   record Id(String user, String program, boolean isBuiltIn) {}
@@ -24,7 +24,7 @@ final class Client {
   private long lastRequest;
   private long pauses;
 
-  Client(Id id) {
+  ObservedClient(Id id) {
     this.id = id;
   }
 
@@ -42,7 +42,7 @@ final class Client {
 
   void noteRequest(ObservedRequest request, long now) {
     if (!request.isPeriodic()) {
-      pauses += now - lastRequest > Pace.FAST.maxInterval ? 1 : 0;
+      pauses += now - lastRequest > LoopThresholds.FAST.maxInterval ? 1 : 0;
       lastRequest = now;
     }
     // An informer that may not list never gets to its watch. kubectl watches only to wait.

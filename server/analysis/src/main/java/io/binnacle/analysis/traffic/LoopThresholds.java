@@ -3,7 +3,7 @@ package io.binnacle.analysis.traffic;
 import java.util.concurrent.TimeUnit;
 
 /// The time limits of a [Streak], in nanoseconds.
-enum Pace {
+enum LoopThresholds {
   /// At client-go's default of 5 requests per second, a read and a write take 400 ms. The duration
   /// exceeds the fast part of an exponential backoff.
   FAST(/* maxIntervalMillis= */ 470, /* minDurationMillis= */ 2500),
@@ -14,7 +14,7 @@ enum Pace {
   final long maxInterval;
   final long minDuration;
 
-  Pace(long maxIntervalMillis, long minDurationMillis) {
+  LoopThresholds(long maxIntervalMillis, long minDurationMillis) {
     this.maxInterval = TimeUnit.MILLISECONDS.toNanos(maxIntervalMillis);
     this.minDuration = TimeUnit.MILLISECONDS.toNanos(minDurationMillis);
   }

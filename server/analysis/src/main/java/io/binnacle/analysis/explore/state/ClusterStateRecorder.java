@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Builds the [ClusterState] of a run from its commits. Thread-safe.
-public final class ChangeLog {
+public final class ClusterStateRecorder {
   /// The server writes the last two within a client's request for a Service.
   private static final Set<String> IGNORED_KINDS =
       Set.of(
@@ -37,7 +37,7 @@ public final class ChangeLog {
   public record Pending(
       ObjectWrite write, Optional<ObjectValue> before, Optional<ObjectValue> after) {}
 
-  public ChangeLog(IgnoredFields ignored) {
+  public ClusterStateRecorder(IgnoredFields ignored) {
     this.ignored = ignored;
   }
 

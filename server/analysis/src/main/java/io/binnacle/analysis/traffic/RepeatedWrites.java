@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// A streak of writes to one object, with a sample of the latest edits.
-final class Rewrites {
+final class RepeatedWrites {
   private static final int MIN_EDITS = 3;
   private static final int MAX_EDITS = 6;
 
   private final Streak streak;
-  private final List<Edit> edits = new ArrayList<>();
+  private final List<ChangedFields> edits = new ArrayList<>();
   private boolean mayBeTest;
   private int builtInWrites;
   private long possibleTestWrites;
 
-  Rewrites(Pace pace, long now) {
-    this.streak = new Streak(pace, now);
+  RepeatedWrites(LoopThresholds thresholds, long now) {
+    this.streak = new Streak(thresholds, now);
   }
 
   Streak streak() {
@@ -58,12 +58,12 @@ final class Rewrites {
   }
 
   /// Whether an edit reports something new, such as the phase after a count of progress.
-  boolean isProgress(Edit edit) {
+  boolean isProgress(ChangedFields edit) {
     return edit.isOnlyStatus()
         && edit.fields().stream().anyMatch(field -> timesChanged(field) == 0);
   }
 
-  void add(Edit edit, Clients clients, boolean isBuiltInKind) {
+  void add(ChangedFields edit, ObservedClients clients, boolean isBuiltInKind) {
     if (edits.size() == MAX_EDITS) {
       edits.removeFirst();
     }
@@ -75,12 +75,12 @@ final class Rewrites {
                     clients.mayBeTest(each.client()) && !isTypicalOfOperator(each, isBuiltInKind));
   }
 
-  private boolean isTypicalOfOperator(Edit edit, boolean isBuiltInKind) {
+  private boolean isTypicalOfOperator(ChangedFields edit, boolean isBuiltInKind) {
     if (edit.isOnlyStatus()) {
       // Tests write the status of built-in kinds in place of the missing controllers.
       return !isBuiltInKind;
     }
-    Optional<Edit> undone = undoneBy(edit);
+    Optional<ChangedFields> undone = undoneBy(edit);
     if (undone.isPresent()) {
       // Tests cause drift to see it repaired.
       return !edit.fieldManager().isEmpty()
@@ -88,20 +88,21 @@ final class Rewrites {
           && !edit.fieldManager().equals(undone.get().fieldManager());
     }
     // Tests set a timestamp to trigger a reconciliation, which then shows in the status.
-    return edit.isOwned() || (edit.setsTimestamp() && edits.stream().noneMatch(Edit::isOnlyStatus));
+    return edit.isOwned()
+        || (edit.setsTimestamp() && edits.stream().noneMatch(ChangedFields::isOnlyStatus));
   }
 
-  private Optional<Edit> undoneBy(Edit edit) {
+  private Optional<ChangedFields> undoneBy(ChangedFields edit) {
     return edits.stream().filter(other -> edit.undoneFieldOf(other).isPresent()).findFirst();
   }
 
-  private long timesChanged(Edit.Field field) {
+  private long timesChanged(ChangedFields.Field field) {
     return edits.stream().filter(edit -> edit.changes(field.path())).count();
   }
 
   /// Describes the present sample, which the cleanup of a test may replace. The count stays live.
   Supplier<Finding> describe(Write write) {
-    Edit.Field field =
+    ChangedFields.Field field =
         edits.reversed().stream()
             .flatMap(edit -> edit.fields().stream())
             .max(Comparator.comparingLong(this::timesChanged))
@@ -109,7 +110,7 @@ final class Rewrites {
     List<String> writers =
         edits.stream()
             .filter(edit -> edit.changes(field.path()))
-            .map(Edit::writer)
+            .map(ChangedFields::writer)
             .distinct()
             .sorted()
             .toList();

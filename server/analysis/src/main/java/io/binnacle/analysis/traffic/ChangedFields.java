@@ -16,8 +16,12 @@ import java.util.regex.Pattern;
 /// @param fieldManager empty unless the request specifies one
 /// @param fields the first few, and at least one
 /// @param isOwned whether the object has an owner
-record Edit(
-    Client client, String fieldManager, List<Field> fields, boolean isOnlyStatus, boolean isOwned) {
+record ChangedFields(
+    ObservedClient client,
+    String fieldManager,
+    List<Field> fields,
+    boolean isOnlyStatus,
+    boolean isOwned) {
   /// The path for a creation or removal.
   private static final String WHOLE_OBJECT = "the whole object";
 
@@ -62,16 +66,16 @@ record Edit(
     }
   }
 
-  static Edit ofWholeObject(Write write) {
+  static ChangedFields ofWholeObject(Write write) {
     Field field =
         write.isCreation()
             ? new Field(WHOLE_OBJECT, FieldValue.NONE, FieldValue.PRESENT)
             : new Field(WHOLE_OBJECT, FieldValue.PRESENT, FieldValue.NONE);
-    return new Edit(
+    return new ChangedFields(
         write.client(), "", List.of(field), /* isOnlyStatus= */ false, /* isOwned= */ false);
   }
 
-  static Edit ofUpdate(Write write, Bytes previous) {
+  static ChangedFields ofUpdate(Write write, Bytes previous) {
     ObjectValue after = content(write.json().orElseThrow());
     ObjectDiff diff = ObjectDiff.between(content(previous), after);
     boolean isSecret = write.request().isForSecret();
@@ -80,7 +84,7 @@ record Edit(
             .limit(MAX_FIELDS)
             .map(change -> Field.of(change, isSecret))
             .toList();
-    return new Edit(
+    return new ChangedFields(
         write.client(),
         write.request().parameter("fieldManager"),
         fields.isEmpty()
@@ -104,7 +108,7 @@ record Edit(
     return fields.stream().anyMatch(field -> TIMESTAMP.matcher(field.after().text()).find());
   }
 
-  Optional<Field> undoneFieldOf(Edit earlier) {
+  Optional<Field> undoneFieldOf(ChangedFields earlier) {
     return fields.stream()
         .filter(field -> earlier.fields.stream().anyMatch(field::undoes))
         .findFirst();

@@ -7,27 +7,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The recent clients of a server. Tells operators from tests, which may do anything on purpose.
-final class Clients {
+final class ObservedClients {
   private static final int MAX_CLIENTS = 200;
   private static final int MAX_RESOURCES = 1000;
 
-  private final Map<Client.Id, Client> byId = new LruMap<>(MAX_CLIENTS);
+  private final Map<ObservedClient.Id, ObservedClient> byId = new LruMap<>(MAX_CLIENTS);
   private final Set<String> requestedResources =
       Collections.newSetFromMap(new LruMap<>(MAX_RESOURCES));
   private final Optional<String> operator;
   private boolean hasFoundTest;
 
   /// @param operator the operator's user, if it is known
-  Clients(Optional<String> operator) {
+  ObservedClients(Optional<String> operator) {
     this.operator = operator;
   }
 
-  Client of(ObservedRequest request) {
+  ObservedClient of(ObservedRequest request) {
     return byId.computeIfAbsent(
-        new Client.Id(request.user(), request.program(), request.isBuiltIn()), Client::new);
+        new ObservedClient.Id(request.user(), request.program(), request.isBuiltIn()),
+        ObservedClient::new);
   }
 
-  void noteRequest(Client client, ObservedRequest request, long now) {
+  void noteRequest(ObservedClient client, ObservedRequest request, long now) {
     client.noteRequest(request, now);
     requestedResources.add(request.resource());
   }
@@ -38,7 +39,7 @@ final class Clients {
   }
 
   void noteWrite(Write write) {
-    Client client = write.client();
+    ObservedClient client = write.client();
     if (write.isCreation()
         && !client.isBuiltIn()
         && !client.createsFixtures()
@@ -53,16 +54,16 @@ final class Clients {
     return operator.isEmpty();
   }
 
-  boolean isReported(Client client) {
+  boolean isReported(ObservedClient client) {
     return !client.isBuiltIn() && (reportsOnAll() || isKnownOperator(client));
   }
 
-  private boolean isKnownOperator(Client client) {
+  private boolean isKnownOperator(ObservedClient client) {
     return operator.isPresent() && operator.get().equals(client.user());
   }
 
   /// Whether at least some requests of a client come from a controller.
-  boolean hasController(Client client) {
+  boolean hasController(ObservedClient client) {
     return client.hasInformer() || isKnownOperator(client);
   }
 
@@ -73,13 +74,13 @@ final class Clients {
   }
 
   /// Whether some requests of a client may come from the test itself.
-  boolean mayBeTest(Client client) {
+  boolean mayBeTest(ObservedClient client) {
     return !client.isBuiltIn()
         && !isKnownOperator(client)
         && (client.createsFixtures() || !(client.isServiceAccount() || hasFoundTest));
   }
 
-  Optional<Client> controllerWatchingUntil(String resource, long time) {
+  Optional<ObservedClient> controllerWatchingUntil(String resource, long time) {
     return byId.values().stream()
         .filter(
             client ->
