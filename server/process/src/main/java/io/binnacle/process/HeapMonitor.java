@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 public final class HeapMonitor {
   private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long MEASURE_SECONDS = 5;
+  private static final int SAMPLES_PER_IDLE_UPDATE = 30;
 
   /// A little more than the largest body that a request may have.
   private static final int REQUEST_BYTES = 4 << 20;
@@ -83,7 +84,7 @@ public final class HeapMonitor {
     Optional<LiveHeapGauge> gauge = Optional.empty();
     Optional<IdleGarbageCollection> idle = Optional.empty();
     long collecting = 0;
-    while (true) {
+    for (long samples = 1; ; samples++) {
       // The MXBeans are loaded only after this wait, since a short command does not need them.
       LockSupport.parkNanos(SAMPLE_INTERVAL_NANOS);
       double inUse = (double) (runtime.totalMemory() - runtime.freeMemory()) / runtime.maxMemory();
@@ -96,7 +97,7 @@ public final class HeapMonitor {
           detector = new HeapExhaustionDetector(System.nanoTime(), collectingNanos(collectors));
         }
         isFullOfLiveObjects = gauge.isPresent() && gauge.get().sample();
-        if (idle.isPresent() && !trySample(idle.get())) {
+        if (samples % SAMPLES_PER_IDLE_UPDATE == 0 && idle.isPresent() && !tryUpdate(idle.get())) {
           idle = Optional.empty();
         }
         collecting = collectingNanos(collectors);
@@ -112,9 +113,9 @@ public final class HeapMonitor {
 
   /// Returns false after a failure that would repeat: a class that could not be loaded in a full
   /// heap stays unusable, and that must not end the monitoring.
-  private static boolean trySample(IdleGarbageCollection idle) {
+  private static boolean tryUpdate(IdleGarbageCollection idle) {
     try {
-      idle.sample();
+      idle.update();
       return true;
     } catch (LinkageError | InternalError e) {
       return false;
