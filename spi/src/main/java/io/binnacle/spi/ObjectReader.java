@@ -75,6 +75,15 @@ public interface ObjectReader {
     default Set<String> observedFields() {
       return Set.of();
     }
+
+    /// Whether [#changed] reads anything but the [#observedFields] and the resourceVersion. If not,
+    /// the server may omit the rest of an object, which is much faster with many objects. Has no
+    /// effect without observed fields. Must always return the same, and must not throw.
+    ///
+    /// @since 1.5
+    default boolean readsOtherFields() {
+      return true;
+    }
   }
 
   /// The subscription that [#follow] returns; closing it ends the reports.

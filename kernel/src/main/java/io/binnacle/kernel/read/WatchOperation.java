@@ -1,9 +1,9 @@
 package io.binnacle.kernel.read;
 
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.apimachinery.metadata.ResourceVersionParser;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.negotiation.Negotiation;
@@ -11,13 +11,13 @@ import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RequestTarget;
-import io.binnacle.kernel.operation.ResourceVersionParser;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectStore.WatchStart;
 import io.binnacle.kernel.registry.Watcher;
 import io.binnacle.kernel.rendering.TableRendering;
 import io.binnacle.kernel.rendering.WatchEncoding;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,7 +1,7 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.cache.LogRateLimiter;
+import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -18,9 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
@@ -212,6 +215,18 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     }
   }
 
+  /// Returns a latch that opens when an observer has received all changes that the cache has now.
+  public CountDownLatch flush(Observer observer) {
+    CountDownLatch flushed = new CountDownLatch(1);
+    for (RestartingWatch watch : watches) {
+      if (watch.observer.equals(observer)) {
+        watch.flushes.add(flushed);
+        watch.thread.signal();
+      }
+    }
+    return flushed;
+  }
+
   private RestartingWatch start(RestartingWatch watch) {
     watches.add(watch);
     watch.wake();
@@ -267,7 +282,9 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
   private final class RestartingWatch implements Following {
     private final GroupVersionResource resource;
     private final Observer observer;
+    private final ObservedFields fields;
     private final OnDemandThreads thread;
+    private final Queue<CountDownLatch> flushes = new ConcurrentLinkedQueue<>();
     private volatile boolean synced;
     private volatile boolean ended;
 
@@ -286,6 +303,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     RestartingWatch(GroupVersionResource resource, Observer observer) {
       this.resource = resource;
       this.observer = observer;
+      this.fields = ObservedFields.of(observer);
       this.thread =
           new OnDemandThreads(
               "follow-" + resource.resource(), 1, CachedObjectReader.this::counted, this::report);
@@ -303,12 +321,16 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       if (loaded == null || !loaded.isReady() || isEnded()) {
         return;
       }
+      int dueFlushes = flushes.size();
       try {
         Watcher watcher = current;
         if (watcher == null) {
           start(loaded);
         } else {
           deliver(loaded, watcher, /* first= */ false);
+        }
+        for (; dueFlushes > 0 && (current != null || isAwaitingResource); dueFlushes--) {
+          flushes.remove().countDown();
         }
       } catch (ApiException unavailable) {
         restartAfterPause();
@@ -348,8 +370,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       Watcher watcher =
           loaded.watch(served.get(), ObjectStore.ALL_NAMESPACES, all, everything, Deadline.usual());
       // A write waits until an awaited observer has received it.
-      watcher.markInternal(
-          awaited.contains(this) ? ObservedFields.ALL : ObservedFields.of(observer));
+      watcher.markInternal(awaited.contains(this) ? ObservedFields.ALL : fields);
       current = watcher;
       // After `current` is set, so that either this thread or `close` ends the watcher.
       if (isEnded()) {
@@ -474,7 +495,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
       } else if (observer instanceof ObjectHandleObserver informer) {
         informer.changed(object);
       } else {
-        observer.changed(object.key(), object.value());
+        observer.changed(object.key(), object.valueFor(fields));
       }
     }
 

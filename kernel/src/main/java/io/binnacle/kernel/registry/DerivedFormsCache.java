@@ -20,6 +20,10 @@ final class DerivedFormsCache {
   /// Larger objects are measured, since many short values take twenty times their JSON.
   private static final int MEASURED_BYTES = 32 << 10;
 
+  /// How many replaced versions keep their forms, for watchers that have not had the change yet.
+  /// More would live just long enough to be copied to the old generation.
+  static final int REPLACED_KEPT = 1024;
+
   private final WatchTimer timer;
   private final long limit;
   private final ReentrantLock lock = new ReentrantLock();
@@ -28,6 +32,7 @@ final class DerivedFormsCache {
   /// can be here twice, and then only leave earlier.
   private final Deque<DerivedForms> queue = new ArrayDeque<>();
 
+  private final Deque<DerivedForms> replaced = new ArrayDeque<>();
   private long bytes;
   private boolean scheduled;
 
@@ -56,6 +61,18 @@ final class DerivedFormsCache {
 
   void drop(DerivedForms forms) {
     change(forms, forms::dropValueAndEncodings);
+  }
+
+  void dropSoon(DerivedForms forms) {
+    lock.lock();
+    try {
+      replaced.addLast(forms);
+      if (replaced.size() > REPLACED_KEPT) {
+        drop(replaced.removeFirst());
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
   private void change(DerivedForms forms, Runnable change) {

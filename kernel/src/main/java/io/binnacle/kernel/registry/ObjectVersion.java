@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -298,6 +299,16 @@ public final class ObjectVersion implements ObjectHandle {
     return Optional.ofNullable(forms.value());
   }
 
+  /// Returns [#value], or only the part that an observer reads if that saves parsing the rest.
+  ObjectValue valueFor(ObservedFields fields) {
+    return fields.needsWholeObject()
+            || forms.value() != null
+            || parsedCache.isShared()
+            || isConvertedOnRead()
+        ? value()
+        : withResourceVersion(fields.read(stored.unsafeArray()), revision);
+  }
+
   private ObjectValue parse() {
     return withResourceVersion(context.toServed(parse(stored, parsedCache)), revision);
   }
@@ -406,6 +417,8 @@ public final class ObjectVersion implements ObjectHandle {
   void replaced() {
     if (stored.length() > LARGE_BYTES) {
       context.formsCache().drop(forms);
+    } else {
+      context.formsCache().dropSoon(forms);
     }
   }
 

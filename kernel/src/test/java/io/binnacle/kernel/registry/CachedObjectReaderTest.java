@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -142,6 +143,35 @@ class CachedObjectReaderTest {
           observer.thread.join();
         }
       }
+    }
+  }
+
+  @Test
+  void aFlushWaitsUntilASlowObserverHasAllCachedChanges() throws Exception {
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    Recorder observer =
+        new Recorder() {
+          @Override
+          public void changed(ObjectKey key, ObjectValue object) {
+            super.changed(key, object);
+            released.join();
+          }
+        };
+    try (RegistryFixture registry = new RegistryFixture();
+        CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG);
+        ObjectReader.Following _ = objects.follow(GIZMOS, observer)) {
+      observer.expect("synced");
+      registry.create("ns/a", "1");
+      observer.expect("a=1");
+      registry.create("ns/b", "1");
+      assertThat(objects.get(GIZMOS, new ObjectKey("ns", "b"))).isPresent();
+
+      CountDownLatch flushed = objects.flush(observer);
+      assertThat(flushed.getCount()).isOne();
+      released.complete(true);
+      flushed.await();
+
+      assertThat(observer.calls).containsExactly("b=1");
     }
   }
 

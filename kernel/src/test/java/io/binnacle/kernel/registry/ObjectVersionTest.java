@@ -2,12 +2,14 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
@@ -16,6 +18,7 @@ import io.binnacle.testing.Polling;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +80,41 @@ class ObjectVersionTest {
       assertThat(read(item.toByteArray()))
           .isEqualTo(beginsWithType ? expected.without("kind").without("apiVersion") : expected);
     }
+  }
+
+  @Test
+  void aReplacedVersionKeepsItsValueOnlyUntilManyMoreAreReplaced() {
+    ObjectVersion first = load("{}", 1);
+    assertThat(first.value()).isEqualTo(first.value());
+
+    first.replaced();
+    assertThat(first.valueIfParsed()).isPresent();
+
+    for (int i = 0; i < DerivedFormsCache.REPLACED_KEPT; i++) {
+      load("{}", 2 + i).replaced();
+    }
+    assertThat(first.valueIfParsed()).isEmpty();
+  }
+
+  private record FieldObserver(Set<String> observedFields, boolean readsOtherFields)
+      implements ObjectReader.Observer {
+    @Override
+    public void changed(ObjectKey key, ObjectValue object) {}
+
+    @Override
+    public void removed(ObjectKey key) {}
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anObserverGetsOtherFieldsOnlyIfItReadsThem(boolean readsOtherFields) {
+    ObjectVersion object = load("{\"metadata\":{},\"spec\":{\"a\":1,\"b\":2},\"status\":{}}", 7);
+    var observer = new FieldObserver(Set.of("spec", "spec.a", "metadata.uid"), readsOtherFields);
+
+    ObjectValue observed = object.valueFor(ObservedFields.of(observer));
+
+    assertThat(observed)
+        .isEqualTo(readsOtherFields ? object.value() : object.value().without("status"));
   }
 
   @Test

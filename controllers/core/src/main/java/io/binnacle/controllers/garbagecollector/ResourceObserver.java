@@ -39,6 +39,11 @@ final class ResourceObserver implements ObjectReader.Observer {
   }
 
   @Override
+  public boolean readsOtherFields() {
+    return false;
+  }
+
+  @Override
   public synchronized void changed(ObjectKey key, ObjectValue object) {
     if (ended) {
       return;

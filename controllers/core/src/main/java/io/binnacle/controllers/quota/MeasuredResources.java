@@ -135,6 +135,11 @@ final class MeasuredResources implements AutoCloseable {
     }
 
     @Override
+    public boolean readsOtherFields() {
+      return false;
+    }
+
+    @Override
     public void changed(ObjectKey key, ObjectValue object) {}
 
     @Override

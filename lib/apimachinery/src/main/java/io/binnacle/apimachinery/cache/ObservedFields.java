@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.cache;
 
+import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -11,16 +12,38 @@ import java.util.function.Function;
 /// Immutable.
 public final class ObservedFields {
   /// Needs every update.
-  public static final ObservedFields ALL = new ObservedFields(Set.of());
+  public static final ObservedFields ALL =
+      new ObservedFields(Set.of(), /* readsOtherFields= */ true);
 
   private final List<String[]> paths;
+  private final Optional<PartialJsonReader> reader;
 
-  private ObservedFields(Set<String> fields) {
+  private ObservedFields(Set<String> fields, boolean readsOtherFields) {
+    this.reader =
+        readsOtherFields || fields.isEmpty()
+            ? Optional.empty()
+            : Optional.of(PartialJsonReader.only(outermost(fields)));
     this.paths = fields.stream().map(field -> field.split("\\.", -1)).toList();
   }
 
   public static ObservedFields of(ObjectReader.Observer observer) {
-    return new ObservedFields(observer.observedFields());
+    return new ObservedFields(observer.observedFields(), observer.readsOtherFields());
+  }
+
+  /// With both `spec` and `spec.replicas`, the reader would select only the second.
+  private static String[] outermost(Set<String> fields) {
+    return fields.stream()
+        .filter(field -> fields.stream().noneMatch(outer -> field.startsWith(outer + ".")))
+        .toArray(String[]::new);
+  }
+
+  public boolean needsWholeObject() {
+    return reader.isEmpty();
+  }
+
+  /// Parses the observed fields of a stored object. Only without [#needsWholeObject].
+  public ObjectValue read(byte[] stored) {
+    return reader.orElseThrow().read(stored);
   }
 
   /// Whether a change is an update that is known to leave all observed fields as they were.

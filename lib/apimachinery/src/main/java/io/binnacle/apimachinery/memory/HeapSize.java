@@ -31,17 +31,25 @@ public final class HeapSize {
   /// of characters that can introduce one. In JSON, those inside of double quotes cannot.
   public static long countValues(byte[] document, boolean isJson) {
     long values = 1;
-    boolean isQuoted = false;
     for (int i = 0; i < document.length; i++) {
       switch (document[i]) {
-        case '"' -> isQuoted = isJson && !isQuoted;
-        case '\\' -> i += isQuoted ? 1 : 0;
-        case ',', ':', '[', '{' -> values += isQuoted ? 0 : 1;
+        case '"' -> i = isJson ? closingQuote(document, i) : i;
+        case ',', ':', '[', '{' -> values++;
         case '-', '?' -> values += !isJson && isBeforeSpace(document, i) ? 1 : 0;
         default -> {}
       }
     }
     return values;
+  }
+
+  private static int closingQuote(byte[] json, int openingQuote) {
+    int position = openingQuote + 1;
+    while (position < json.length && json[position] != '"') {
+      if (json[position++] == '\\') {
+        position++;
+      }
+    }
+    return position;
   }
 
   private static boolean isBeforeSpace(byte[] document, int position) {

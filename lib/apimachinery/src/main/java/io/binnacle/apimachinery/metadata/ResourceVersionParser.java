@@ -1,4 +1,4 @@
-package io.binnacle.kernel.operation;
+package io.binnacle.apimachinery.metadata;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
