@@ -116,6 +116,10 @@ public final class QuotaStore implements DelegatingStore {
     }
     if (writtenBytes.get() > 0 || age >= MAX_AGE_WHEN_FULL_NANOS) {
       try {
+        if (remaining > 0) {
+          // First, or all commits that arrive meanwhile would measure too.
+          measuredAt = now;
+        }
         writtenBytes.set(0);
         usedBytes = quota.usedBytes(storage.maintenance().status());
         measuredAt = now;
