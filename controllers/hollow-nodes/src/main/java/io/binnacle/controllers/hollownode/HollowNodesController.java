@@ -61,6 +61,11 @@ final class HollowNodesController extends QueueingController
   /// would otherwise wait behind deleted ones, which they do not on real nodes.
   static final int STOPPING_WORKERS = 32;
 
+  /// How many workers may renew Leases, each with a thread for every node of its group. After a
+  /// restart or under load all groups are due, and would leave neither workers nor CPU time for
+  /// pods.
+  private static final int RENEWING_WORKERS = 4;
+
   private final HollowNodesSettings settings;
   private final TypedInformer<Node> nodes;
   private final RealNodes realNodes;
@@ -72,6 +77,7 @@ final class HollowNodesController extends QueueingController
   private final RequestHandler kubelet;
   private final Clock clock;
   private final ReconcileLimiter stops = new ReconcileLimiter(STOPPING_WORKERS, queue);
+  private final ReconcileLimiter renewals = new ReconcileLimiter(RENEWING_WORKERS, queue);
   private final ControllerStartup startup = new ControllerStartup();
   private volatile Optional<KubeletPorts> ports = Optional.empty();
 
@@ -230,7 +236,8 @@ final class HollowNodesController extends QueueingController
       return queueMissingNodes();
     }
     if (NodeLeases.isKey(key)) {
-      return leases.renew(key, client);
+      return renewals.reconcile(
+          key, turn -> turn.tryTake() ? leases.renew(key, client) : new Result.Done());
     }
     return key.namespace().isEmpty()
         ? reconcileNode(key, client)

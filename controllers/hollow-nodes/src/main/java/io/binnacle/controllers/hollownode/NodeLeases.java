@@ -47,6 +47,11 @@ final class NodeLeases {
   /// The last written version of each Lease, by the name of its node.
   private final Map<String, Lease> leases = new ConcurrentHashMap<>();
 
+  /// The Leases that existed at the start and have not been renewed since.
+  private final Map<String, Lease> inherited = new ConcurrentHashMap<>();
+
+  private boolean hasListed;
+
   NodeLeases(TypedInformer<Node> nodes, Clock clock) {
     this.nodesByGroup = nodes.index(BY_GROUP);
     this.clock = clock;
@@ -75,6 +80,7 @@ final class NodeLeases {
     if (nodes.isEmpty()) {
       return new Result.Done();
     }
+    listOnce(client);
     Instant now = clock.instant();
     Instant scheduledRenewal = latestScheduledRenewal(group, now);
     List<Node> due =
@@ -92,6 +98,16 @@ final class NodeLeases {
     return new Result.Again(Duration.between(clock.instant(), scheduledRenewal.plus(INTERVAL)));
   }
 
+  /// Saves a request for each node after a restart or a failover.
+  private synchronized void listOnce(TypedClient client) throws SpiException {
+    if (!hasListed) {
+      client.untyped().list(Lease.TYPE.resource(), NAMESPACE).stream()
+          .map(Lease::of)
+          .forEach(lease -> inherited.put(lease.name(), lease));
+      hasListed = true;
+    }
+  }
+
   /// Returns the latest scheduled renewal of a group. The renewals of the groups are spread evenly
   /// over the interval.
   private static Instant latestScheduledRenewal(ObjectKey group, Instant now) {
@@ -106,7 +122,9 @@ final class NodeLeases {
 
   private Lease renew(Node node, Instant now, TypedClient client) throws ApiFailure {
     String name = node.name();
-    Optional<Lease> existing = Optional.ofNullable(leases.remove(name));
+    Optional<Lease> existing =
+        Optional.ofNullable(leases.remove(name))
+            .or(() -> Optional.ofNullable(inherited.remove(name)));
     if (existing.isEmpty()) {
       existing = client.fetch(Lease.TYPE, new ObjectKey(NAMESPACE, name));
     }
@@ -138,5 +156,6 @@ final class NodeLeases {
   /// Forgets the Lease of a node that is gone.
   void forget(String node) {
     leases.remove(node);
+    inherited.remove(node);
   }
 }

@@ -18,6 +18,8 @@ import java.util.Set;
 final class PodAddresses {
   private static final Indexer<Pod> POD_IP = new Indexer<>(Pod.TYPE, PodAddresses::usedAddresses);
 
+  private static final int BLOCK = 256;
+
   private final List<AddressRange> pools;
   private final TypedInformer.Index<Pod> podsByAddress;
 
@@ -73,7 +75,7 @@ final class PodAddresses {
   }
 
   private Optional<String> nextFree(AddressRange range) {
-    long start = lastPositions.getOrDefault(range, 1L);
+    long start = lastPositions.computeIfAbsent(range, this::skipUsedBlocks);
     // The first two addresses are those of the network and of the bridge, the last is broadcast.
     long usable = range.size() - 3;
     for (long i = 0; i < usable; i++) {
@@ -85,6 +87,16 @@ final class PodAddresses {
       }
     }
     return Optional.empty();
+  }
+
+  /// Finds roughly where an earlier controller has stopped, without a lookup for each pod.
+  private long skipUsedBlocks(AddressRange range) {
+    long position = 1;
+    while (position + BLOCK < range.size() - 1
+        && !podsByAddress.get(range.address(position + BLOCK)).isEmpty()) {
+      position += BLOCK;
+    }
+    return position;
   }
 
   /// Releases the addresses of a pod that has ended.
