@@ -52,6 +52,11 @@ public final class FileWatcher {
     return add(new WatchedFiles<>(List.of(directory), files, loader, meters));
   }
 
+  /// Stops updating a value that [#watch] has returned, and lets go of its loader.
+  public void unwatch(Supplier<?> value) {
+    watched.removeIf(value::equals);
+  }
+
   private <T> Supplier<T> add(WatchedFiles<T> added) {
     Path name = added.firstFile();
     watched.add(added);

@@ -29,6 +29,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Maintains the Endpoints of Services that select pods. Endpoints are the predecessor of
 /// EndpointSlices.
@@ -51,6 +53,10 @@ public final class EndpointsController extends QueueingController {
   private final ServicePods servicePods;
   private final TriggerTimes triggerTimes = new TriggerTimes();
 
+  /// The Services that were deleted before the first reconciliation. On a follower that may be days
+  /// ago, and a user may have created Endpoints with the same name since.
+  private final Set<ObjectKey> deletedDuringStartup = ConcurrentHashMap.newKeySet();
+
   /// The settings, named like the flags of kube-controller-manager.
   ///
   /// @param endpointUpdatesBatchPeriod how long to delay Pod changes in order to batch them
@@ -71,11 +77,21 @@ public final class EndpointsController extends QueueingController {
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
-        Triggers.self(Service.TYPE),
+        Triggers.onChange(Service.TYPE, this::serviceChanged),
         startup.skip(
             Triggers.onChange(
                 Pod.TYPE, (before, after) -> batches.delay(servicePods.affectedBy(before, after)))),
         Triggers.onChange(Endpoints.TYPE, this::affectedBy));
+  }
+
+  private List<ObjectKey> serviceChanged(Optional<Service> before, Optional<Service> after) {
+    ObjectKey key = after.or(() -> before).orElseThrow().key();
+    if (after.isEmpty() && !startup.isOver()) {
+      deletedDuringStartup.add(key);
+    } else {
+      deletedDuringStartup.remove(key);
+    }
+    return List.of(key);
   }
 
   /// Returns the key of deleted Endpoints whose Service exists, so that they are created again. New
@@ -120,7 +136,8 @@ public final class EndpointsController extends QueueingController {
     Optional<Endpoints> existing = endpoints.get(key);
     if (service.isEmpty()) {
       triggerTimes.forget(key);
-      if (existing.isPresent()) {
+      boolean isLeftover = deletedDuringStartup.remove(key);
+      if (existing.isPresent() && (!isLeftover || isOwn(existing.get()))) {
         client.delete(Endpoints.TYPE, key, new DeleteOptions());
       }
       return new Result.Done();

@@ -45,6 +45,10 @@ public final class NodeIpamController implements TypedController {
   /// otherwise a failing webhook would exhaust the pools.
   private final Map<ObjectKey, Reservation> reservations = new ConcurrentHashMap<>();
 
+  /// The node that was last seen with each range. An informer that lists again reports deletions
+  /// last, when another server may have given the range to a new node.
+  private final Map<String, String> nodesByRange = new ConcurrentHashMap<>();
+
   private record Reservation(String nodeUid, List<Cidr> ranges) {}
 
   public NodeIpamController(NodeIpamSettings settings, PluginContext context) {
@@ -80,6 +84,11 @@ public final class NodeIpamController implements TypedController {
 
   private void mark(Node node, boolean isUsed) {
     for (String text : ranges(node)) {
+      if (isUsed) {
+        nodesByRange.put(text, node.name());
+      } else if (!nodesByRange.remove(text, node.name()) && nodesByRange.containsKey(text)) {
+        continue;
+      }
       Optional<Cidr> range = Cidr.parse(text);
       boolean isInPool = false;
       for (SubnetPool pool : pools) {

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.nodelifecycle;
 
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.node.Nodes;
 import io.binnacle.controllers.common.pod.PodsByNode;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +40,9 @@ public final class NodeLifecycleController extends QueueingController {
 
   /// How soon changes of nodes cause a pass. Many changes cause one.
   private static final Duration SOON = Duration.ofMillis(100);
+
+  /// Keeps the passes from taking a whole CPU core while thousands of nodes register.
+  private static final Duration DELAY_PER_NODE = Duration.ofNanos(500_000);
 
   /// The parts of a node that the controller reacts to. A heartbeat changes none of them.
   private record NodeState(
@@ -54,16 +59,20 @@ public final class NodeLifecycleController extends QueueingController {
   private final NodeLifecycleSettings settings;
   private final TypedInformer<Node> nodes;
   private final TypedInformer<Pod> pods;
+  private final PodsByNode podsByNode;
+  private final ControllerStartup startup = new ControllerStartup();
   private final Clock clock;
   private final Heartbeats heartbeats;
   private final NodeLeasePoller leases;
   private final ZoneEvictions evictions;
   private final NodeUpdates updates;
+  private volatile int nodeCount;
 
   public NodeLifecycleController(NodeLifecycleSettings settings, PluginContext context) {
     this.settings = settings;
     this.nodes = TypedInformer.of(context, Node.TYPE);
     this.pods = TypedInformer.of(context, Pod.TYPE);
+    this.podsByNode = new PodsByNode(pods);
     this.clock = context.clock();
     this.heartbeats = new Heartbeats(settings);
     this.evictions = new ZoneEvictions(settings);
@@ -72,8 +81,7 @@ public final class NodeLifecycleController extends QueueingController {
             context.objects(),
             FeatureGate.NODE_CONTROLLER_LEASE_CIRCUIT_BREAKER.isEnabledIn(
                 context.kubernetesFeatures()));
-    this.updates =
-        new NodeUpdates(heartbeats, leases, evictions, new PodsByNode(pods), context.clock());
+    this.updates = new NodeUpdates(heartbeats, leases, evictions, podsByNode, context.clock());
   }
 
   @Override
@@ -81,10 +89,17 @@ public final class NodeLifecycleController extends QueueingController {
     return 8;
   }
 
+  /// Failed nodes must be found however long the backlog is after a failover.
+  @Override
+  public boolean isUrgent(ObjectKey key) {
+    return key.equals(ALL_NODES);
+  }
+
   @Override
   public List<ChangeTrigger> changeTriggers() {
     return List.of(
         Triggers.onChange(Node.TYPE, this::nodeChanged),
+        Triggers.onChange(Node.TYPE, this::podsOfFailureDuringStartup),
         Triggers.onChange(Pod.TYPE, this::podChanged));
   }
 
@@ -102,8 +117,22 @@ public final class NodeLifecycleController extends QueueingController {
       // name.
       before.map(Node::name).ifPresent(heartbeats::forget);
     }
-    queue.addAfter(ALL_NODES, SOON);
+    queue.addAfter(
+        ALL_NODES, Collections.max(List.of(SOON, DELAY_PER_NODE.multipliedBy(nodeCount))));
     return after.or(() -> before).map(Node::key).stream().toList();
+  }
+
+  /// The leader that has found a failure may stop before it has marked the node's pods.
+  private Collection<ObjectKey> podsOfFailureDuringStartup(
+      Optional<Node> before, Optional<Node> after) {
+    if (startup.isOver() || before.filter(Nodes::isReady).isEmpty()) {
+      return List.of();
+    }
+    return after.filter(NodeLifecycleController::hasFailed).stream()
+        .flatMap(node -> podsByNode.on(node.name()).stream())
+        .filter(Pods::isReady)
+        .map(Pod::key)
+        .toList();
   }
 
   private static Optional<String> heartbeat(Node node) {
@@ -133,6 +162,7 @@ public final class NodeLifecycleController extends QueueingController {
   @Override
   public Result reconcile(ObjectKey key, TypedClient client)
       throws SpiException, InterruptedException {
+    startup.end();
     if (key.equals(ALL_NODES)) {
       return checkAllNodes(client);
     }
@@ -161,6 +191,7 @@ public final class NodeLifecycleController extends QueueingController {
   private Result checkAllNodes(TypedClient client) throws SpiException {
     Instant now = clock.instant();
     List<Node> all = nodes.list();
+    nodeCount = all.size();
     if (all.isEmpty()) {
       return new Result.Done();
     }

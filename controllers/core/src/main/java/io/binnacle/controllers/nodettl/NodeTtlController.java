@@ -30,6 +30,9 @@ public final class NodeTtlController extends QueueingController {
   private final TypedInformer<Node> nodes;
   private volatile KubeletCacheTtl ttl = KubeletCacheTtl.NONE;
 
+  /// Until the nodes are counted, `ttl` must not replace what the previous leader has written.
+  private volatile boolean hasCounted;
+
   public NodeTtlController(PluginContext context) {
     this.nodes = TypedInformer.of(context, Node.TYPE);
   }
@@ -40,7 +43,7 @@ public final class NodeTtlController extends QueueingController {
   }
 
   private Collection<ObjectKey> nodeChanged(Optional<Node> before, Optional<Node> after) {
-    if (before.isEmpty() || after.isEmpty()) {
+    if (!hasCounted || before.isEmpty() || after.isEmpty()) {
       queue.addAfter(ALL_NODES, SOON);
       return List.of();
     }
@@ -60,6 +63,7 @@ public final class NodeTtlController extends QueueingController {
     if (key.equals(ALL_NODES)) {
       List<Node> all = nodes.list();
       ttl = ttl.next(all.size());
+      hasCounted = true;
       all.stream().filter(node -> !isUpToDate(node)).forEach(node -> queue.add(node.key()));
       return new Result.Done();
     }

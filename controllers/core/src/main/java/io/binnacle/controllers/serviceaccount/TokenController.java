@@ -4,6 +4,7 @@ import static io.binnacle.controllers.common.ExpectedFailure.CONFLICT;
 import static io.binnacle.controllers.common.ExpectedFailure.attempt;
 
 import io.binnacle.controllers.common.QueueingController;
+import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ChangeTrigger;
@@ -23,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Adds a token to each Secret that a user creates for a service account, and deletes the Secret
 /// together with the account.
-final class TokenController extends QueueingController {
+final class TokenController extends QueueingController implements Lifecycle {
 
   /// The account of a token's Secret, with its namespace.
   private static final Indexer<Secret> ACCOUNT =
@@ -43,6 +44,13 @@ final class TokenController extends QueueingController {
     this.secrets = TypedInformer.of(context, Secret.TYPE);
     this.accounts = TypedInformer.of(context, ServiceAccount.TYPE);
     this.secretsByAccount = secrets.index(ACCOUNT);
+  }
+
+  /// The previous leader has handled the earlier deletions, and an account may list such a name
+  /// again by now.
+  @Override
+  public void start() {
+    deletedTokens.clear();
   }
 
   /// Sets what Secrets are filled with, and gives those that exist the current CA bundle.

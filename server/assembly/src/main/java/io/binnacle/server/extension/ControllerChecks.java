@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks the configuration of controllers, which are otherwise created only after startup and only
-/// on the leader.
+/// Checks the configuration of controllers, which are otherwise created only after startup.
 public record ControllerChecks(ControllerOptions options, Extensions extensions) {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerChecks.class);
   private static final ControllerServices NOT_RUNNING =

@@ -60,6 +60,7 @@ import java.util.random.RandomGenerator;
 /// @param currentTokenTrust returns the issuers, audiences and keys of the service account tokens
 ///   that are accepted now
 /// @param otherCas receives the CAs of client certificates that only the extension accepts
+/// @param onWatch receives each result of [#watchFiles]
 record ExtensionContext(
     String instanceName,
     Path dataDirectory,
@@ -75,7 +76,8 @@ record ExtensionContext(
     Optional<Path> serverKeys,
     Supplier<TokenTrust> currentTokenTrust,
     Optional<PeerNetwork> peers,
-    Consumer<Supplier<List<X509Certificate>>> otherCas)
+    Consumer<Supplier<List<X509Certificate>>> otherCas,
+    Consumer<Supplier<?>> onWatch)
     implements PluginContext {
   @Override
   public Clock clock() {
@@ -211,7 +213,9 @@ record ExtensionContext(
 
   @Override
   public <T> Supplier<T> watchFiles(List<Path> files, FileLoader<T> loader) throws SpiException {
-    return runtime.fileWatcher().watch(files, loader);
+    Supplier<T> value = runtime.fileWatcher().watch(files, loader);
+    onWatch.accept(value);
+    return value;
   }
 
   @Override

@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -75,6 +76,9 @@ public final class Extensions implements AutoCloseable {
 
   /// The newest instance of each controller that serves a kubelet API, by name.
   private final Map<String, KubeletHost> kubeletHosts = new ConcurrentHashMap<>();
+
+  /// The file watches of the newest instance of each controller, by name.
+  private final Map<String, List<Supplier<?>>> controllerWatches = new ConcurrentHashMap<>();
 
   /// @param tokenKeys returns the current public keys of service account tokens
   /// @param peers the network for the store's connections to other members
@@ -286,6 +290,9 @@ public final class Extensions implements AutoCloseable {
                 .resolve("plugins")
                 .resolve(point.key())
                 .resolve(choice.name());
+    boolean replacesController =
+        point.equals(ExtensionPoint.CONTROLLERS)
+            && controllers.flatMap(ControllerServices::client).isPresent();
     return new ExtensionContext(
         choice.name(),
         directory,
@@ -301,7 +308,21 @@ public final class Extensions implements AutoCloseable {
         controllers.map(_ -> options.pkiDirectory()),
         tokenTrust,
         storage ? peers : Optional.empty(),
-        otherCas::add);
+        otherCas::add,
+        replacesController ? replaceWatches(choice.name()) : _ -> {});
+  }
+
+  /// Ends the file watches of a controller's previous instance, which would keep that instance and
+  /// its informers in memory.
+  ///
+  /// @return collects the watches of the new instance
+  private Consumer<Supplier<?>> replaceWatches(String controller) {
+    List<Supplier<?>> watches = new CopyOnWriteArrayList<>();
+    List<Supplier<?>> previous = controllerWatches.put(controller, watches);
+    if (previous != null) {
+      previous.forEach(runtime.fileWatcher()::unwatch);
+    }
+    return watches::add;
   }
 
   private SchedulerPluginRegistry schedulerPlugins(ControllerServices services) {
