@@ -25,6 +25,7 @@ public final class CarrierGuard {
   private static final int MAX_QUEUED_TASKS = 1 << 16;
 
   private static final int PROBES_BEFORE_SHRINKING = 10;
+  private static final int CORES = Runtime.getRuntime().availableProcessors();
 
   /// Changed only with the monitor of the class, which the guard's threads never take.
   private static volatile @Nullable CarrierGuard running;
@@ -78,6 +79,12 @@ public final class CarrierGuard {
   public static int busyCarriers() {
     CarrierGuard guard = running;
     return guard == null ? 0 : Math.max(0, guard.scheduler.getMountedVirtualThreadCount());
+  }
+
+  /// Whether more virtual threads want to run than there are CPU cores; false without a guard.
+  static boolean isSaturated() {
+    CarrierGuard guard = running;
+    return guard != null && guard.scheduler.getQueuedVirtualThreadCount() + busyCarriers() > CORES;
   }
 
   private void run() {

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.proposal;
 
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
@@ -18,6 +19,7 @@ final class PendingOperation {
   private final Operation operation;
   private final Deadline deadline;
   private final boolean forwarded;
+  private final boolean foreground = WorkPriority.current() == WorkPriority.FOREGROUND;
   private final int size;
 
   /// When the operation began to wait for a leader, on the monotonic clock.
@@ -53,6 +55,11 @@ final class PendingOperation {
 
   Deadline deadline() {
     return deadline;
+  }
+
+  /// False for the write of a controller.
+  boolean isForeground() {
+    return foreground;
   }
 
   boolean isForwarded() {

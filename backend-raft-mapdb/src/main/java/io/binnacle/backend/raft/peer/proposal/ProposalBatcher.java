@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer.proposal;
 
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
@@ -53,12 +54,15 @@ public final class ProposalBatcher {
   private final RatisProposer proposer;
   private final ProposalForwarder forwarder;
 
-  /// The callers whose operations are applied, and whose threads have not run since.
+  /// The foreground callers whose operations are applied, and whose threads have not run since.
   private final AtomicInteger resumingCallers = new AtomicInteger();
 
   private final ProposalQueue queue =
       new ProposalQueue(
-          GATHER_TIME, () -> resumingCallers.get() >= SATURATING_CALLERS, System::nanoTime);
+          GATHER_TIME,
+          () -> resumingCallers.get() >= SATURATING_CALLERS,
+          () -> WorkPriority.waitingWriters() >= SATURATING_CALLERS,
+          System::nanoTime);
 
   /// The operations of this server's callers that are not applied yet, by the second part of their
   /// ids.
@@ -101,7 +105,7 @@ public final class ProposalBatcher {
       return pending.await();
     } finally {
       // Only `onApplied` can have removed it.
-      if (unapplied.remove(id.sequence()) == null) {
+      if (unapplied.remove(id.sequence()) == null && pending.isForeground()) {
         resumingCallers.decrementAndGet();
       }
     }
@@ -149,7 +153,9 @@ public final class ProposalBatcher {
     if (operation.id().client().equals(client)) {
       PendingOperation pending = unapplied.remove(operation.id().sequence());
       if (pending != null) {
-        resumingCallers.incrementAndGet();
+        if (pending.isForeground()) {
+          resumingCallers.incrementAndGet();
+        }
         pending.complete(outcome);
       }
     }

@@ -20,7 +20,8 @@ import java.util.function.LongSupplier;
 /// longer than that time.
 ///
 /// While the writers of earlier entries wait for a CPU core, the next entry waits longer: its
-/// writers would only queue behind them, and frequent entries would take CPU time from all.
+/// writers would only queue behind them, and frequent entries would take CPU time from all. Busy
+/// controllers delay only entries without a client's write.
 ///
 /// Thread-safe; one thread takes the entries.
 final class ProposalQueue {
@@ -32,11 +33,13 @@ final class ProposalQueue {
 
   private final long gatherNanos;
   private final BooleanSupplier isCpuSaturated;
+  private final BooleanSupplier areControllersBusy;
   private final LongSupplier nanoTime;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Deque<PendingOperation> waiting = new ArrayDeque<>();
   private long waitingBytes;
+  private int foregroundCount;
 
   /// The operations of the last entry, and those that were queued before it was complete.
   private int concurrentWriters;
@@ -49,10 +52,16 @@ final class ProposalQueue {
 
   /// @param gatherTime for how long after an entry the next one may wait for more operations
   /// @param isCpuSaturated whether many writers of earlier entries wait for a CPU core
+  /// @param areControllersBusy whether many threads of controllers wait for one
   /// @param nanoTime as [System#nanoTime]
-  ProposalQueue(Duration gatherTime, BooleanSupplier isCpuSaturated, LongSupplier nanoTime) {
+  ProposalQueue(
+      Duration gatherTime,
+      BooleanSupplier isCpuSaturated,
+      BooleanSupplier areControllersBusy,
+      LongSupplier nanoTime) {
     this.gatherNanos = gatherTime.toNanos();
     this.isCpuSaturated = isCpuSaturated;
+    this.areControllersBusy = areControllersBusy;
     this.nanoTime = nanoTime;
     this.lastEntryTime = nanoTime.getAsLong();
   }
@@ -63,6 +72,7 @@ final class ProposalQueue {
       boolean wasEmpty = waiting.isEmpty();
       for (PendingOperation operation : operations) {
         waiting.addLast(operation);
+        foregroundCount += operation.isForeground() ? 1 : 0;
         waitingBytes += operation.size();
       }
       if (!lastOutcome.isDone()) {
@@ -82,6 +92,7 @@ final class ProposalQueue {
     try {
       for (PendingOperation operation : operations.reversed()) {
         waiting.addFirst(operation);
+        foregroundCount += operation.isForeground() ? 1 : 0;
         waitingBytes += operation.size();
       }
       changed.signal();
@@ -128,7 +139,8 @@ final class ProposalQueue {
       return 0;
     }
     long elapsed = nanoTime.getAsLong() - lastEntryTime;
-    if (isCpuSaturated.getAsBoolean()) {
+    if (isCpuSaturated.getAsBoolean()
+        || (foregroundCount == 0 && areControllersBusy.getAsBoolean())) {
       // Nothing signals the end of the saturation.
       return Math.min(gatherNanos, SATURATED_GATHER_FACTOR * gatherNanos - elapsed);
     }
@@ -147,6 +159,7 @@ final class ProposalQueue {
           && (entry.isEmpty() || bytes + waiting.getFirst().size() <= MAX_ENTRY_BYTES)) {
         PendingOperation next = waiting.removeFirst();
         entry.add(next);
+        foregroundCount -= next.isForeground() ? 1 : 0;
         bytes += next.size();
         lastOutcome = next.outcome();
       }
@@ -176,6 +189,7 @@ final class ProposalQueue {
       changed.signal();
       List<PendingOperation> removed = List.copyOf(waiting);
       waiting.clear();
+      foregroundCount = 0;
       waitingBytes = 0;
       return removed;
     } finally {

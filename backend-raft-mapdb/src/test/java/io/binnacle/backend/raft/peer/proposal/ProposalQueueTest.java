@@ -2,6 +2,7 @@ package io.binnacle.backend.raft.peer.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
@@ -23,7 +24,9 @@ class ProposalQueueTest {
 
   private final AtomicLong now = new AtomicLong();
   private final AtomicBoolean isCpuSaturated = new AtomicBoolean();
-  private final ProposalQueue queue = new ProposalQueue(GATHER_TIME, isCpuSaturated::get, now::get);
+  private final AtomicBoolean areControllersBusy = new AtomicBoolean();
+  private final ProposalQueue queue =
+      new ProposalQueue(GATHER_TIME, isCpuSaturated::get, areControllersBusy::get, now::get);
 
   @Test
   void aLoneWriterNeverWaits() {
@@ -74,6 +77,20 @@ class ProposalQueueTest {
     now.incrementAndGet();
 
     assertThat(queue.isEntryDue()).isTrue();
+  }
+
+  @Test
+  void busyControllersDelayOnlyEntriesWithoutAClientsWrite() {
+    areControllersBusy.set(true);
+    for (int entry = 0; entry < 2; entry++) {
+      WorkPriority.BACKGROUND.run(() -> add(3));
+      assertThat(queue.isEntryDue()).isFalse();
+
+      add(1);
+      assertThat(queue.isEntryDue()).isTrue();
+      complete(queue.takeEntry());
+      now.addAndGet(GATHER_TIME.toNanos());
+    }
   }
 
   @Test
