@@ -233,9 +233,9 @@ public final class ServerJvm {
       if (!hasUserOption("Pages") && TransparentHugePages.mustBeRequested(hugePagesSetting)) {
         options.add(TransparentHugePages.OPTION);
       }
-      if (processors <= FEW_PROCESSORS && !hasUserOption("jdk.virtualThreadScheduler")) {
-        // Java does not preempt virtual threads, so requests would wait behind two busy ones.
-        options.add(CARRIERS_OPTION + 2 * processors);
+      if (processors == 1 && !hasUserOption("jdk.virtualThreadScheduler")) {
+        // Java does not preempt virtual threads, so requests would wait behind a busy one.
+        options.add(CARRIERS_OPTION + 2);
       }
     }
     // Another user may have created the file since its path was chosen.

@@ -166,12 +166,11 @@ class ServerJvmTest {
   @ParameterizedTest
   @CsvSource({
     "1,'',server,-Djdk.virtualThreadScheduler.parallelism=2",
-    "2,'',dev,-Djdk.virtualThreadScheduler.parallelism=4",
-    "3,'',dev,''",
-    "2,'',--ephemeral,''",
-    "2,-Djdk.virtualThreadScheduler.maxPoolSize=2,dev,''"
+    "2,'',dev,''",
+    "1,'',--ephemeral,''",
+    "1,-Djdk.virtualThreadScheduler.maxPoolSize=2,dev,''"
   })
-  void smallMachinesGetMoreCarrierThreadsThanCores(
+  void aMachineWithOneCoreGetsTwoCarrierThreads(
       int processors, String userOptions, String argument, String added) {
     assertThat(
             jvm(words(userOptions), Map.of(), processors).options(Optional.empty(), HEAP, argument))

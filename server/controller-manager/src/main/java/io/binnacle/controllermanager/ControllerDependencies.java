@@ -10,7 +10,9 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.UserInfo;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// The parts of the server that controllers need.
 ///
@@ -18,12 +20,15 @@ import java.util.function.BiFunction;
 /// @param clients creates the clients of controllers
 /// @param informerSource reports the objects of a resource and their changes; the resource need not
 ///   be served yet
+/// @param flushInformer returns a latch that opens when an informer has all that the watch cache
+///   has now
 /// @param bootstrap creates the objects that a controller needs
 /// @param memory limits the memory of reconciliations
 public record ControllerDependencies(
     ControllerClient self,
     Clients clients,
     BiFunction<GroupVersionResource, Observer, Following> informerSource,
+    Function<Observer, CountDownLatch> flushInformer,
     Bootstrap bootstrap,
     WorkQueueMetrics metrics,
     MemoryBudget memory,

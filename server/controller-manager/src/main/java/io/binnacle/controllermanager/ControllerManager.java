@@ -29,6 +29,7 @@ public final class ControllerManager {
   private final Map<String, ControllerRunner> runnersByName = new ConcurrentHashMap<>();
   private final SubscriptionBarrier subscriptions;
   private final SharedInformerFactory informers;
+  private final StandbyControllers standby;
   private final EventRecorder events;
 
   /// @param identity this server's name in Leases, which stays the same when it restarts
@@ -44,6 +45,7 @@ public final class ControllerManager {
     this.subscriptions = new SubscriptionBarrier(controllers.size());
     this.informers =
         new SharedInformerFactory(dependencies.informerSource(), subscriptions::awaitSubscribed);
+    this.standby = new StandbyControllers(controllers, dependencies, informers, subscriptions);
     this.events = new EventRecorder(dependencies.time(), identity);
     for (EnabledController controller : controllers) {
       controllersByLease
@@ -109,6 +111,12 @@ public final class ControllerManager {
                 startThread(
                     "lease-" + name,
                     () -> runElection(lease, controllersByLease.getOrDefault(name, List.of())))));
+    if (leadership.choosesLeader()) {
+      threads.add(
+          startThread(
+              "standby-controllers",
+              () -> standby.run(() -> runnersByName.isEmpty() && !leadership.isLeader())));
+    }
     try {
       for (Thread thread : threads) {
         dependencies.time().join(thread);
@@ -133,7 +141,7 @@ public final class ControllerManager {
               for (EnabledController controller : controllers) {
                 ControllerRunner instance =
                     new ControllerRunner(
-                        controller, dependencies, informers, subscriptions, events, term);
+                        controller, dependencies, informers, subscriptions, standby, events, term);
                 runnersByName.put(controller.name(), instance);
                 starts.put(instance, startThread(controller.name(), instance::start));
               }

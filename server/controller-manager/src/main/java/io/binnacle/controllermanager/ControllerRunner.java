@@ -1,12 +1,9 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.controllermanager.fence.Term;
-import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ErrorKind;
-import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -14,10 +11,10 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +35,7 @@ final class ControllerRunner {
   private final ControllerDependencies dependencies;
   private final SharedInformerFactory informers;
   private final SubscriptionBarrier subscriptions;
+  private final StandbyControllers standby;
   private final EventRecorder events;
   private final Term term;
 
@@ -47,22 +45,21 @@ final class ControllerRunner {
   private volatile boolean hasFailedToStart;
   private volatile boolean isSkipped;
 
-  /// The controller that has started, and what must be released when it stops.
-  private @Nullable Instance started;
-
-  private record Instance(Controller controller, WorkQueue queue, List<Runnable> subscriptions) {}
+  private @Nullable ControllerInstance started;
 
   ControllerRunner(
       EnabledController enabled,
       ControllerDependencies dependencies,
       SharedInformerFactory informers,
       SubscriptionBarrier subscriptions,
+      StandbyControllers standby,
       EventRecorder events,
       Term term) {
     this.enabled = enabled;
     this.dependencies = dependencies;
     this.informers = informers;
     this.subscriptions = subscriptions;
+    this.standby = standby;
     this.events = events;
     this.term = term;
   }
@@ -109,47 +106,36 @@ final class ControllerRunner {
   }
 
   private void startInstance() throws SpiException, InterruptedException {
-    Set<SharedInformer> usedInformers = ConcurrentHashMap.newKeySet();
-    Controller controller =
-        enabled.creator().create(resource -> useInformer(usedInformers, resource), term);
-    WorkQueue queue =
-        new WorkQueue(
-            dependencies.metrics().recorder(enabled.name()),
-            dependencies.time(),
-            key -> isUrgent(controller, key));
-    Instance instance = new Instance(controller, queue, new ArrayList<>());
-    dependencies.metrics().register(enabled.name(), queue::state);
+    Optional<ControllerInstance> prepared = standby.take(enabled.name());
+    ControllerInstance instance =
+        prepared.isPresent()
+            ? prepared.get()
+            : new ControllerInstance(enabled, dependencies, informers, term);
+    Controller controller = instance.controller();
+    Set<SharedInformer> usedInformers = instance.usedInformers();
+    dependencies.metrics().register(enabled.name(), instance.queue()::state);
     try {
       createServiceAccount();
       if (controller instanceof BootstrapObjects objects) {
         dependencies.bootstrap().create(objects, term);
       }
-      controller.setQueue(queue);
-      if (controller instanceof Lifecycle lifecycle) {
-        lifecycle.start();
-      }
-      List<ChangeTrigger> triggers = controller.changeTriggers();
-      if (!triggers.isEmpty() && enabled.isSkippedFor().test(triggers.getFirst().resource())) {
+      instance.start(term);
+      if (instance.disabledResource().isPresent()) {
         LOG.atInfo()
             .addKeyValue("controller", enabled.name())
-            .addKeyValue("resource", triggers.getFirst().resource().qualifiedResource())
+            .addKeyValue("resource", instance.disabledResource().get().qualifiedResource())
             .log(
                 "skipping a controller whose resource is disabled; to run it, enable the resource with --runtime-config"
                     + " and its gate with --feature-gates, in a Kubernetes version that has it");
         isSkipped = true;
         return;
       }
-      for (ChangeTrigger trigger : triggers) {
-        instance
-            .subscriptions()
-            .add(useInformer(usedInformers, trigger.resource()).subscribe(trigger.keys(), queue));
-      }
       subscriptions.subscribed(enabled.name());
       awaitSync(usedInformers);
       enabled
           .onStarted()
           .accept(controller, usedInformers.stream().map(SharedInformer::resource).toList());
-      workers = startWorkers(controller, queue, usedInformers);
+      workers = startWorkers(controller, instance.queue(), usedInformers);
       started = instance;
     } finally {
       if (started == null) {
@@ -184,41 +170,9 @@ final class ControllerRunner {
     }
   }
 
-  private void release(Instance instance) {
-    instance.subscriptions().forEach(Runnable::run);
-    instance.queue().close();
+  private void release(ControllerInstance instance) {
     dependencies.metrics().unregister(enabled.name());
-    if (instance.controller() instanceof Lifecycle lifecycle) {
-      close(lifecycle);
-    }
-  }
-
-  private static boolean isUrgent(Controller controller, ObjectKey key) {
-    try {
-      return controller.isUrgent(key);
-    } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError defect) {
-      // The plugin's boundary has logged it, and the key must still be reconciled.
-      return false;
-    }
-  }
-
-  /// Closes a controller. Its failure must not replace an exception of the start or the stop.
-  private void close(Lifecycle controller) {
-    try {
-      controller.close();
-    } catch (RuntimeException defect) {
-      LOG.atLevel(PluginFailureLog.hasReported(defect) ? Level.DEBUG : Level.WARN)
-          .setCause(defect)
-          .addKeyValue("controller", enabled.name())
-          .log("cannot close a controller");
-    }
-  }
-
-  private SharedInformer useInformer(
-      Set<SharedInformer> usedInformers, GroupVersionResource resource) {
-    SharedInformer informer = informers.get(resource);
-    usedInformers.add(informer);
-    return informer;
+    instance.close();
   }
 
   /// Creates the service account of the controller, so that its rights can be seen and bound like
@@ -253,9 +207,13 @@ final class ControllerRunner {
     }
   }
 
+  /// An informer that is older than the term has synced, but may still lack the previous leader's
+  /// last writes. The election has waited until the watch cache has them.
   private void awaitSync(Set<SharedInformer> usedInformers) throws InterruptedException {
+    long interval = SYNC_LOG_INTERVAL.toNanos();
     for (SharedInformer informer : usedInformers) {
-      while (!informer.awaitSync(SYNC_LOG_INTERVAL.toNanos())) {
+      CountDownLatch flushed = dependencies.flushInformer().apply(informer);
+      while (!informer.awaitSync(interval) || !flushed.await(interval, TimeUnit.NANOSECONDS)) {
         LOG.atWarn()
             .addKeyValue("controller", enabled.name())
             .addKeyValue("resource", informer)

@@ -3,6 +3,7 @@ package io.binnacle.controllermanager;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.controllermanager.fence.Term;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.time.ServerTime;
@@ -96,8 +97,16 @@ final class ControllerWorkers {
 
   private void reconcileNext() {
     if (!term.hasEnded()) {
-      queue.poll().ifPresent(this::reconcileOrRetry);
+      queue.poll().ifPresent(this::reconcileInTurn);
     }
+  }
+
+  private void reconcileInTurn(ObjectKey key) {
+    WorkPriority priority = queue.priorityOf(key);
+    priority.giveWay();
+    // A key of the backlog that causes a request has turned out to be real work.
+    (priority == WorkPriority.BACKLOG ? WorkPriority.BACKGROUND : priority)
+        .run(() -> reconcileOrRetry(key));
   }
 
   private void reconcileOrRetry(ObjectKey key) {
@@ -128,6 +137,7 @@ final class ControllerWorkers {
       throw new SpiException(
           ErrorKind.UNAVAILABLE, "NOT_SYNCED", "the informers lag behind the controller's writes");
     }
+
     Result result =
         enabled.isPaused().getAsBoolean()
             ? new Result.Again(PAUSE_CHECK_INTERVAL)

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 /// @param user the user that it acts as
 /// @param fieldManager the program's name in `managedFields`
 /// @param eventComponent the name of the component in its Events
+/// @param mayStandBy whether a follower may create it and call its triggers, before its `start`
 /// @param isSkippedFor whether it does not run if its first trigger is for this resource
 /// @param isPaused whether its reconciliations must wait for now
 /// @param creator creates an instance
@@ -29,6 +30,7 @@ public record EnabledController(
     UserInfo user,
     String fieldManager,
     String eventComponent,
+    boolean mayStandBy,
     Predicate<GroupVersionResource> isSkippedFor,
     BooleanSupplier isPaused,
     Creator creator,

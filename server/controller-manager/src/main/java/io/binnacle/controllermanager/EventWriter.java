@@ -3,6 +3,7 @@ package io.binnacle.controllermanager;
 import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.apimachinery.schema.Times;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.controllermanager.EventRecorder.Occurrence;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.time.ServerTime;
@@ -155,7 +156,9 @@ final class EventWriter {
   EventWriter(ServerTime time, String server) {
     this.series = new EventSeriesWriter(server, names);
     this.clock = time.clock();
-    this.thread = new OnDemandThreads("event-writer", 1, time::asWork, this::writeBatch);
+    this.thread =
+        new OnDemandThreads(
+            "event-writer", 1, time::asWork, () -> WorkPriority.BACKGROUND.run(this::writeBatch));
   }
 
   /// Queues an Event; drops it if the queue is full.

@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 abstract sealed class InformerListener permits InformerIndex, TriggerSubscription {
   private final CompletableFuture<Void> admitted = new CompletableFuture<>();
 
-  record ParsedObject(ObjectHandle handle, ObjectValue value) {}
+  /// @param isRecent whether the object has changed so recently that it probably needs work
+  record ParsedObject(ObjectHandle handle, ObjectValue value, boolean isRecent) {}
 
   /// Receives some of the existing objects.
   abstract void receiveExisting(List<ParsedObject> objects);

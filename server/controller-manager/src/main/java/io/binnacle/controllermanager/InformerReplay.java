@@ -32,9 +32,12 @@ final class InformerReplay {
   private final List<List<TriggerSubscription>> controllers;
 
   private final int threads;
+  private final long recentAfter;
 
   /// @param threads how many threads share the work; with 1, the caller's does it all
-  InformerReplay(Collection<InformerListener> listeners, int threads) {
+  /// @param recentAfter objects with a later revision go ahead of the backlog
+  InformerReplay(Collection<InformerListener> listeners, int threads, long recentAfter) {
+    this.recentAfter = recentAfter;
     Map<WorkQueue, List<TriggerSubscription>> byQueue = new LinkedHashMap<>();
     for (InformerListener listener : listeners) {
       switch (listener) {
@@ -71,7 +74,7 @@ final class InformerReplay {
     for (int i = 0; i < chunk.size(); i++) {
       ObjectValue value = values.get(i);
       if (value != null) {
-        parsed.add(new ParsedObject(chunk.get(i), value));
+        parsed.add(new ParsedObject(chunk.get(i), value, chunk.get(i).revision() > recentAfter));
       }
     }
     forEachIndex(indexes.size(), i -> indexes.get(i).receiveExisting(parsed));

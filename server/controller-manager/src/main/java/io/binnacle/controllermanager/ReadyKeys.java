@@ -1,8 +1,10 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,6 +17,12 @@ import java.util.function.Predicate;
 final class ReadyKeys {
   /// The backlog gets one of this many turns, so that it ends however many changes there are.
   static final int TURNS_PER_BACKLOG_KEY = 4;
+
+  /// A new cluster has less, and is not ready until it has been reconciled.
+  static final int LONG_BACKLOG = 200;
+
+  /// The requests of more would delay those for changes, also of other controllers.
+  static final int LONG_BACKLOG_WORKERS = 8;
 
   private final Predicate<ObjectKey> isUrgent;
 
@@ -55,6 +63,25 @@ final class ReadyKeys {
         && (isUrgent.test(key) ? urgent : backlog).putIfAbsent(key, now) == null;
   }
 
+  void addToFrontOfBacklog(ObjectKey key, long now) {
+    if (!isWaitingAhead(key)) {
+      (isUrgent.test(key) ? urgent : backlog).putFirst(key, now);
+    }
+  }
+
+  /// Keeps the time on standby out of the metrics.
+  void restartWaits(long now) {
+    Long shared = now;
+    List.of(urgent, changed, backlog).forEach(keys -> keys.replaceAll((_, _) -> shared));
+  }
+
+  WorkPriority priorityOf(ObjectKey taken) {
+    if (backlog.size() >= LONG_BACKLOG && takenFromBacklog.contains(taken)) {
+      return WorkPriority.BACKLOG;
+    }
+    return isUrgent.test(taken) ? WorkPriority.URGENT : WorkPriority.BACKGROUND;
+  }
+
   /// Whether a key is waiting, and not in the backlog.
   boolean isWaitingAhead(ObjectKey key) {
     return changed.containsKey(key) || urgent.containsKey(key);
@@ -65,9 +92,12 @@ final class ReadyKeys {
     return !urgent.isEmpty() || !changed.isEmpty() || mayTakeFromBacklog();
   }
 
-  /// A long backlog leaves one worker free, so that a change finds it at once.
+  /// The backlog leaves a worker free, so that a change finds it at once.
   private boolean mayTakeFromBacklog() {
     int limit = backlog.size() > workers ? Math.max(1, workers - 1) : workers;
+    if (backlog.size() >= LONG_BACKLOG) {
+      limit = Math.min(limit, LONG_BACKLOG_WORKERS);
+    }
     return !backlog.isEmpty() && takenFromBacklog.size() < limit;
   }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -35,11 +36,16 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
   /// With this many objects, a pass is worth waiting for other controllers and using all cores.
   static final int MANY_OBJECTS = 2000;
 
+  /// Among many objects, those of this many last revisions are reconciled first. They are what
+  /// clients wrote while no controller ran, and what the previous controllers had not finished.
+  static final int RECENT_REVISIONS = 200;
+
   /// Sorts after every name of an object.
   private static final String AFTER_ALL_NAMES = "\uffff";
 
   private final GroupVersionResource resource;
   private final Runnable awaitListeners;
+  private final AtomicLong deletions = new AtomicLong();
 
   /// Not a snapshot of the watch cache, which keeps none for each change: a trigger must see the
   /// objects as they are directly after its change, and the indexes must agree with them.
@@ -89,6 +95,14 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   GroupVersionResource resource() {
     return resource;
+  }
+
+  int size() {
+    return objects.size();
+  }
+
+  long deletions() {
+    return deletions.get();
   }
 
   /// An object that was reported with its value.
@@ -185,6 +199,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     Optional<ObjectValue> former =
         Optional.ofNullable(objects.get(key)).filter(_ -> hasListeners()).map(ObjectHandle::value);
     objects.remove(key);
+    deletions.incrementAndGet();
     if (former.isPresent()) {
       indexes.forEach(index -> index.remove(key, former.get()));
       notifySubscribers(former, Optional.empty());
@@ -312,7 +327,9 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
       return;
     }
     try {
-      new InformerReplay(waiting, threads).run(objects.values());
+      long recentAfter =
+          objects.size() < MANY_OBJECTS ? Long.MAX_VALUE : appliedRevision - RECENT_REVISIONS;
+      new InformerReplay(waiting, threads, recentAfter).run(objects.values());
     } catch (RuntimeException | Error failure) {
       // In another pass they would get some objects twice, and controllers that count would err.
       indexesByFunction.values().removeAll(waiting);

@@ -8,9 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 
 /// Creates the informers of a server on first use, one for each resource. Ends them when this
-/// server runs no more controllers, to save memory. Thread-safe.
+/// server has no more controllers, to save memory. Thread-safe.
 final class SharedInformerFactory {
   private final BiFunction<GroupVersionResource, Observer, Following> source;
   private final Map<GroupVersionResource, Entry> entries = new HashMap<>();
@@ -54,5 +55,9 @@ final class SharedInformerFactory {
 
   synchronized Optional<SharedInformer> find(GroupVersionResource resource) {
     return Optional.ofNullable(entries.get(resource)).map(Entry::informer);
+  }
+
+  synchronized long sum(ToLongFunction<SharedInformer> count) {
+    return entries.values().stream().map(Entry::informer).mapToLong(count).sum();
   }
 }

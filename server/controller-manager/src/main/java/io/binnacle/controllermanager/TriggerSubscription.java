@@ -38,7 +38,13 @@ final class TriggerSubscription extends InformerListener {
   @Override
   void receiveExisting(List<ParsedObject> objects) {
     for (ParsedObject object : objects) {
+      if (object.isRecent()) {
+        queue.addToBacklog(takeKeys());
+      }
       changed(Optional.empty(), Optional.of(object.value()));
+      if (object.isRecent()) {
+        flush();
+      }
     }
     queue.addToBacklog(takeKeys());
   }

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.controllermanager.WorkQueueMetrics.QueueState;
 import io.binnacle.controllermanager.WorkQueueMetrics.Recorder;
 import io.binnacle.kernel.time.ServerTime;
@@ -46,6 +47,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   private Duration firstRetry = FIRST_RETRY;
   private long takenKeys;
   private boolean closed;
+  private boolean isStandingBy;
 
   private Runnable signal = () -> {};
 
@@ -82,6 +84,20 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     lock.lock();
     try {
       ready.setWorkers(workers);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// While another server handles the changes, their keys go to the front of the backlog: the
+  /// newest are the most likely to be left undone when that server fails.
+  void setStandingBy(boolean standingBy) {
+    lock.lock();
+    try {
+      if (isStandingBy && !standingBy) {
+        ready.restartWaits(time.nanoTime());
+      }
+      isStandingBy = standingBy;
     } finally {
       lock.unlock();
     }
@@ -146,7 +162,10 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
 
   private void addChanged(ObjectKey key, long now) {
     delayed.remove(key);
-    if (!closed && (running.containsKey(key) ? addedWhileRunning.add(key) : ready.add(key, now))) {
+    if (isStandingBy && !closed) {
+      ready.addToFrontOfBacklog(key, now);
+    } else if (!closed
+        && (running.containsKey(key) ? addedWhileRunning.add(key) : ready.add(key, now))) {
       metrics.countAddition();
     }
   }
@@ -236,6 +255,16 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     lock.lock();
     try {
       return delayed.hasBriefDelay();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Returns the priority of a key that a worker has.
+  WorkPriority priorityOf(ObjectKey key) {
+    lock.lock();
+    try {
+      return ready.priorityOf(key);
     } finally {
       lock.unlock();
     }

@@ -11,19 +11,23 @@ import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.Lifecycle;
+import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,12 +52,27 @@ class ControllerRunnerTest {
   private final MemoryBudget memory = new MemoryBudget(64 << 20, Duration.ZERO);
   private final Term term = new Term(Condition.absent(Bytes.utf8("/term")), () -> true);
 
+  private final BlockingQueue<ObjectReader.Observer> followed = new LinkedBlockingQueue<>();
+  private final BlockingQueue<CountDownLatch> flushes = new LinkedBlockingQueue<>();
+
   @AfterEach
   void close() {
     metrics.close();
   }
 
+  private record Server(
+      ControllerRunner runner, StandbyControllers standby, SharedInformerFactory informers) {}
+
   private ControllerRunner runnerOf(Controller controller) {
+    return serverOf((_, _) -> controller).runner();
+  }
+
+  private record EndlessFollowing(boolean synced) implements ObjectReader.Following {
+    @Override
+    public void close() {}
+  }
+
+  private Server serverOf(EnabledController.Creator creator) {
     EnabledController enabled =
         new EnabledController(
             "test",
@@ -60,26 +80,37 @@ class ControllerRunnerTest {
             UserInfo.of("test"),
             "test",
             "test",
+            /* mayStandBy= */ true,
             _ -> false,
             isPaused::get,
-            (_, _) -> controller,
+            creator,
             (_, _) -> {});
     ControllerDependencies dependencies =
         new ControllerDependencies(
             client,
             new SameClient(client),
-            client::follow,
+            (_, observer) -> {
+              observer.synced();
+              followed.add(observer);
+              return new EndlessFollowing(/* synced= */ true);
+            },
+            _ -> {
+              CountDownLatch flushed = new CountDownLatch(1);
+              flushes.add(flushed);
+              return flushed;
+            },
             (_, _) -> {},
             queueMetrics,
             memory,
             ServerTime.system());
-    return new ControllerRunner(
-        enabled,
-        dependencies,
-        new SharedInformerFactory(dependencies.informerSource(), () -> {}),
-        new SubscriptionBarrier(1),
-        new EventRecorder(dependencies.time(), "here"),
-        term);
+    var informers = new SharedInformerFactory(dependencies.informerSource(), () -> {});
+    var barrier = new SubscriptionBarrier(1);
+    var standby = new StandbyControllers(List.of(enabled), dependencies, informers, barrier);
+    var events = new EventRecorder(dependencies.time(), "here");
+    return new Server(
+        new ControllerRunner(enabled, dependencies, informers, barrier, standby, events, term),
+        standby,
+        informers);
   }
 
   private record SameClient(ControllerClient client) implements ControllerDependencies.Clients {
@@ -368,5 +399,89 @@ class ControllerRunnerTest {
     assertThat(controller.failure.get(60, TimeUnit.SECONDS))
         .contains("no longer runs on this server");
     assertThat(client.writes).isEmpty();
+  }
+
+  /// Records its calls.
+  private record PodController(BlockingQueue<String> calls) implements Controller, Lifecycle {
+    PodController {
+      calls.add("create");
+    }
+
+    @Override
+    public List<Trigger> triggers() {
+      return List.of(Trigger.self(GroupVersionResource.core("pods")));
+    }
+
+    @Override
+    public int workers() {
+      return 1;
+    }
+
+    @Override
+    public void start() {
+      calls.add("start");
+    }
+
+    @Override
+    public Result reconcile(ObjectKey key, ControllerClient client) {
+      calls.add(key.name());
+      return new Result.Done();
+    }
+
+    @Override
+    public void close() {
+      calls.add("close");
+    }
+  }
+
+  private static void report(ObjectReader.Observer informer, String name) {
+    informer.changed(
+        new ObjectKey("", name), ObjectValue.empty().withAt(Value.of(name), "metadata", "name"));
+  }
+
+  @Test
+  void aStandbyControllerTakesOverWithTheNewestChangeOnceItsInformersHaveCaughtUp()
+      throws Exception {
+    BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+    Server server = serverOf((_, _) -> new PodController(calls));
+    server.standby().update(() -> true);
+    ObjectReader.Observer pods = followed.take();
+    report(pods, "old");
+    report(pods, "new");
+    assertThat(calls).containsExactly("create");
+    assertThat(queueMetrics.summaries()).isEmpty();
+
+    server.informers().retain();
+    try (BackgroundTasks tasks = new BackgroundTasks()) {
+      tasks.start("test", server.runner()::start);
+      CountDownLatch flushed = flushes.take();
+      assertThat(calls).containsExactly("create", "start");
+      flushed.countDown();
+      awaitIdle(server.runner());
+    }
+    server.runner().stop();
+
+    assertThat(calls).containsExactly("create", "start", "new", "old", "close");
+    assertThat(followed).as("further informers").isEmpty();
+  }
+
+  @Test
+  void aStandbyControllerIsReplacedWhenItHasTooManyKeysOfDeletedObjects() throws Exception {
+    BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+    StandbyControllers standby = serverOf((_, _) -> new PodController(calls)).standby();
+    standby.update(() -> false);
+    assertThat(calls).as("on the leader").isEmpty();
+    standby.update(() -> true);
+    ObjectReader.Observer pods = followed.take();
+    List<String> names =
+        IntStream.rangeClosed(0, StandbyControllers.MIN_DELETIONS).mapToObj(i -> "p" + i).toList();
+
+    names.forEach(name -> report(pods, name));
+    standby.update(() -> true);
+    assertThat(calls).containsExactly("create");
+
+    names.forEach(name -> pods.removed(new ObjectKey("", name)));
+    standby.update(() -> true);
+    assertThat(calls).containsExactly("create", "close", "create");
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.time.ServerTime;
@@ -335,6 +336,20 @@ class SharedInformerTest {
     assertThat(early.get("n7")).hasSize(1);
     assertThat(late.get("all")).hasSize(SharedInformer.MANY_OBJECTS);
     assertThat(queues).allMatch(each -> each.state().depth() == SharedInformer.MANY_OBJECTS);
+  }
+
+  @Test
+  void theNewestOfManyExistingObjectsGoAheadOfTheBacklog() {
+    for (int i = 1; i <= SharedInformer.MANY_OBJECTS; i++) {
+      report("a" + i, i, "a" + i);
+    }
+    report("z", 1_000_000, "new");
+
+    var _ = informer.subscribe(SharedInformerTest::keyByColour, queue);
+
+    assertThat(queue.poll()).hasValue(key("new"));
+    assertThat(queue.priorityOf(key("new"))).isEqualTo(WorkPriority.BACKGROUND);
+    assertThat(queue.poll().map(queue::priorityOf)).hasValue(WorkPriority.BACKLOG);
   }
 
   @Test

@@ -28,6 +28,8 @@ public record ControllerOptions(
   /// The controller with which the server serves `metrics.k8s.io` for hollow nodes.
   public static final String HOLLOW_METRICS = "hollow-metrics-controller";
 
+  public static final String SCHEDULER = "scheduler";
+
   /// The controller that creates the ServiceAccount `default` in each namespace.
   public static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
 

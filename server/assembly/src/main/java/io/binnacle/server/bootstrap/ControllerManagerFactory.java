@@ -87,6 +87,7 @@ record ControllerManagerFactory(Extensions extensions, Supplier<ResourceCatalog>
                 factory.user(),
                 factory.fieldManager(),
                 factory.eventComponent(),
+                mayStandBy(choice),
                 resource ->
                     isDisabled(resource)
                         && !ControllerOptions.NEVER_SKIPPED.contains(choice.name()),
@@ -105,6 +106,13 @@ record ControllerManagerFactory(Extensions extensions, Supplier<ResourceCatalog>
       }
     }
     return controllers;
+  }
+
+  /// The SPI promises plugins, including those of the scheduler, that only the leader creates them.
+  private boolean mayStandBy(ExtensionChoice choice) throws SpiException {
+    return extensions.plugins().isBuiltIn(ExtensionPoint.CONTROLLERS, choice)
+        && (!choice.name().equals(ControllerOptions.SCHEDULER)
+            || extensions.plugins().names(ExtensionPoint.SCHEDULING).isEmpty());
   }
 
   /// Returns whether a controller must wait for now, and logs the start of each pause.

@@ -1,5 +1,6 @@
 package io.binnacle.server.bootstrap;
 
+import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.fence.WriteFence;
@@ -21,7 +22,12 @@ record FencedClients(ObjectReader objects, RequestComponents components)
   @Override
   public ControllerClient asUser(UserInfo user, String fieldManager, WriteFence fence) {
     return client(
-        fieldManager, fence, request -> components.pipeline().handleForController(user, request));
+        fieldManager,
+        fence,
+        request -> {
+          WorkPriority.current().giveWay();
+          return components.pipeline().handleForController(user, request);
+        });
   }
 
   @Override

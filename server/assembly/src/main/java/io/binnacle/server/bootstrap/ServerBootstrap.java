@@ -185,6 +185,7 @@ public final class ServerBootstrap {
             api.client(),
             new FencedClients(api.objects(), components),
             api.objects()::followWhenServed,
+            api.objects()::flush,
             (wanted, fence) -> fencedReconciler(fence).reconcile(wanted),
             runtime.featureMetrics().workQueues(),
             MemoryBudget.ofProcess().withOwnClients(),

@@ -12,6 +12,13 @@ import java.util.function.Function;
 /// part of a request, so a client cannot set one. Thread-safe.
 @FunctionalInterface
 public interface WriteFence {
+  /// Returns the fence of a server that is not the leader.
+  static WriteFence closed() {
+    return (_, _) -> {
+      throw Term.deposed();
+    };
+  }
+
   /// Commits to the store, unless this server was deposed.
   ///
   /// @throws io.binnacle.apimachinery.error.ApiException 503 if this server was deposed; nothing

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /// Selects the controllers, the scheduler and the hollow nodes from the configuration.
 final class ControllerSettings {
-  private static final String SCHEDULER = "scheduler";
+
   private static final String HOLLOW_NODES = "hollow-nodes";
 
   /// The controllers that `*` also selects in a new `dev` cluster with hollow nodes.
@@ -77,7 +77,7 @@ final class ControllerSettings {
       selection.add(Setting.CONTROLLERS, name, selection.derivedSettings(name));
     }
     if (!configuration.text(Setting.SCHEDULER).equals("false")) {
-      selection.add(Setting.SCHEDULER, SCHEDULER, ObjectValue.empty());
+      selection.add(Setting.SCHEDULER, ControllerOptions.SCHEDULER, ObjectValue.empty());
     }
     int nodes = selection.hollowNodes();
     if (nodes > 0) {
@@ -199,7 +199,7 @@ final class ControllerSettings {
     List<String> available = new ArrayList<>();
     Set<String> onByDefault = new HashSet<>();
     for (String name : plugins.names(ExtensionPoint.CONTROLLERS)) {
-      if (name.equals(SCHEDULER) || name.equals(HOLLOW_NODES)) {
+      if (name.equals(ControllerOptions.SCHEDULER) || name.equals(HOLLOW_NODES)) {
         continue;
       }
       available.add(name);

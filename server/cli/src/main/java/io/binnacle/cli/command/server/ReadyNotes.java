@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// error, since scripts read the ready line from standard output.
 final class ReadyNotes {
   private static final Logger LOG = LoggerFactory.getLogger(ReadyNotes.class);
-  private static final String SCHEDULER = "scheduler";
+
   private static final String HOLLOW_NODES = "hollow-nodes";
 
   private ReadyNotes() {}
@@ -56,11 +56,12 @@ final class ReadyNotes {
             .map(ExtensionChoice::name)
             .toList();
     Map<String, String> flags = new LinkedHashMap<>();
-    if (running.stream().allMatch(name -> name.equals(SCHEDULER) || name.equals(HOLLOW_NODES))) {
+    if (running.stream()
+        .allMatch(name -> name.equals(ControllerOptions.SCHEDULER) || name.equals(HOLLOW_NODES))) {
       flags.put("controllers", "--controllers='*'");
     }
-    if (!running.contains(SCHEDULER)) {
-      flags.put(SCHEDULER, "--scheduler");
+    if (!running.contains(ControllerOptions.SCHEDULER)) {
+      flags.put(ControllerOptions.SCHEDULER, "--scheduler");
     }
     if (!running.contains(HOLLOW_NODES) && !configuration.isTrue(Setting.REAL_NODES)) {
       flags.put("nodes", "--nodes=1");
