@@ -1,8 +1,8 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.cache.LogRateLimiter;
-import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.selector.ObservedFields;
 import io.binnacle.apimachinery.thread.OnDemandThreads;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.resource.ResourceDefinition;

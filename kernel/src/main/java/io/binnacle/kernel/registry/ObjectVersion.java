@@ -1,6 +1,5 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.codec.ByteArrays;
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -8,6 +7,7 @@ import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.memory.HeapSize;
+import io.binnacle.apimachinery.selector.ObservedFields;
 import io.binnacle.apimachinery.storage.DeltaBytes;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.spi.model.ObjectKey;

@@ -3,8 +3,8 @@ package io.binnacle.kernel.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.selector.ObservedFields;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.time.ServerTime;

@@ -2,10 +2,10 @@ package io.binnacle.kernel.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.cache.ObservedFields;
 import io.binnacle.apimachinery.cache.ParsedObjectCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.selector.ObservedFields;
 import io.binnacle.kernel.catalog.StorageConversion;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.time.ServerTime;

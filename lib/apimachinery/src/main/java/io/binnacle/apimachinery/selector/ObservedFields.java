@@ -1,4 +1,4 @@
-package io.binnacle.apimachinery.cache;
+package io.binnacle.apimachinery.selector;
 
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.spi.ObjectReader;
