@@ -3,8 +3,6 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import com.google.gson.Gson;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Checkout;
@@ -31,9 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 
 /// `binnacle explore` with an operator that has a bug of each class, and with the guide's example.
-///
-/// The tests mostly wait. Those with one operator at a time therefore run alongside those with
-/// three, which take turns so that they do not overload a small machine.
 @Tag(Tier.FULL)
 class ExploreIT {
   private static final String EXPLORE = "binnacle explore --manifests crd.yaml ";
@@ -111,7 +106,6 @@ class ExploreIT {
   }
 
   @Test
-  @Execution(ExecutionMode.CONCURRENT)
   void findsAnExtraDeletionInPlaceOfAContainerAndReplaysIt() throws Exception {
     script("grow.sh", "kubectl patch site web --type merge -p '{\"spec\": {\"pages\": 1}}'");
     String output =
@@ -141,7 +135,6 @@ class ExploreIT {
   }
 
   @Test
-  @Execution(ExecutionMode.CONCURRENT)
   void reportsAnOperatorThatDoesNotSettle() throws Exception {
     assertThat(
             run(
@@ -152,7 +145,6 @@ class ExploreIT {
   }
 
   @Test
-  @Execution(ExecutionMode.CONCURRENT)
   void waitsForASlowRetry() throws Exception {
     assertThat(
             run(
@@ -174,7 +166,6 @@ class ExploreIT {
   }
 
   @Test
-  @Execution(ExecutionMode.CONCURRENT)
   void exitsWith2IfTheScenarioCannotRun() throws Exception {
     assertThat(run(2, EXPLORE + "--step pages-0.yaml -- sh -c 'echo broken; exit 3'"))
         .contains("  broken", "the operator exited with code 3");
@@ -189,7 +180,6 @@ class ExploreIT {
   }
 
   @Test
-  @Execution(ExecutionMode.CONCURRENT)
   void leavesNoProcessEvenIfItIsKilled() throws Exception {
     // The child ignores SIGTERM, and has lost its parent.
     script(
@@ -210,7 +200,6 @@ class ExploreIT {
   }
 
   @Test
-  @Execution(ExecutionMode.CONCURRENT)
   void theGuideFindsAndFixesItsBug() throws Exception {
     Path example = Files.createDirectories(directory.resolve("examples/find-bugs"));
     copy("examples/find-bugs", example);
