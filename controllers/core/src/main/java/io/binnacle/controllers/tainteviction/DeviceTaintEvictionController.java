@@ -37,7 +37,8 @@ public final class DeviceTaintEvictionController extends QueueingController {
       new PodEviction(
           new Disruption(
               "DeletionByDeviceTaintManager",
-              "Device Taint manager: deleting due to NoExecute taint"),
+              "Device Taint manager: deleting due to NoExecute taint",
+              /* observesGeneration= */ false),
           "DeviceTaintManagerEviction");
 
   private final TypedInformer<Pod> pods;

@@ -153,6 +153,18 @@ class DeviceTaintRulesTest {
   }
 
   @Test
+  void theDisruptionConditionHasNoObservedGeneration() {
+    createUser("evicted", "hot", "");
+    createRule("hot", "NoExecute");
+
+    assertThat(cluster.get(PODS, "evicted").objects("status", "conditions"))
+        .filteredOn(condition -> condition.hasTextAt("DeletionByDeviceTaintManager", "reason"))
+        .singleElement()
+        .matches(condition -> condition.integer("observedGeneration").isEmpty());
+    cluster.delete(RULES, "hot", "");
+  }
+
+  @Test
   void aRuleKeepsCountingAPodThatAUserDeletes() {
     createUser("early", "left", "{operator: Exists, effect: NoExecute, tolerationSeconds: 3600}");
     createRule("left", "NoExecute");

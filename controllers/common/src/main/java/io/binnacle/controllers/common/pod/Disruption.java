@@ -13,8 +13,13 @@ import java.util.List;
 /// the Job that it belongs to can tell this from a failure.
 ///
 /// @param reason why it is deleted, e.g. `DeletionByTaintManager`
-public record Disruption(String reason, String message) {
+/// @param observesGeneration whether the condition has an `observedGeneration`
+public record Disruption(String reason, String message, boolean observesGeneration) {
   private static final String TYPE = "DisruptionTarget";
+
+  public Disruption(String reason, String message) {
+    this(reason, message, /* observesGeneration= */ true);
+  }
 
   /// Gives a pod the condition, unless it has it already.
   public void mark(Pod pod, TypedClient client, Instant now) throws ApiFailure {
@@ -26,12 +31,15 @@ public record Disruption(String reason, String message) {
 
   /// Returns the condition for a pod.
   public PodCondition condition(Pod pod, Instant now) {
-    return new PodCondition()
-        .withType(TYPE)
-        .withObservedGeneration(pod.metadata().generation())
-        .withStatus(Conditions.TRUE)
-        .withLastTransitionTime(now)
-        .withReason(reason)
-        .withMessage(message);
+    PodCondition condition =
+        new PodCondition()
+            .withType(TYPE)
+            .withStatus(Conditions.TRUE)
+            .withLastTransitionTime(now)
+            .withReason(reason)
+            .withMessage(message);
+    return observesGeneration
+        ? condition.withObservedGeneration(pod.metadata().generation())
+        : condition;
   }
 }
