@@ -1,5 +1,6 @@
 package io.binnacle.testing;
 
+import java.util.List;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -11,24 +12,26 @@ import java.util.stream.Stream;
 public final class RaftLogDamage {
   private RaftLogDamage() {}
 
-  /** Changes a bit of an ASCII text in the open log file, and returns that file. */
+  /**
+   * Changes a bit of an ASCII text in the log file that has it, and returns that file. Even a
+   * recent entry may be in a closed file: a long pause of the JVM causes an election, which starts
+   * a new one.
+   */
   public static Path changeBit(Path data, String text) throws IOException {
-    Path log;
+    List<Path> logs;
     try (Stream<Path> files = Files.walk(data.resolve("store/log"))) {
-      log =
-          files
-              .filter(file -> String.valueOf(file.getFileName()).startsWith("log_inprogress_"))
-              .findFirst()
-              .orElseThrow();
+      logs = files.filter(file -> String.valueOf(file.getFileName()).startsWith("log_")).toList();
     }
-    int position = Files.readString(log, StandardCharsets.ISO_8859_1).indexOf(text);
-    if (position < 0) {
-      throw new AssertionError(log + " does not contain " + text);
+    for (Path log : logs) {
+      int position = Files.readString(log, StandardCharsets.ISO_8859_1).indexOf(text);
+      if (position >= 0) {
+        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
+          file.seek(position);
+          file.write(text.charAt(0) ^ 1);
+        }
+        return log;
+      }
     }
-    try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
-      file.seek(position);
-      file.write(text.charAt(0) ^ 1);
-    }
-    return log;
+    throw new AssertionError("none of " + logs + " contains " + text);
   }
 }

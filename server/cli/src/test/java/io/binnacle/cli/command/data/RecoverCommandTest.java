@@ -1,5 +1,7 @@
 package io.binnacle.cli.command.data;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
@@ -95,13 +97,22 @@ class RecoverCommandTest {
     assertRefused(recover("b", confirm), ExitStatus.USAGE, "has no other members");
   }
 
-  @Test
-  void aSingleServerLosesOnlyWhatWasConfirmed() throws Exception {
+  /// Each start begins a new log file.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void aSingleServerLosesOnlyWhatWasConfirmed(int writesBeforeRestart) throws Exception {
     Path data = folder.resolve("a");
     int port = ReservedPorts.next();
-    List<String> keys;
+    List<String> keys = new ArrayList<>();
     try (StoreOnlyMember _ = StoreOnlyMember.start(folder, "a", port, "--init")) {
-      keys = List.of(write("a"), write("a"), write("a"), write("a"));
+      while (keys.size() < writesBeforeRestart) {
+        keys.add(write("a"));
+      }
+    }
+    try (StoreOnlyMember _ = StoreOnlyMember.start(folder, "a", port)) {
+      while (keys.size() < 4) {
+        keys.add(write("a"));
+      }
     }
     Path log = RaftLogDamage.changeBit(data, keys.get(1));
 
