@@ -52,6 +52,9 @@ import org.slf4j.LoggerFactory;
 
 /// The order in which a server starts. Each step returns a value that later steps take.
 ///
+/// There is no dependency injection framework, so the compiler checks the wiring and startup scans
+/// no classes.
+///
 /// [#begin] runs on the caller's thread: it creates everything that needs no store, and listens.
 /// [#finish] runs on a thread of its own, because the store may have to wait for other members. It
 /// starts the store while [#begin] still wires the request pipeline, which saves time.

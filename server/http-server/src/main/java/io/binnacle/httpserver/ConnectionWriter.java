@@ -11,6 +11,8 @@ import org.eclipse.jetty.util.thread.Scheduler;
 /// Writes the watches of one connection, so that the events of many watches are sent together.
 /// Thread-safe.
 ///
+/// With a thread per watch, an event would wake each thread to encrypt and flush its own frame.
+///
 /// While a connection is idle, Jetty sends a write at once. Writes that are started while Jetty
 /// completes an earlier one are sent together, as a group. Therefore watches with events wait in a
 /// queue. A thread starts to write the first of them, and each completed write starts the next

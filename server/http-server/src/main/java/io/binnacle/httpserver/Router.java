@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 /// and in-process requests alike. A path that has routes only for other methods gets status 405.
 /// Thread-safe.
 ///
+/// Javalin's routes would run before authentication, and would decode path parameters.
+///
 /// The path is already decoded, and was authorized in that form, so the router must neither decode
 /// nor normalize it: a user who may act on the name `%61` could otherwise act on the name `a`.
 public final class Router implements PathHandler {

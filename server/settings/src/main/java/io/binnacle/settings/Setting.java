@@ -38,6 +38,9 @@ import java.util.stream.Collectors;
 
 /// All settings: each is a flag, an environment variable and a key of the configuration file.
 ///
+/// Picocli's model is derived from this table. Annotated commands would define each setting three
+/// times, and could not report where a value came from.
+///
 /// The settings of one feature are in a group, such as [#AUDIT], which also reads them into that
 /// feature's options. Only this class creates groups, so that the order of all settings is fixed.
 ///

@@ -9,6 +9,8 @@ import java.util.function.UnaryOperator;
 
 /// Runs a task after each signal, on virtual threads that end when no signal is left. Thread-safe.
 ///
+/// Parked threads would keep their stacks on the heap, hundreds for each idle control plane.
+///
 /// Signals are not counted: one run serves all that were given before it began. A task that takes
 /// one of several items therefore signals again before it works on that item. With a limit of 1,
 /// each run sees the effects of the previous one.
