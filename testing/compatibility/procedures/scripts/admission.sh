@@ -1,8 +1,23 @@
-# Without controllers, as the quota example requires.
+# Without controllers, so that the script can write the status of a quota.
 quietly binnacle dev --data-dir DATA --controllers='-*' --scheduler=false --nodes 0
 
 page security/admission
-run 'approver-of-example'
+quietly kubectl apply -f - <<'EOF'
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: approver-of-example}
+rules:
+- apiGroups: [certificates.k8s.io]
+  resources: [certificatesigningrequests]
+  verbs: [get, list, watch]
+- apiGroups: [certificates.k8s.io]
+  resources: [certificatesigningrequests/approval]
+  verbs: [update]
+- apiGroups: [certificates.k8s.io]
+  resources: [signers]
+  resourceNames: [example.com/*]
+  verbs: [approve]
+EOF
 quietly kubectl create clusterrolebinding approver --clusterrole=approver-of-example --user=approver
 quietly openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout web.key -subj /CN=web -out web.csr
 for signer in example.com example.org; do
@@ -13,8 +28,13 @@ done
 quietly kubectl --as approver certificate approve example.com
 refuses 'not permitted to approve' kubectl --as approver certificate approve example.org
 
-failing=1 run 'create quota'
-sample 'exceeded quota: few, requested: configmaps=1, used: configmaps=2, limited: configmaps=2'
+quietly kubectl create namespace team
+quietly kubectl create quota -n team few --hard=configmaps=2
+quietly kubectl patch quota -n team few --subresource=status --type=merge \
+  -p '{"status":{"hard":{"configmaps":"2"},"used":{"configmaps":"1"}}}'
+quietly kubectl create configmap -n team one
+refuses 'exceeded quota: few, requested: configmaps=1, used: configmaps=2, limited: configmaps=2' \
+  kubectl create configmap -n team two
 quietly kubectl create -n team -f - <<< '{"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "usual"},
   "spec": {"limits": [{"type": "Container", "default": {"cpu": "200m"}, "defaultRequest": {"cpu": "100m"}, "max": {"cpu": "500m"}}]}}'
 quietly kubectl run -n team web --image=nginx
@@ -23,7 +43,7 @@ prints '{"limits":{"cpu":"200m"},"requests":{"cpu":"100m"}}' kubectl get -n team
 run 'create namespace shop'
 failing=1 run '--privileged'
 sample 'violates PodSecurity "baseline:latest": privileged'
-run 'enforce=restricted'
+quietly kubectl label --dry-run=server --overwrite namespace --all pod-security.kubernetes.io/enforce=restricted
 printed 'existing pods in namespace "team" violate'
 run 'enforce=privileged'
 quietly kubectl run -n shop root --image=busybox --privileged
@@ -39,7 +59,7 @@ printed "with binding 'few-replicas'"
 run 'kind: ValidatingWebhookConfiguration' "CA_BUNDLE=$(base64 -w0 DATA/pki/ca.crt)"
 quietly kubectl label namespace shop checked=yes
 eventually refuses 'failed calling webhook "configmaps.example.com"' kubectl create configmap -n shop one --dry-run=server
-run 'grep apiserver_admission_webhook'
+quietly grep apiserver_admission_webhook <(kubectl get --raw /metrics)
 printed 'configmaps.example.com'
 run 'kubectl delete' NAME=example
 eventually quietly kubectl create configmap -n shop one

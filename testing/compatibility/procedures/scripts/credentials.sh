@@ -1,13 +1,16 @@
 page security/authentication
 save '# token,user,uid,groups' tokens.csv
-save 's3cret,ann' passwords.csv
+echo 's3cret,ann,1001,"devs,ops"' > passwords.csv
 openssl ecparam -name prime256v1 -genkey -noout -out old.key
 quietly openssl ec -in old.key -pubout -out old.pub
 cp old.key signing.key
 cp old.pub keys.pub
 page security/authorization
-run 'abac.authorization' 'binnacle dev=binnacle dev --data-dir DATA --token-auth-file tokens.csv --basic-auth-file passwords.csv \
-  --service-account-signing-key-file signing.key --service-account-key-file keys.pub'
+echo '{"apiVersion": "abac.authorization.kubernetes.io/v1beta1", "kind": "Policy",
+  "spec": {"user": "alice", "namespace": "*", "resource": "pods", "readonly": true}}' | tr -d '\n' > policies.jsonl
+quietly binnacle dev --authorization-mode RBAC,ABAC --authorization-policy-file policies.jsonl \
+  --data-dir DATA --token-auth-file tokens.csv --basic-auth-file passwords.csv \
+  --service-account-signing-key-file signing.key --service-account-key-file keys.pub
 prints 'yes' kubectl auth can-i list pods --as alice
 refuses 'no' kubectl auth can-i delete pods --as alice
 failing=1 run 'auth can-i --list'
@@ -16,7 +19,7 @@ printed 'selfsubjectreviews'
 page security/authentication
 static_token=31ada4fd-adec-460c-809a-9e56ceb75269
 prints 'devs ops' as_token "$static_token" auth whoami
-run '--user ann:s3cret'
+quietly curl --cacert DATA/pki/ca.crt --user ann:s3cret https://127.0.0.1:6443/api
 printed 'APIVersions'
 run 'token create'
 eventually prints 'ann' as_token "$(head --lines=1 "$OUTPUT")" auth whoami
@@ -37,13 +40,20 @@ page security/service-accounts
 run 'create serviceaccount builder'
 run 'auth whoami'
 printed 'system:serviceaccount:default:builder'
-run 'binnacle token create'
+quietly binnacle token create --data-dir DATA --service-account default/builder --duration 10m
 prints 'default:builder' as_token "$(head --lines=1 "$OUTPUT")" auth whoami
-run 'TokenReview'
+quietly kubectl create -o yaml -f - <<EOF
+{"apiVersion": "authentication.k8s.io/v1", "kind": "TokenReview",
+ "spec": {"token": "$(kubectl create token builder --audience=vault)", "audiences": ["vault"]}}
+EOF
 printed 'authenticated: true'
 run 'openid-configuration'
 printed '"ES256"'
-run 'kubernetes.io/service-account-token'
+quietly kubectl apply -f - <<EOF
+{"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token",
+ "metadata": {"name": "builder", "annotations": {"kubernetes.io/service-account.name": "builder"}}}
+EOF
+quietly kubectl get secret builder -o go-template='{{.data.token | base64decode}}'
 prints 'default:builder' as_token "$(tail --lines=1 "$OUTPUT")" auth whoami
 
 page security/certificates
@@ -51,8 +61,19 @@ run 'kubeconfig create'
 run 'clusterrolebinding devs'
 printed 'devs'
 eventually quietly kubectl --kubeconfig ann.kubeconfig get pods
-run 'openssl req'
-run 'certificate approve'
+quietly openssl req -new -newkey rsa:2048 -nodes -keyout ann.key -subj /O=devs/CN=ann -out ann.csr
+quietly kubectl create -f - <<EOF
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: ann}
+spec:
+  request: $(base64 -w0 ann.csr)
+  signerName: kubernetes.io/kube-apiserver-client
+  expirationSeconds: 86400
+  usages: [client auth]
+EOF
+quietly kubectl certificate approve ann
+kubectl get csr ann -o jsonpath='{.status.certificate}' | base64 -d > ann.crt
 prints 'devs' as_token '' --client-certificate ann.crt --client-key ann.key auth whoami
 
 # The steps of "Rotate the signing key".

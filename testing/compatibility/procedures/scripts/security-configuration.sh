@@ -27,6 +27,23 @@ save 'kind: AuthorizationConfiguration' authorization.yaml
 
 page security/admission
 save 'kind: AdmissionConfiguration' admission.yaml
+cat >> admission.yaml << EOF
+- name: PodSecurity
+  path: pod-security.yaml
+- name: ValidatingAdmissionWebhook
+  configuration:
+    apiVersion: apiserver.config.k8s.io/v1
+    kind: WebhookAdmissionConfiguration
+    kubeConfigFile: $WORK/etc/binnacle/webhooks.kubeconfig
+- name: ImagePolicyWebhook
+  configuration:
+    imagePolicy:
+      kubeConfigFile: $WORK/etc/binnacle/image-policy.kubeconfig
+      allowTTL: 300
+      denyTTL: 30
+      retryBackoff: 500
+      defaultAllow: false
+EOF
 echo '{"apiVersion": "pod-security.admission.config.k8s.io/v1", "kind": "PodSecurityConfiguration"}' > pod-security.yaml
 check --authentication-config authentication.yaml --authorization-config authorization.yaml \
   --admission-control-config-file admission.yaml --enable-admission-plugins EventRateLimit,ImagePolicyWebhook

@@ -7,6 +7,10 @@ import java.util.List;
 /// RBAC.
 ///
 /// The server creates them through its ordinary request pipeline before it reports ready.
+///
+/// The objects must be of built-in kinds: a controller can return a CRD, but must create custom
+/// resources when it reconciles. If an object of a controller is invalid, the server logs an error
+/// and does not start that controller. An invalid object of any other extension fails startup.
 public interface BootstrapObjects {
 
   /// Returns the objects, with `apiVersion`, `kind` and `metadata.name`; namespaces before the

@@ -21,6 +21,9 @@ import java.util.List;
 /// The jar's manifest is read before any class is loaded: `Binnacle-Plugin` (the name),
 /// `Binnacle-Plugin-Version` and `Binnacle-Spi` (the [SpiVersion] it was built for).
 ///
+/// During calls into a plugin, the thread's context class loader is the plugin's. Most calls arrive
+/// on short-lived virtual threads, so do not keep state in thread locals.
+///
 /// ```java
 /// public final class LedgerPlugin implements Plugin {
 ///   @Override

@@ -7,6 +7,10 @@ import io.binnacle.spi.SpiException;
 /// server encrypts objects itself, by AES-GCM with the object's key in the store as associated
 /// data. Thread-safe.
 ///
+/// The server calls [#currentKeyId] every minute, and [#wrap] with a new key when the ID changes.
+/// Startup and writes wait for both calls, and [#unwrap] is not retried until it returns, so give
+/// all three a timeout.
+///
 /// How the server uses it for an object, and how it reads the object again:
 ///
 /// ```java
