@@ -1,6 +1,6 @@
 quietly binnacle dev --data-dir DATA --controllers='-*' --scheduler=false --nodes 0
 
-# Server-side apply, which guides/clients describes without commands.
+# Server-side apply.
 settings() { echo "{\"apiVersion\": \"v1\", \"kind\": \"ConfigMap\", \"metadata\": {\"name\": \"settings\"}, \"data\": $1}"; }
 apply() { kubectl apply --server-side "${@:2}" -f - <<< "$(settings "$1")"; }
 quietly apply '{"color": "blue", "size": "1"}'
@@ -34,9 +34,9 @@ eventually quietly kubectl get websites.v2.example.com shop
 
 quietly kubectl delete crd websites.example.com --wait=false
 eventually prints 'Terminating' kubectl get crd websites.example.com -o 'jsonpath={.status.conditions}'
-run 'kubectl get KIND' KIND=websites NAME=websites.example.com
-printed 'shop'
-printed 'CustomResource deletion is in progress'
+prints 'shop' kubectl get websites --all-namespaces
+prints 'CustomResource deletion is in progress' kubectl get crd websites.example.com \
+  -o 'jsonpath={.status.conditions[?(@.type=="Terminating")].message}'
 
 # No server is behind the APIService; KubectlAggregatedIT has one.
 failing=1 run 'kind: APIService' "LS0tLS1CRUdJTi...=$(base64 -w0 DATA/pki/ca.crt)" 'kubectl wait=kubectl wait --timeout 1s'
@@ -57,7 +57,7 @@ stop
 
 # kubectl stands in for the kubelet.
 quietly binnacle dev --data-dir DATA --authorization-mode Node,RBAC --nodes 0
-run 'output kubelet.kubeconfig' NAME=far
-quietly env KUBECONFIG=kubelet.kubeconfig kubectl get node far
-refuses 'Forbidden' env KUBECONFIG=kubelet.kubeconfig kubectl get secrets
+run 'output kubelet.conf' NAME=far
+quietly env KUBECONFIG=kubelet.conf kubectl get node far
+refuses 'Forbidden' env KUBECONFIG=kubelet.conf kubectl get secrets
 stop

@@ -16,8 +16,31 @@ quietly kubectl scale deployment frontend --replicas=5
 quietly kubectl wait deployment/frontend --for='jsonpath={.status.readyReplicas}=5' --timeout=2m
 
 # StatefulSet basics.
-run 'kind: StatefulSet'
-run 'kubectl get pvc'
+quietly kubectl apply -f - <<'EOF'
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: web}
+spec:
+  serviceName: web
+  replicas: 2
+  selector:
+    matchLabels: {app: web}
+  template:
+    metadata:
+      labels: {app: web}
+    spec:
+      containers:
+      - name: nginx
+        image: nginx
+        volumeMounts: [{name: www, mountPath: /usr/share/nginx/html}]
+  volumeClaimTemplates:
+  - metadata: {name: www}
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests: {storage: 1Gi}
+EOF
+quietly kubectl rollout status statefulset/web
 prints 'Bound Bound' kubectl get pvc -o 'jsonpath={.items[*].status.phase}'
 prints 'web-1' kubectl exec web-1 -- hostname
 quietly kubectl scale statefulset web --replicas=3
