@@ -1,12 +1,20 @@
 package io.binnacle.server;
 
 import io.binnacle.controllermanager.ControllerManager;
+import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
+import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.UserInfo;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Passes the requests of clients to the pipeline, and reports their successful reads to the
@@ -24,23 +32,45 @@ record ApiRequestHandler(
 
   @Override
   public Response handle(RawRequest request) {
-    try (ServerTime.Work _ = time.beginUse()) {
-      return reportRead(request, pipeline.handle(request));
-    }
+    return handleWith(pipeline::handle, request);
   }
 
   @Override
   public Response handleAsAdmin(RawRequest request) {
+    return handleWith(raw -> pipeline.handleFromProgram(ADMIN, raw), request);
+  }
+
+  private Response handleWith(Function<RawRequest, Response> handler, RawRequest request) {
     try (ServerTime.Work _ = time.beginUse()) {
-      return reportRead(request, pipeline.handleFromProgram(ADMIN, request));
+      Response response = handler.apply(request);
+      if (response.status() == 200 && request.method().equals("GET")) {
+        controllers.get().ifPresent(manager -> reportRead(manager, request, handler));
+      }
+      return response;
     }
   }
 
-  private Response reportRead(RawRequest request, Response response) {
-    Optional<ControllerManager> manager = controllers.get();
-    if (manager.isPresent() && response.status() == 200 && request.method().equals("GET")) {
-      manager.get().observeRead(request.path(), request.headers().first("user-agent").orElse(""));
-    }
-    return response;
+  private static void reportRead(
+      ControllerManager manager, RawRequest read, Function<RawRequest, Response> handler) {
+    manager.observeRead(
+        read.path(),
+        read.headers().first("user-agent").orElse(""),
+        object -> {
+          // After a conflict, the client's next read tries again.
+          var _ = handler.apply(asUpdate(read, object));
+        });
+  }
+
+  private static RawRequest asUpdate(RawRequest read, ObjectValue object) {
+    Map<String, List<String>> headers = new HashMap<>(read.headers().byName());
+    headers.put("content-type", List.of("application/json"));
+    return new RawRequest(
+        "PUT",
+        read.path(),
+        Query.none(),
+        new Headers(headers),
+        RequestBody.json(object),
+        read.remoteAddress(),
+        read.clientCertificates());
   }
 }

@@ -160,8 +160,12 @@ class ControllersTest {
     create("first");
     eventually("they still run", () -> mark("first").equals("a3"));
 
-    readAs("kube-controller-manager/v1.36.3 (linux/amd64) kubernetes/abc/leader-election");
-    eventually("the Lease is free", () -> holder().isEmpty());
+    eventually(
+        "the Lease is free",
+        () -> {
+          readAs("kube-controller-manager/v1.36.3 (linux/amd64) kubernetes/abc/leader-election");
+          return holder().isEmpty();
+        });
     create("second");
     for (int i = 0; i < 50; i++) {
       assertThat(mark("second")).as("the controllers have ended").isEmpty();

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.schema.Times;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The Lease for a group of controllers, which run on the server that holds it. Has the same fields
 /// as Leases of client-go's leader election. Reads come from the cache. Thread-safe.
@@ -190,14 +190,14 @@ final class ControllerLease {
 
   /// Asks the server that holds the Lease to release it to another program. Does nothing if no
   /// Binnacle server holds it, or if one has been asked already. Thread-safe.
-  void requestRelease() throws SpiException {
+  ///
+  /// @param update writes the Lease with that program's credentials
+  void requestRelease(Consumer<ObjectValue> update) throws SpiException {
     State state = read();
     if (state.isHeldByServer() && !isReserved(state)) {
-      ObjectValue change =
-          ObjectValue.empty()
-              .withAt(
-                  Value.of(clock.instant().toString()), "metadata", "annotations", REQUESTED_AT);
-      var _ = client.patch(LEASES, new ObjectKey(NAMESPACE, name), "", Patch.merge(change));
+      Value now = Value.of(clock.instant().toString());
+      update.accept(
+          state.object().orElseThrow().withAt(now, "metadata", "annotations", REQUESTED_AT));
     }
   }
 }

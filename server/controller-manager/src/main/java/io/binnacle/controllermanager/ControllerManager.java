@@ -3,12 +3,14 @@ package io.binnacle.controllermanager;
 import io.binnacle.controllermanager.fence.TermKey;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -216,7 +218,10 @@ public final class ControllerManager {
   /// Asks the server that holds a Lease to release it, if another program reads the Lease to take
   /// it. To be called after each answered request. Such programs use client-go's leader election,
   /// which has `leader-election` in its user agent; for other requests the call returns at once.
-  public void observeRead(String path, String userAgent) {
+  ///
+  /// @param update writes the object at the path with the reader's credentials, so that only a
+  ///   client that may take the Lease can stop the controllers
+  public void observeRead(String path, String userAgent, Consumer<ObjectValue> update) {
     if (!path.startsWith(LEASE_PATH) || !userAgent.contains("leader-election")) {
       return;
     }
@@ -225,7 +230,7 @@ public final class ControllerManager {
       return;
     }
     try {
-      lease.requestRelease();
+      lease.requestRelease(update);
     } catch (SpiException e) {
       LOG.atLevel(ShutdownLogging.failureLevel())
           .addKeyValue("lease", lease.name())

@@ -41,6 +41,11 @@ final class RunningServer implements AutoCloseable {
   private final HttpClient anybody;
 
   RunningServer(Path data, CertificateOptions certificates) throws Exception {
+    this(data, certificates, ControllerOptions.none());
+  }
+
+  RunningServer(Path data, CertificateOptions certificates, ControllerOptions controllers)
+      throws Exception {
     this.data = data;
     plugins = PluginRegistry.load(RunningServer.class.getClassLoader(), Optional.empty());
     server =
@@ -55,7 +60,7 @@ final class RunningServer implements AutoCloseable {
                     .toList(),
                 List.of(ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
                 List.of(),
-                ControllerOptions.none()),
+                controllers),
             plugins);
     administrator = client(data.resolve("pki"), "admin");
     anybody = client(Optional.empty());
