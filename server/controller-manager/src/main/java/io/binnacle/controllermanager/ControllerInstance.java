@@ -75,10 +75,15 @@ final class ControllerInstance {
     subscribe();
   }
 
+  /// Whether the queue has dropped keys, or an informer has failed for good.
+  boolean hasMissedChanges() {
+    return queue.isClosed() || !usedInformers.stream().allMatch(SharedInformer::canSync);
+  }
+
   /// Starts the controller, and lets it write.
   void start(Term term) throws SpiException {
     fence = term;
-    queue.setStandingBy(false);
+
     if (!isSubscribed) {
       controller.setQueue(queue);
     }
@@ -129,7 +134,8 @@ final class ControllerInstance {
       LOG.atLevel(PluginFailureLog.hasReported(defect) ? Level.DEBUG : Level.WARN)
           .setCause(defect)
           .addKeyValue("controller", enabled.name())
-          .log("cannot close a controller");
+          .log(
+              "cannot close a controller; restart the server if it has left threads or files open");
     }
   }
 }

@@ -63,10 +63,10 @@ final class ReadyKeys {
         && (isUrgent.test(key) ? urgent : backlog).putIfAbsent(key, now) == null;
   }
 
-  void addToFrontOfBacklog(ObjectKey key, long now) {
-    if (!isWaitingAhead(key)) {
-      (isUrgent.test(key) ? urgent : backlog).putFirst(key, now);
-    }
+  /// @return false if the key was waiting already
+  boolean addToFrontOfBacklog(ObjectKey key, long now) {
+    return !isWaitingAhead(key)
+        && (isUrgent.test(key) ? urgent : backlog).putFirst(key, now) == null;
   }
 
   /// Keeps the time on standby out of the metrics.

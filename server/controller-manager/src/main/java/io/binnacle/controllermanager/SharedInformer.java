@@ -81,7 +81,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   /// Why a pass failed before the sync. Its listeners are lost and no caller waits to learn that,
   /// so the informer must never sync: their controllers would act on incomplete indexes.
-  private @Nullable RuntimeException syncFailure;
+  private volatile @Nullable RuntimeException syncFailure;
 
   /// The objects that have been reported since the source restarted; null unless it is reporting
   /// all objects again.
@@ -99,6 +99,10 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
 
   int size() {
     return objects.size();
+  }
+
+  boolean canSync() {
+    return syncFailure == null;
   }
 
   long deletions() {

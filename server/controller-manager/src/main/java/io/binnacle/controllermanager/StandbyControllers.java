@@ -1,15 +1,19 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.controllermanager.fence.WriteFence;
+import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.spi.SpiException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Keeps controllers ready on a follower, so that a failover needs no pass over all objects. Their
 /// informers, indexes and triggers run, but they have no workers and cannot write. To a controller,
@@ -30,6 +34,8 @@ final class StandbyControllers {
 
   /// Each of them retains the informers.
   private final Map<String, ControllerInstance> instances = new HashMap<>();
+
+  private final Set<String> reportedFailures = new HashSet<>();
 
   StandbyControllers(
       List<EnabledController> controllers,
@@ -58,7 +64,8 @@ final class StandbyControllers {
 
   synchronized void update(BooleanSupplier isFollower) {
     if (informers.sum(SharedInformer::deletions)
-        > MIN_DELETIONS + informers.sum(SharedInformer::size) / 2) {
+            > MIN_DELETIONS + informers.sum(SharedInformer::size) / 2
+        || instances.values().stream().anyMatch(ControllerInstance::hasMissedChanges)) {
       closeAll();
     }
     if (instances.size() < controllers.size() && isFollower.getAsBoolean()) {
@@ -83,19 +90,30 @@ final class StandbyControllers {
     } catch (SpiException | RuntimeException e) {
       Optional.ofNullable(instances.remove(controller.name())).ifPresent(ControllerInstance::close);
       informers.release();
-      // The leader reports why the controller cannot start.
-      LOG.atDebug()
+      LOG.atLevel(
+              reportedFailures.add(controller.name())
+                  ? ShutdownLogging.failureLevel()
+                  : Level.DEBUG)
           .setCause(e)
           .addKeyValue("controller", controller.name())
-          .log("cannot prepare a controller for a failover");
+          .log("cannot prepare a controller for a failover, which will take longer; retrying");
     }
   }
 
   /// Hands a controller over. The caller must have retained the informers.
   synchronized Optional<ControllerInstance> take(String name) {
-    Optional<ControllerInstance> instance = Optional.ofNullable(instances.remove(name));
-    instance.ifPresent(_ -> informers.release());
-    return instance;
+    ControllerInstance instance = instances.remove(name);
+    if (instance == null) {
+      return Optional.empty();
+    }
+    informers.release();
+    // First, since a queue can overflow for as long as it stands by.
+    instance.queue().setStandingBy(false);
+    if (instance.hasMissedChanges()) {
+      instance.close();
+      return Optional.empty();
+    }
+    return Optional.of(instance);
   }
 
   private synchronized void closeAll() {

@@ -1,5 +1,6 @@
 package io.binnacle.controllermanager;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.thread.WorkPriority;
 import io.binnacle.controllermanager.WorkQueueMetrics.QueueState;
 import io.binnacle.controllermanager.WorkQueueMetrics.Recorder;
@@ -30,6 +31,8 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   /// causes no change that it watches.
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
+  private static final int BYTES_PER_KEY = 64;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final ServerTime time;
   private final Recorder metrics;
@@ -46,8 +49,9 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   private final Map<ObjectKey, Integer> failures = new HashMap<>();
   private Duration firstRetry = FIRST_RETRY;
   private long takenKeys;
-  private boolean closed;
+  private volatile boolean closed;
   private boolean isStandingBy;
+  private long standbyBytes;
 
   private Runnable signal = () -> {};
 
@@ -163,10 +167,21 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
   private void addChanged(ObjectKey key, long now) {
     delayed.remove(key);
     if (isStandingBy && !closed) {
-      ready.addToFrontOfBacklog(key, now);
+      addOnStandby(key, now);
     } else if (!closed
         && (running.containsKey(key) ? addedWhileRunning.add(key) : ready.add(key, now))) {
       metrics.countAddition();
+    }
+  }
+
+  /// Nothing takes these keys, and a client chooses some of them, such as the name of an owner. So
+  /// a full queue closes itself, and its controller must be replaced.
+  private void addOnStandby(ObjectKey key, long now) {
+    if (ready.addToFrontOfBacklog(key, now)) {
+      standbyBytes += BYTES_PER_KEY + key.namespace().length() + key.name().length();
+      if (standbyBytes > HeapPlan.STANDBY_KEYS.bytes()) {
+        close();
+      }
     }
   }
 
@@ -344,6 +359,10 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     } finally {
       lock.unlock();
     }
+  }
+
+  boolean isClosed() {
+    return closed;
   }
 
   /// Drops the keys that no worker has, and all that are added later.

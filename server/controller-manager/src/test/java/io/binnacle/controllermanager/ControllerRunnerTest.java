@@ -3,6 +3,7 @@ package io.binnacle.controllermanager;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.memory.HeapPlan;
 import io.binnacle.apimachinery.memory.MemoryBudget;
 import io.binnacle.apimachinery.memory.RequestMemory;
 import io.binnacle.controllermanager.fence.Term;
@@ -483,5 +484,31 @@ class ControllerRunnerTest {
     names.forEach(name -> pods.removed(new ObjectKey("", name)));
     standby.update(() -> true);
     assertThat(calls).containsExactly("create", "close", "create");
+  }
+
+  @Test
+  void aStandbyControllerWhoseQueueHasOverflowedIsNeverUsed() throws Exception {
+    BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+    StandbyControllers standby = serverOf((_, _) -> new PodController(calls)).standby();
+    standby.update(() -> true);
+
+    overflow(followed.take());
+    standby.update(() -> true);
+    assertThat(calls).containsExactly("create", "close", "create");
+
+    overflow(followed.take());
+    assertThat(standby.take("test")).isEmpty();
+    assertThat(calls).endsWith("close");
+  }
+
+  private static void overflow(ObjectReader.Observer informer) {
+    String name = "n".repeat(1 << 20);
+    for (long i = 0; i * name.length() <= HeapPlan.STANDBY_KEYS.bytes(); i++) {
+      informer.changed(
+          new ObjectKey("n" + i, name),
+          ObjectValue.of(
+              "metadata",
+              ObjectValue.builder().put("namespace", "n" + i).put("name", name).build()));
+    }
   }
 }

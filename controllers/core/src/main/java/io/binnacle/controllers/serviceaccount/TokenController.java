@@ -38,6 +38,7 @@ final class TokenController extends QueueingController implements Lifecycle {
   private final Map<ObjectKey, Secret> deletedTokens = new ConcurrentHashMap<>();
 
   private volatile Optional<TokenSecret> content = Optional.empty();
+  private volatile boolean hasStarted;
 
   /// [#setContent] must be called before the controller runs.
   TokenController(PluginContext context) {
@@ -50,7 +51,7 @@ final class TokenController extends QueueingController implements Lifecycle {
   /// again by now.
   @Override
   public void start() {
-    deletedTokens.clear();
+    hasStarted = true;
   }
 
   /// Sets what Secrets are filled with, and gives those that exist the current CA bundle.
@@ -84,7 +85,7 @@ final class TokenController extends QueueingController implements Lifecycle {
 
   private List<ObjectKey> secretChanged(Optional<Secret> before, Optional<Secret> after) {
     Optional<Secret> token = after.or(() -> before).filter(TokenSecret::isToken);
-    if (after.isEmpty()) {
+    if (after.isEmpty() && hasStarted) {
       token.ifPresent(secret -> deletedTokens.put(secret.key(), secret.withData(Map.of())));
     }
     return token.map(Secret::key).stream().toList();

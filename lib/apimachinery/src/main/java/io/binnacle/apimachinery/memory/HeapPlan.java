@@ -39,6 +39,10 @@ public enum HeapPlan {
   /// The events that wait for an audit backend, or that it is writing.
   AUDIT_BUFFER(1.0 / 16, 0, 256),
 
+  /// The keys of changes in the queue of one standby controller. A follower has such queues in
+  /// place of the next share.
+  STANDBY_KEYS(1.0 / 64),
+
   /// The large pods that wait in the scheduler.
   WAITING_PODS(1.0 / 8),
 
