@@ -319,9 +319,9 @@ public final class RequestPipeline {
     return threads.handle(client, request.raw(), allowedTime(request), handler);
   }
 
-  /// Whether a client's request has far outlasted its timeout, which cannot interrupt a plugin.
-  public boolean hasOverdueRequest() {
-    return threads.limit().hasRequestOlderThan(LONGEST_TIMEOUT.multipliedBy(2));
+  /// Finds a client's request that has far outlasted its timeout, which cannot interrupt a plugin.
+  public Optional<Thread> findOverdueRequest() {
+    return threads.limit().findRequestOlderThan(LONGEST_TIMEOUT.multipliedBy(2));
   }
 
   private static Duration allowedTime(AuthenticatedRequest request) {

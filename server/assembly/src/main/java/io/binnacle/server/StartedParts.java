@@ -44,7 +44,7 @@ record StartedParts(
   }
 
   @Override
-  public boolean hasOverdueRequest() {
-    return frontend.api().filter(api -> api.pipeline().hasOverdueRequest()).isPresent();
+  public Optional<Thread> findOverdueRequest() {
+    return frontend.api().flatMap(api -> api.pipeline().findOverdueRequest());
   }
 }

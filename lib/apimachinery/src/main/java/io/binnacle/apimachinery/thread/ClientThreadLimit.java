@@ -102,12 +102,14 @@ public final class ClientThreadLimit {
     }
   }
 
-  /// Whether a request has been open for longer than this.
-  public boolean hasRequestOlderThan(Duration age) {
+  /// Returns the thread of a request that has been open for longer than this.
+  public Optional<Thread> findRequestOlderThan(Duration age) {
     long now = System.nanoTime();
     return clients.values().stream()
         .flatMap(client -> client.requests.stream())
-        .anyMatch(request -> now - request.opened > age.toNanos());
+        .filter(request -> now - request.opened > age.toNanos())
+        .map(request -> request.thread)
+        .findAny();
   }
 
   /// One request of a client.

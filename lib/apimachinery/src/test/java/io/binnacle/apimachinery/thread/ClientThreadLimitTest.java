@@ -94,11 +94,12 @@ class ClientThreadLimitTest {
   @Test
   void reportsOldRequestsUntilTheyEnd() throws Exception {
     try (var _ = limit.open("alice", Deadline.after(LONG))) {
-      eventually(() -> limit.hasRequestOlderThan(Duration.ZERO));
-      assertThat(limit.hasRequestOlderThan(Duration.ofDays(1))).isFalse();
+      eventually(() -> limit.findRequestOlderThan(Duration.ZERO).isPresent());
+      assertThat(limit.findRequestOlderThan(Duration.ZERO)).contains(Thread.currentThread());
+      assertThat(limit.findRequestOlderThan(Duration.ofDays(1))).isEmpty();
     }
 
-    assertThat(limit.hasRequestOlderThan(Duration.ZERO)).isFalse();
+    assertThat(limit.findRequestOlderThan(Duration.ZERO)).isEmpty();
   }
 
   @Test

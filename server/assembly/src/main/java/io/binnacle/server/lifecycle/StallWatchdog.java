@@ -1,6 +1,7 @@
 package io.binnacle.server.lifecycle;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +44,7 @@ public final class StallWatchdog implements AutoCloseable {
     void setStalled(boolean isStalled);
 
     /// Never blocks. Such a request is only reported: a client must not be able to end the server.
-    boolean hasOverdueRequest();
+    Optional<Thread> findOverdueRequest();
   }
 
   StallWatchdog(
@@ -87,14 +88,22 @@ public final class StallWatchdog implements AutoCloseable {
       server.setStalled(true);
       warn("the server is stalled; giving up leadership, and exiting if it stays so for a minute");
     } else if (lateTicks == TICKS_UNTIL_EXIT) {
+      // The dump at its beginning may have been skipped, or may show another stall.
+      dumpThreads.accept("the server has been stalled for a minute");
       exit.accept(
           "the server has been stalled for a minute; check its disk and the thread dump in its log, and start it again");
     }
-    boolean hasOverdueRequest = server.hasOverdueRequest();
-    if (hasOverdueRequest && !hadOverdueRequest) {
-      warn("a request is still running long after its timeout; check the plugins and the disk");
+    Optional<Thread> overdue = server.findOverdueRequest();
+    if (overdue.isPresent() && !hadOverdueRequest) {
+      inBackground(() -> logOverdueRequest(overdue.get()));
     }
-    hadOverdueRequest = hasOverdueRequest;
+    hadOverdueRequest = overdue.isPresent();
+  }
+
+  private static void logOverdueRequest(Thread thread) {
+    LOG.atWarn()
+        .addKeyValue("stack", ThreadDump.stackOf(thread))
+        .log("a request is still running long after its timeout; check the plugins and the disk");
   }
 
   private void startProbe() {

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +22,7 @@ public final class ThreadDump {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadDump.class);
   private static final Duration MAX_WAIT = Duration.ofSeconds(2);
   private static final int MAX_FRAMES = 40;
+  private static final int MAX_STACKS = 500;
   private static final String FRAME = "at ";
 
   /// The descriptions of the threads by their stack.
@@ -52,18 +53,17 @@ public final class ThreadDump {
       LOG.atError()
           .addKeyValue("cause", e)
           .log("cannot write a temporary file; dumping only platform threads");
-      Thread.getAllStackTraces()
-          .forEach(
-              (thread, stack) ->
-                  add(thread.getName(), Stream.of(stack).map(Object::toString).toList()));
+      Thread.getAllStackTraces().forEach((thread, stack) -> add(thread.getName(), List.of(stack)));
     }
-    threads.forEach(
-        (stack, same) ->
-            LOG.atError()
-                .addKeyValue("thread", same.getFirst())
-                .addKeyValue("count", same.size())
-                .addKeyValue("stack", stack)
-                .log("thread dump"));
+    threads.entrySet().stream()
+        .limit(MAX_STACKS)
+        .forEach(
+            same ->
+                LOG.atError()
+                    .addKeyValue("thread", same.getValue().getFirst())
+                    .addKeyValue("count", same.getValue().size())
+                    .addKeyValue("stack", same.getKey())
+                    .log("thread dump"));
   }
 
   /// The JVM lists virtual threads only in a file.
@@ -97,8 +97,18 @@ public final class ThreadDump {
     return frames;
   }
 
-  private void add(String thread, List<String> frames) {
-    String stack = String.join(" < ", frames.subList(0, Math.min(MAX_FRAMES, frames.size())));
-    threads.computeIfAbsent(stack, _ -> new ArrayList<>()).add(thread);
+  private void add(String thread, List<?> frames) {
+    threads.computeIfAbsent(inOneLine(frames), _ -> new ArrayList<>()).add(thread);
+  }
+
+  static String stackOf(Thread thread) {
+    return inOneLine(List.of(thread.getStackTrace()));
+  }
+
+  private static String inOneLine(List<?> frames) {
+    return frames.stream()
+        .limit(MAX_FRAMES)
+        .map(Object::toString)
+        .collect(Collectors.joining(" < "));
   }
 }

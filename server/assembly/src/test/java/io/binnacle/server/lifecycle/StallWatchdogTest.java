@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class StallWatchdogTest implements StallWatchdog.Target {
   private final Queue<Runnable> probes = new ArrayDeque<>();
   private final StallWatchdog watchdog =
       new StallWatchdog(this, probes::add, _ -> events.add("dump"), _ -> events.add("exit"));
-  private boolean hasOverdueRequest;
+  private Optional<Thread> overdueRequest = Optional.empty();
 
   @Override
   public void awaitProgress() {}
@@ -24,8 +25,8 @@ class StallWatchdogTest implements StallWatchdog.Target {
   }
 
   @Override
-  public boolean hasOverdueRequest() {
-    return hasOverdueRequest;
+  public Optional<Thread> findOverdueRequest() {
+    return overdueRequest;
   }
 
   private void probeTaking(int ticks) {
@@ -45,10 +46,10 @@ class StallWatchdogTest implements StallWatchdog.Target {
   }
 
   @Test
-  void aLastingStallEndsTheProcessAfterOneDump() {
+  void aLastingStallEndsTheProcessAfterAnotherDump() {
     probeTaking(StallWatchdog.TICKS_UNTIL_EXIT);
 
-    assertThat(events).containsExactly("stalled", "dump", "exit");
+    assertThat(events).containsExactly("stalled", "dump", "dump", "exit");
   }
 
   @Test
@@ -60,13 +61,13 @@ class StallWatchdogTest implements StallWatchdog.Target {
   }
 
   @Test
-  void anOverdueRequestIsOnlyReported() {
-    hasOverdueRequest = true;
+  void anOverdueRequestCausesNeitherAFullDumpNorAnExit() {
+    overdueRequest = Optional.of(Thread.currentThread());
 
     for (int i = 0; i < 2 * StallWatchdog.TICKS_BETWEEN_DUMPS; i++) {
       probeTaking(0);
     }
 
-    assertThat(events).containsExactly("dump");
+    assertThat(events).isEmpty();
   }
 }
