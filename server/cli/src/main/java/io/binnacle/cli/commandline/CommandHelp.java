@@ -47,8 +47,12 @@ record CommandHelp(String path, CommandDefinition definition) {
 
   /// Returns the subcommands, the arguments and the flags that only this command has.
   List<HelpSection> ownSections() {
+    List<HelpEntry> commands = subcommands().stream().map(CommandHelp::summary).toList();
+    if (isRoot()) {
+      return CommandAudience.ALL.stream().map(audience -> audience.select(commands)).toList();
+    }
     return Stream.of(
-            new HelpSection("Commands", subcommands().stream().map(CommandHelp::summary).toList()),
+            new HelpSection("Commands", commands),
             section("Arguments", definition.parameters().stream().filter(each -> !each.isFlag())),
             section("Flags", definition.parameters().stream().filter(Parameter::isFlag)))
         .filter(section -> !section.entries().isEmpty())

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/// All commands with their parameters and their help, in the order in which the help lists them.
+/// All commands with their parameters and their help. A top-level command also needs a
+/// [CommandAudience].
 final class CommandTable {
   static final String PROGRAM = "binnacle";
 

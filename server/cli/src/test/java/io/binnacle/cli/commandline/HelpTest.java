@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HelpTest {
   private static final int SCREEN_LINES = 45;
+  private static final int ROOT_LINES = 55;
   private static final int SCREEN_COLUMNS = 100;
 
   @TempDir private Path folder;
@@ -27,7 +28,7 @@ class HelpTest {
     for (CommandHelp command : AllCommands.list()) {
       assertThat(HelpScreen.brief(command).lines())
           .as(command.path())
-          .hasSizeLessThanOrEqualTo(SCREEN_LINES)
+          .hasSizeLessThanOrEqualTo(command.isRoot() ? ROOT_LINES : SCREEN_LINES)
           .allMatch(line -> line.length() <= SCREEN_COLUMNS)
           .anyMatch(line -> line.startsWith("Usage:"))
           .contains("Examples:")
@@ -38,6 +39,17 @@ class HelpTest {
           .as(command.path())
           .allMatch(line -> line.length() <= SCREEN_COLUMNS);
     }
+  }
+
+  @Test
+  void everyCommandIsListedUnderOneHeading() {
+    CommandHelp root =
+        AllCommands.list().stream().filter(CommandHelp::isRoot).findAny().orElseThrow();
+
+    assertThat(root.ownSections())
+        .flatMap(HelpSection::entries)
+        .containsExactlyInAnyOrderElementsOf(
+            root.subcommands().stream().map(CommandHelp::summary).toList());
   }
 
   @Test
