@@ -86,7 +86,7 @@ public final class KindBuilder {
   private String storagePath;
   private StorageTraits storage = StorageTraits.DEFAULT;
   private Optional<Conversion> conversion = Optional.empty();
-  private StorageConversion repair = StorageConversion.none();
+  private Optional<StorageConversion> repair = Optional.empty();
   private KindTraits traits = KindTraits.plain();
   private BiFunction<KindTraits, ClusterLookups, Strategy> strategy =
       (given, _) -> new PlainStrategy(given);
@@ -239,7 +239,10 @@ public final class KindBuilder {
   /// Corrects objects whenever they are read, such as those that an earlier release stored wrongly,
   /// or hides stored fields. Not for kinds with a [#conversion].
   public KindBuilder repair(StorageConversion onReading) {
-    repair = onReading;
+    if (repair.isPresent()) {
+      throw new IllegalStateException("a kind can have only one repair or embeddedJson");
+    }
+    repair = Optional.of(onReading);
     return this;
   }
 
@@ -400,7 +403,7 @@ public final class KindBuilder {
             storagePath,
             storage),
         conversion,
-        repair,
+        repair.orElseGet(StorageConversion::none),
         deprecation,
         bind(strategy, traits, mapping),
         defaults,
