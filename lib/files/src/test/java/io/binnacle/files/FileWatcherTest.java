@@ -78,6 +78,20 @@ class FileWatcherTest {
   }
 
   @Test
+  void anUnwatchedValueIsNotReloaded() throws Exception {
+    Path file = Files.writeString(directory.resolve("n"), "1");
+    Supplier<Integer> unwatched = number(file);
+    Supplier<Integer> watched = number(file);
+
+    watcher.unwatch(unwatched);
+    Files.writeString(file, "2");
+    checkTwice();
+
+    assertThat(unwatched.get()).isEqualTo(1);
+    assertThat(watched.get()).isEqualTo(2);
+  }
+
+  @Test
   void reportsWhetherTheContentOfFilesIsLoaded() throws Exception {
     Path file = Files.writeString(directory.resolve("n"), "1");
     var _ = number(file);

@@ -1,5 +1,7 @@
 package io.binnacle.apimachinery.codec;
 
+import io.binnacle.apimachinery.value.JsonStrings;
+
 /// Estimates how deeply documents are nested, before they are decoded. Pure.
 public final class NestingDepth {
   /// Objects of real clients have at most about twenty levels.
@@ -26,7 +28,7 @@ public final class NestingDepth {
         return mayBeDeepYaml(json);
       }
       switch (b) {
-        case '"' -> i = endOfString(json, i + 1);
+        case '"' -> i = JsonStrings.closingQuote(json, i);
         case '{', '[' -> levels++;
         case '}', ']' -> {
           levels--;
@@ -38,16 +40,6 @@ public final class NestingDepth {
       }
     }
     return levels > MAX_LEVELS;
-  }
-
-  /// Returns the position of the quote that ends a string. Large objects are mostly strings, so a
-  /// fast loop skips them.
-  private static int endOfString(byte[] json, int start) {
-    int i = start;
-    while (i < json.length && json[i] != '"') {
-      i += json[i] == '\\' ? 2 : 1;
-    }
-    return i;
   }
 
   /// Uses an upper bound of the number of levels, since only a parser can tell brackets from text:

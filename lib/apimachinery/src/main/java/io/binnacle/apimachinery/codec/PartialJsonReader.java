@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Reads some members of stored objects and skips the rest, which is much faster than reading all
 /// of a large object. Immutable and thread-safe.
@@ -36,6 +37,9 @@ public final class PartialJsonReader {
     static Selection of(String... paths) {
       Selection root = new Selection(new LinkedHashMap<>());
       for (String path : paths) {
+        if (Stream.of(paths).anyMatch(outer -> path.startsWith(outer + "."))) {
+          continue;
+        }
         Selection current = root;
         for (String name : path.split("\\.", -1)) {
           current =

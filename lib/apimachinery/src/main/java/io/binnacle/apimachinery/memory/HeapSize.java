@@ -1,5 +1,6 @@
 package io.binnacle.apimachinery.memory;
 
+import io.binnacle.apimachinery.value.JsonStrings;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
@@ -33,23 +34,13 @@ public final class HeapSize {
     long values = 1;
     for (int i = 0; i < document.length; i++) {
       switch (document[i]) {
-        case '"' -> i = isJson ? closingQuote(document, i) : i;
+        case '"' -> i = isJson ? JsonStrings.closingQuote(document, i) : i;
         case ',', ':', '[', '{' -> values++;
         case '-', '?' -> values += !isJson && isBeforeSpace(document, i) ? 1 : 0;
         default -> {}
       }
     }
     return values;
-  }
-
-  private static int closingQuote(byte[] json, int openingQuote) {
-    int position = openingQuote + 1;
-    while (position < json.length && json[position] != '"') {
-      if (json[position++] == '\\') {
-        position++;
-      }
-    }
-    return position;
   }
 
   private static boolean isBeforeSpace(byte[] document, int position) {

@@ -22,19 +22,12 @@ public final class ObservedFields {
     this.reader =
         readsOtherFields || fields.isEmpty()
             ? Optional.empty()
-            : Optional.of(PartialJsonReader.only(outermost(fields)));
+            : Optional.of(PartialJsonReader.only(fields.toArray(String[]::new)));
     this.paths = fields.stream().map(field -> field.split("\\.", -1)).toList();
   }
 
   public static ObservedFields of(ObjectReader.Observer observer) {
     return new ObservedFields(observer.observedFields(), observer.readsOtherFields());
-  }
-
-  /// With both `spec` and `spec.replicas`, the reader would select only the second.
-  private static String[] outermost(Set<String> fields) {
-    return fields.stream()
-        .filter(field -> fields.stream().noneMatch(outer -> field.startsWith(outer + ".")))
-        .toArray(String[]::new);
   }
 
   public boolean needsWholeObject() {

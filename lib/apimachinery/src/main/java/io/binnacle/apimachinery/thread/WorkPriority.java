@@ -22,11 +22,11 @@ public enum WorkPriority {
   private static final RequestContext.Key<WorkPriority> CURRENT = new RequestContext.Key<>();
 
   @SuppressWarnings("ImmutableEnumChecker") // It is as global as the scheduler.
-  private final Turnstile turnstile;
+  private final CpuThrottle throttle;
 
   /// @param patience the time between two steps of all such work while the CPU is saturated
   WorkPriority(Duration patience) {
-    this.turnstile = new Turnstile(patience, CarrierGuard::isSaturated, System::nanoTime);
+    this.throttle = new CpuThrottle(patience, CarrierGuard::isSaturated, System::nanoTime);
   }
 
   public static WorkPriority current() {
@@ -41,12 +41,12 @@ public enum WorkPriority {
   /// Lets the threads that wait for a carrier run first, as far as this priority demands.
   public void giveWay() {
     if (this != FOREGROUND) {
-      turnstile.pass();
+      throttle.pass();
     }
   }
 
   /// Returns how many threads that are likely to write are waiting in [#giveWay].
   public static int waitingWriters() {
-    return URGENT.turnstile.waitingCount() + BACKGROUND.turnstile.waitingCount();
+    return URGENT.throttle.waitingCount() + BACKGROUND.throttle.waitingCount();
   }
 }

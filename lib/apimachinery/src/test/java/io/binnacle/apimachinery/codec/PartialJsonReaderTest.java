@@ -45,6 +45,13 @@ class PartialJsonReaderTest {
   }
 
   @Test
+  void aPathIncludesTheLongerOnesBelowIt() {
+    assertThat(
+            PartialJsonReader.only("spec.size", "spec", "spec.on").read(bytes(OBJECT)).at("spec"))
+        .isEqualTo(read(OBJECT).at("spec"));
+  }
+
+  @Test
   void aPathLeadsThroughLists() {
     assertThat(
             PartialJsonReader.without("spec.versions.schema")

@@ -1,6 +1,5 @@
 package io.binnacle.benchmarks.failover;
 
-import java.util.Optional;
 import io.binnacle.benchmarks.Flags;
 import io.binnacle.benchmarks.failover.FailoverOptions.Fault;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -43,9 +43,9 @@ public final class FailoverBenchmark {
     try (Cluster cluster = new Cluster(folder, options);
         ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.start();
-      Optional<PodFailover> pods =
+      Optional<ControllerFailoverProbe> pods =
           options.hasPods()
-              ? Optional.of(PodFailover.prepare(cluster, options, clients, out))
+              ? Optional.of(ControllerFailoverProbe.prepare(cluster, options, clients, out))
               : Optional.empty();
       boolean losesQuorum = options.fault() == Fault.QUORUM;
       String first = losesQuorum ? "first refusal" : "through one";
@@ -117,7 +117,11 @@ public final class FailoverBenchmark {
 
   /// @return nanoseconds from the fault to the first write through each survivor, ascending
   private static List<Long> loseLeader(
-      Cluster cluster, Fault fault, int round, ExecutorService clients, Optional<PodFailover> pods)
+      Cluster cluster,
+      Fault fault,
+      int round,
+      ExecutorService clients,
+      Optional<ControllerFailoverProbe> pods)
       throws Exception {
     ClusterServer leader = cluster.leader();
     List<ClusterServer> survivors =

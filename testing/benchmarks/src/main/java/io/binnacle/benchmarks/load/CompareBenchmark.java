@@ -2,17 +2,17 @@ package io.binnacle.benchmarks.load;
 
 import static io.binnacle.benchmarks.load.Numbers.format;
 
-import java.util.Objects;
-import io.binnacle.benchmarks.ServerSetup;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import io.binnacle.benchmarks.load.Workload.Placement;
 import io.binnacle.benchmarks.Flags;
+import io.binnacle.benchmarks.ServerSetup;
 import io.binnacle.benchmarks.load.ComparisonTable.Column;
+import io.binnacle.benchmarks.load.Workload.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,7 +30,7 @@ public final class CompareBenchmark {
   private final CompareOptions options;
   private final ExecutorService threads;
   private final ComparisonTable table;
-  private final List<Contender> contenders = new ArrayList<>();
+  private final List<BenchmarkTarget> targets = new ArrayList<>();
 
   private CompareBenchmark(CompareOptions options, ExecutorService threads, ComparisonTable table) {
     this.options = options;
@@ -38,14 +38,14 @@ public final class CompareBenchmark {
     this.table = table;
     ServerSetup server = options.server();
     if (options.upstream().isPresent()) {
-      contenders.add(Contender.upstream(table.upstream(), options.upstream().get(), threads));
+      targets.add(BenchmarkTarget.upstream(table.upstream(), options.upstream().get(), threads));
     }
     if (options.release().isPresent()) {
       ServerSetup release =
           new ServerSetup(options.release().get(), server.store(), server.jvmFlags());
-      contenders.add(Contender.binnacle(table.release(), release));
+      targets.add(BenchmarkTarget.binnacle(table.release(), release));
     }
-    contenders.add(Contender.binnacle(table.binnacle(), server));
+    targets.add(BenchmarkTarget.binnacle(table.binnacle(), server));
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -89,7 +89,7 @@ public final class CompareBenchmark {
       parts.add(this::measureRequests);
     }
     if (Stream.of("pods", "anti-affinity", "delete").anyMatch(this::includes)) {
-      contenders.forEach(contender -> parts.add(() -> measurePods(contender)));
+      targets.forEach(target -> parts.add(() -> measurePods(target)));
     }
     if (includes("idle")) {
       parts.add(this::measureIdle);
@@ -105,10 +105,8 @@ public final class CompareBenchmark {
     Map<Column, Starts> starts = new LinkedHashMap<>();
     Starts installed = new Starts();
     for (int i = 0; i < options.starts(); i++) {
-      for (Contender contender : contenders) {
-        starts
-            .computeIfAbsent(contender.column(), _ -> new Starts())
-            .measure(contender.firstStart());
+      for (BenchmarkTarget target : targets) {
+        starts.computeIfAbsent(target.column(), _ -> new Starts()).measure(target.firstStart());
       }
       if (options.archive().isPresent()) {
         installed.measure(
@@ -143,8 +141,8 @@ public final class CompareBenchmark {
 
   private void measureRequests() throws Exception {
     try (ComparedServers servers = new ComparedServers()) {
-      for (Contender contender : contenders) {
-        servers.add(contender.column(), contender.apiServer().call());
+      for (BenchmarkTarget target : targets) {
+        servers.add(target.column(), target.apiServer().call());
       }
       LoadBenchmark.measure(options.requests(), threads, servers);
     }
@@ -153,9 +151,9 @@ public final class CompareBenchmark {
   /// Idle clusters do not compete for the CPU, so all are measured at once.
   private void measureIdle() throws Exception {
     try (ComparedServers servers = new ComparedServers()) {
-      for (Contender contender : contenders) {
-        ControlPlane server = contender.withControllers().call();
-        servers.add(contender.column(), server);
+      for (BenchmarkTarget target : targets) {
+        ControlPlane server = target.withControllers().call();
+        servers.add(target.column(), server);
         createIdleWorkload(server);
       }
       Thread.sleep(options.rest());
@@ -181,9 +179,9 @@ public final class CompareBenchmark {
     }
   }
 
-  private void measurePods(Contender contender) throws Exception {
-    Column column = contender.column();
-    try (ControlPlane server = contender.withControllers().call();
+  private void measurePods(BenchmarkTarget target) throws Exception {
+    Column column = target.column();
+    try (ControlPlane server = target.withControllers().call();
         ApiClient client = server.connect(threads)) {
       Workload workload = options.workload();
       WorkloadDriver driver = new WorkloadDriver(server::cpuMillis, client, threads, workload);

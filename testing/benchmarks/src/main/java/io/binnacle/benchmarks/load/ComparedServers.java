@@ -2,9 +2,10 @@ package io.binnacle.benchmarks.load;
 
 import io.binnacle.benchmarks.load.ComparisonTable.Column;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Collections;
 
 /// Control planes that run at the same time, each with the column for its results.
 final class ComparedServers implements AutoCloseable {
@@ -20,8 +21,15 @@ final class ComparedServers implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (ControlPlane server : servers.values()) {
-      server.close();
+    closeAll(servers.values().iterator());
+  }
+
+  /// Continues after a failure, so that no process is left.
+  private static void closeAll(Iterator<ControlPlane> rest) throws IOException {
+    if (rest.hasNext()) {
+      try (ControlPlane _ = rest.next()) {
+        closeAll(rest);
+      }
     }
   }
 }

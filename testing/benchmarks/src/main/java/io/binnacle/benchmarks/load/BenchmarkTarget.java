@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 /// @param firstStart starts `dev` with its defaults, or etcd and kube-apiserver
 /// @param apiServer starts no controllers
 /// @param withControllers starts the scheduler and the controllers for static nodes
-record Contender(
+record BenchmarkTarget(
     Column column,
     Callable<ControlPlane> firstStart,
     Callable<ControlPlane> apiServer,
@@ -21,9 +21,9 @@ record Contender(
   /// Nothing sends heartbeats for static nodes, so this controller would evict their pods.
   private static final String CONTROLLERS = "*,-node-lifecycle-controller";
 
-  static Contender upstream(Column column, Path programs, ExecutorService threads) {
+  static BenchmarkTarget upstream(Column column, Path programs, ExecutorService threads) {
     Callable<ControlPlane> apiServer = () -> UpstreamCluster.apiServer(programs, threads);
-    return new Contender(
+    return new BenchmarkTarget(
         column,
         apiServer,
         apiServer,
@@ -31,9 +31,9 @@ record Contender(
   }
 
   /// Runs without an AOT cache, which would take minutes to create for each jar.
-  static Contender binnacle(Column column, ServerSetup setup) {
+  static BenchmarkTarget binnacle(Column column, ServerSetup setup) {
     List<String> withControllers = List.of("--nodes=0", "--controllers=" + CONTROLLERS);
-    return new Contender(
+    return new BenchmarkTarget(
         column,
         () -> ServerProcess.startWithoutAotCache(setup, List.of()),
         () -> ServerProcess.startWithoutAotCache(setup, ServerProcess.API_SERVER_ONLY),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Lets threads pass one at a time, in the order of their arrival, and holds each back while other
 /// threads wait for a carrier. A thread that has passed holds nothing, so it may block for any
 /// time. Thread-safe.
-final class Turnstile {
+final class CpuThrottle {
   /// Limits how many more threads pass after a late turn, since they may be what makes turns late.
   private static final int MAX_COMPANIONS = 7;
 
@@ -30,7 +30,7 @@ final class Turnstile {
   private volatile long takenAt;
 
   /// @param patience how long one turn may be held back
-  Turnstile(Duration patience, BooleanSupplier isSaturated, LongSupplier nanoTime) {
+  CpuThrottle(Duration patience, BooleanSupplier isSaturated, LongSupplier nanoTime) {
     this.patienceNanos = patience.toNanos();
     this.isSaturated = isSaturated;
     this.nanoTime = nanoTime;

@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 
 /// Measures how soon the controllers, the scheduler and the hollow nodes of a cluster with pods
 /// resume after it has lost its leader.
-record PodFailover(
+record ControllerFailoverProbe(
     HollowNodeLoad load, Duration rest, ExecutorService threads, Consumer<String> out) {
 
   /// Creates the pods, and lets the cluster settle.
-  static PodFailover prepare(
+  static ControllerFailoverProbe prepare(
       Cluster cluster, FailoverOptions options, ExecutorService threads, Consumer<String> out)
       throws Exception {
     try (ApiClient client = cluster.leader().connect(threads)) {
@@ -23,7 +23,7 @@ record PodFailover(
       out.accept(
           "before the first round: %d nodes have been NotReady"
               .formatted(load.nodesEverNotReady(client)));
-      return new PodFailover(load, options.rest(), threads, out);
+      return new ControllerFailoverProbe(load, options.rest(), threads, out);
     }
   }
 

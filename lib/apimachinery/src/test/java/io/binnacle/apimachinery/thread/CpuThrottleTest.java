@@ -14,13 +14,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(30)
-class TurnstileTest {
+class CpuThrottleTest {
   private static final Duration PATIENCE = Duration.ofMillis(3);
 
   private final AtomicBoolean isSaturated = new AtomicBoolean(true);
   private final AtomicLong now = new AtomicLong();
   private final AtomicInteger passed = new AtomicInteger();
-  private final Turnstile turnstile = new Turnstile(PATIENCE, isSaturated::get, now::get);
+  private final CpuThrottle throttle = new CpuThrottle(PATIENCE, isSaturated::get, now::get);
 
   @AfterEach
   void releaseThreads() {
@@ -31,11 +31,11 @@ class TurnstileTest {
     for (int i = 0; i < threads; i++) {
       Thread.startVirtualThread(
           () -> {
-            turnstile.pass();
+            throttle.pass();
             passed.incrementAndGet();
           });
     }
-    eventually(() -> turnstile.waitingCount() == threads - 1);
+    eventually(() -> throttle.waitingCount() == threads - 1);
   }
 
   @Test
@@ -55,14 +55,14 @@ class TurnstileTest {
 
     now.addAndGet(elapsedPatiences * PATIENCE.toNanos());
 
-    eventually(() -> passed.get() == expected && turnstile.waitingCount() == 49 - expected);
+    eventually(() -> passed.get() == expected && throttle.waitingCount() == 49 - expected);
   }
 
   @Test
   void anInterruptedThreadPassesAndStaysInterrupted() {
     Thread.currentThread().interrupt();
 
-    turnstile.pass();
+    throttle.pass();
 
     assertThat(Thread.interrupted()).isTrue();
   }
