@@ -1,6 +1,7 @@
 package io.binnacle.cli.commandline;
 
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
@@ -51,8 +52,8 @@ public final class CommandLineInterface {
           : ExitStatus.CLEAN;
     } catch (SpiException e) {
       beforeFailure.run();
-      String message = String.valueOf(e.getMessage());
-      environment.err().println("binnacle: " + message.replaceAll("\\s*\\R\\s*", " "));
+      String message = String.valueOf(e.getMessage()).replaceAll("\\s*\\R\\s*", " ");
+      environment.err().println("binnacle: " + TerminalText.escaped(message));
       return ExitStatus.of(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -64,7 +64,7 @@ public final class ExploreCommand {
     try {
       return new ExploreCommand(call).exploreAndReport();
     } catch (SpiException | ControlPlaneException e) {
-      throw CommandErrors.usage(TerminalText.plain(String.valueOf(e.getMessage())), e);
+      throw CommandErrors.usage(String.valueOf(e.getMessage()), e);
     }
   }
 

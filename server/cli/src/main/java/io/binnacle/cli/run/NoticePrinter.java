@@ -1,5 +1,6 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.cli.command.TerminalText;
 import java.io.PrintStream;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,7 @@ public final class NoticePrinter {
   void print(String message) {
     if (printed.add(message)) {
       // Paths and names from the pod must not control the terminal.
-      err.println("binnacle: " + message.replaceAll("\\p{Cc}", "?"));
+      err.println("binnacle: " + TerminalText.escaped(message));
       err.flush();
     }
   }

@@ -97,4 +97,11 @@ class ProgramEnvironmentTest {
   void theTemporaryDirectoryHasItsUnmountedVolumes() {
     assertThat(variablesWith("A", "b")).containsEntry("TMPDIR", program.volumes().root() + "/tmp");
   }
+
+  @Test
+  void aNoticeCannotControlTheTerminal() {
+    program.notices().print("/a\033[2J\u202e");
+
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("/a\\u001b[2J\\u202e");
+  }
 }
