@@ -66,8 +66,8 @@ record ManifestFiles(InputStream standardInput, String kubectl, String argument)
     }
     List<ManifestText> texts = new ArrayList<>();
     for (Path file : Files.isDirectory(path) ? filesIn(path) : List.of(path)) {
-      // A pipe or a device may never end, and the process is shared by many tests.
-      if (Files.exists(file) && !Files.isRegularFile(file)) {
+      // The process is shared by many tests.
+      if (isSpecialFile(file)) {
         throw new ManifestException(file.toString(), "is not a regular file");
       }
       texts.add(text(file));
@@ -112,6 +112,9 @@ record ManifestFiles(InputStream standardInput, String kubectl, String argument)
                 entry, "skipped, because it links to a directory that contains it"));
       } else if (Files.isDirectory(entry)) {
         files.addAll(filesBelow(entry, visited, problems));
+      } else if (hasManifestExtension(entry) && isSpecialFile(entry)) {
+        problems.report(
+            ManifestProblem.warning(entry, "skipped, because it is not a regular file"));
       } else if (hasManifestExtension(entry)) {
         files.add(entry);
       } else if (Files.isSymbolicLink(entry) && !Files.exists(entry)) {
@@ -121,6 +124,11 @@ record ManifestFiles(InputStream standardInput, String kubectl, String argument)
       }
     }
     return files;
+  }
+
+  /// A pipe or a device may never end.
+  private static boolean isSpecialFile(Path file) {
+    return Files.exists(file) && !Files.isRegularFile(file);
   }
 
   private static Path realPath(Path directory) throws ManifestException {

@@ -10,6 +10,10 @@ import java.util.function.Consumer;
 /// @param field such as `spec.ports[0].name`; empty if the problem is not about one field
 public record ManifestProblem(
     Severity severity, Place place, String object, String field, String message) {
+  /// The limit for the syntax of a file, and for each check of an object. Finding the line of an
+  /// error can take time in proportion to the file's length.
+  static final int MAX_ERRORS = 100;
+
   public enum Severity {
     ERROR,
     WARNING,

@@ -43,6 +43,7 @@ final class ManifestReader {
   private final Mode mode;
   private final ManifestProblem.Handler problems;
   private final List<ManifestObject> objects = new ArrayList<>();
+  private int syntaxErrors;
 
   private ManifestReader(String file, Mode mode, ManifestProblem.Handler problems) {
     this.file = file;
@@ -72,6 +73,13 @@ final class ManifestReader {
     for (String part : YAML_SEPARATOR.split(BYTE_ORDER_MARK.matcher(text).replaceAll(""), -1)) {
       for (String document : isJson(part) ? JsonStream.split(part) : List.of(part)) {
         if (!NO_CONTENT.matcher(document).find()) {
+          if (syntaxErrors == ManifestProblem.MAX_ERRORS) {
+            problems.report(
+                ManifestProblem.error(
+                    new Place(file, line, ""),
+                    "too many syntax errors; the rest of the file is not read"));
+            return objects;
+          }
           try {
             readDocument(new SourceDocument(file, document, line));
           } catch (ManifestException e) {
@@ -119,6 +127,7 @@ final class ManifestReader {
     try {
       return parseYaml(document);
     } catch (MalformedException e) {
+      syntaxErrors++;
       throw syntaxError(source, e);
     }
   }

@@ -57,7 +57,7 @@ final class ProblemCollector {
           ManifestLoader.fieldAtFault(failure),
           FORBIDDEN.matcher(failure.status().message()).replaceFirst(""));
     }
-    for (Status.Cause cause : causes) {
+    for (Status.Cause cause : causes.stream().limit(ManifestProblem.MAX_ERRORS).toList()) {
       String field = cause.field().equals("<nil>") ? "" : cause.field();
       addError(subject, field, field.isEmpty() ? cause.message() : field + ": " + cause.message());
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Finds all values of an object that do not fit their fields' types. The decoder stops at the
+/// Finds the values of an object that do not fit their fields' types. The decoder stops at the
 /// first, and its message has neither the indexes of lists nor the keys of maps, so this class
 /// decodes one part at a time.
 final class TypeErrors {
@@ -67,14 +67,18 @@ final class TypeErrors {
     }
     if ((value instanceof NumberValue || value instanceof BoolValue)
         && error.get().endsWith("of type string")) {
-      errors.add(
-          object.problem(
-              Severity.ERROR, path, path + " must be a string; put the value in quotes"));
+      addError(path, path + " must be a string; put the value in quotes");
       return Value.of(value.toJson());
     }
-    errors.add(object.problem(Severity.ERROR, path, error.get()));
+    addError(path, error.get());
     lacksOnlyQuotes = false;
     return NullValue.NULL;
+  }
+
+  private void addError(String path, String message) {
+    if (errors.size() < ManifestProblem.MAX_ERRORS) {
+      errors.add(object.problem(Severity.ERROR, path, message));
+    }
   }
 
   private ObjectValue repairMembers(

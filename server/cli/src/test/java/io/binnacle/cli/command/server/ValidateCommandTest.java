@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// In the files of these tests, a comment such as `# error: TEXT` marks the line of each problem.
 class ValidateCommandTest {
@@ -154,5 +156,24 @@ class ValidateCommandTest {
 
     assertThat(run.err()).contains(message);
     assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
+  }
+
+  @Test
+  void aFileNameInAFailureCannotControlTheTerminal() throws Exception {
+    Files.createSymbolicLink(folder.resolve("a\033[2J.yaml"), folder.resolve("missing"));
+
+    assertThat(validate(folder).err()).contains("a\\u001b[2J.yaml: cannot read");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"key%s: []", "invalid key %s: a"})
+  void aCheckReportsAtMostAHundredErrorsOfAnObject(String entry) throws Exception {
+    List<String> entries = IntStream.range(0, 200).mapToObj(entry::formatted).toList();
+    String text =
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {%s}}"
+            .formatted(String.join(", ", entries));
+
+    assertThat(validate(Files.writeString(folder.resolve("a.yaml"), text)).out())
+        .contains("1 object, 100 errors");
   }
 }
