@@ -3,6 +3,7 @@ package io.binnacle.cli.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,7 +33,11 @@ record MountPlan(Map<Path, Path> mounts, Set<String> mounted) {
   private static final Set<String> REPLACEABLE =
       Set.of("/var/run/secrets", "/run/secrets", "/tmp/k8s-webhook-server");
 
-  static MountPlan of(VolumeDirectory volumes, Path workingDirectory) throws IOException {
+  /// @param variables the user's, which can point at an empty or missing directory, as `HOME` does
+  ///   in many CI jobs
+  static MountPlan of(VolumeDirectory volumes, Path workingDirectory, Map<String, String> variables)
+      throws IOException {
+    List<Path> codePaths = ProgramEnvironment.codePaths(variables);
     Map<Path, Path> mounts = new TreeMap<>();
     Set<String> mounted = new TreeSet<>();
     // In this order, the token's `/var/run/secrets` wins over `/run/secrets`, which is the same
@@ -49,7 +54,9 @@ record MountPlan(Map<Path, Path> mounts, Set<String> mounted) {
         boolean isAllowed =
             REPLACEABLE.contains(top.group())
                 ? !Files.isSymbolicLink(target)
-                : isVacant(target, workingDirectory);
+                : isVacant(target, workingDirectory)
+                    && codePaths.stream()
+                        .noneMatch(path -> path.startsWith(target) || path.startsWith(top.group()));
         if (isAllowed && mounts.computeIfAbsent(target, _ -> source).equals(source)) {
           mounted.add(mountPoint);
         }

@@ -2,6 +2,7 @@ package io.binnacle.cli.run;
 
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.cli.testrun.ClientVariables;
+import io.binnacle.files.PathParser;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,6 +59,15 @@ record ProgramEnvironment(VolumeDirectory volumes, Set<String> mounted, NoticePr
   private static boolean selectsCode(String name, String value) {
     return SELECTS_CODE.matcher(name).matches()
         || (name.equals("ENV") && !value.matches("[-\\w]*"));
+  }
+
+  /// Returns the absolute paths in the variables that select code.
+  static List<Path> codePaths(Map<String, String> variables) {
+    return variables.entrySet().stream()
+        .filter(variable -> selectsCode(variable.getKey(), variable.getValue()))
+        .flatMap(variable -> PATH.matcher(variable.getValue()).results())
+        .flatMap(path -> PathParser.literal(path.group()).stream())
+        .toList();
   }
 
   /// Points clients at the server, also those that use only the in-cluster configuration.

@@ -1,6 +1,5 @@
 package io.binnacle.cli.run;
 
-import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.error.CommandErrors;
@@ -8,6 +7,7 @@ import io.binnacle.cli.testrun.Workspace;
 import io.binnacle.controllers.hollownode.reference.ContainerInputs;
 import io.binnacle.controllers.hollownode.reference.PodDataLimit;
 import io.binnacle.controllers.hollownode.reference.Reference;
+import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.kinds.localprocess.ProcessSpec;
 import io.binnacle.kinds.localprocess.WorkloadRef;
@@ -145,7 +145,7 @@ public final class ReplacedContainer implements AutoCloseable {
 
   private ProcessBuilder program(ContainerInputs inputs, Reference.Lookup objects)
       throws IOException {
-    MountPlan plan = MountPlan.of(volumes, Path.of("").toRealPath());
+    MountPlan plan = MountPlan.of(volumes, Path.of("").toRealPath(), environment.variables());
     namespace = createNamespace(plan);
     List<String> words =
         new ArrayList<>(namespace.map(MountNamespace::commandPrefix).orElse(List.of()));

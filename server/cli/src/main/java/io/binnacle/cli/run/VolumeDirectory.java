@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 
-/// A private directory with the volumes of a container, each below its mount path. It contains no
+/// A private directory with the volumes of a container, each below its mount path. A volume has no
 /// symlink and no executable file. Confined to one thread at a time.
 final class VolumeDirectory {
   private final Path root;
@@ -40,23 +40,37 @@ final class VolumeDirectory {
     try {
       for (String path : written.files().keySet()) {
         if (!mounts.files().containsKey(path)) {
-          Files.deleteIfExists(resolve(path));
+          Files.deleteIfExists(resolveForWrite(path));
         }
       }
       for (String mountPoint : mounts.mountPoints()) {
         if (!mounts.files().containsKey(mountPoint)) {
-          Files.createDirectories(resolve(mountPoint));
+          Files.createDirectories(resolveForWrite(mountPoint));
         }
       }
       for (Map.Entry<String, byte[]> file : mounts.files().entrySet()) {
         if (!Arrays.equals(file.getValue(), written.files().get(file.getKey()))) {
-          write(resolve(file.getKey()), file.getValue());
+          write(resolveForWrite(file.getKey()), file.getValue());
         }
       }
     } catch (InvalidPathException e) {
       throw new IOException("a volume has a path that no file can have: " + e.getReason(), e);
     }
     written = mounts;
+  }
+
+  /// The program can create symlinks, for example by cloning a repository. A later pod must not
+  /// reach the user's other files through them.
+  private Path resolveForWrite(String path) throws IOException {
+    Path file = resolve(path);
+    for (Path parent = file.getParent();
+        parent != null && parent.startsWith(root);
+        parent = parent.getParent()) {
+      if (Files.isSymbolicLink(parent)) {
+        throw new IOException(path + " is below the symlink " + parent);
+      }
+    }
+    return file;
   }
 
   /// Prepares the file outside the volumes, where the program cannot list it.

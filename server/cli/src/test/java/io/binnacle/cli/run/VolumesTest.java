@@ -1,6 +1,7 @@
 package io.binnacle.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.controllers.hollownode.reference.ContainerInputs;
 import java.io.IOException;
@@ -44,7 +45,8 @@ class VolumesTest {
   })
   void onlyNewDirectoriesWithoutCodeAreMounted(String mountPoint, boolean isMounted)
       throws IOException {
-    MountPlan plan = MountPlan.of(volumesWith(mountPoint, mountPoint + "/file"), directory);
+    MountPlan plan =
+        MountPlan.of(volumesWith(mountPoint, mountPoint + "/file"), directory, Map.of());
 
     assertThat(plan.mounted().contains(mountPoint)).isEqualTo(isMounted);
     assertThat(plan.mounts()).hasSize(isMounted ? 1 : 0);
@@ -52,13 +54,17 @@ class VolumesTest {
 
   @Test
   void noFileIsAddedToADirectoryOfTheMachine() throws IOException {
-    assertThat(MountPlan.of(volumesWith("/etc/new.conf", "/etc/new.conf"), directory).mounts())
+    assertThat(
+            MountPlan.of(volumesWith("/etc/new.conf", "/etc/new.conf"), directory, Map.of())
+                .mounts())
         .isEmpty();
   }
 
   @Test
   void nothingIsAddedToTheWorkingDirectory() throws IOException {
-    assertThat(MountPlan.of(volumesWith("/kopf", "/kopf/__main__.py"), Path.of("/")).mounts())
+    assertThat(
+            MountPlan.of(volumesWith("/kopf", "/kopf/__main__.py"), Path.of("/"), Map.of())
+                .mounts())
         .isEmpty();
   }
 
@@ -78,5 +84,31 @@ class VolumesTest {
     volumes.update(new ContainerInputs.Mounts(Set.of("/a"), Map.of()));
 
     assertThat(volumes.resolve("/a").toFile().list()).containsExactly("of-the-program");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HOME, /etcetera, false",
+    "PYTHONPATH, /a:/etcetera/lib, false",
+    "HOME, /etcetera2, true",
+    "CONFIG_DIR, /etcetera, true"
+  })
+  void nothingIsMountedWhereTheUsersToolsLookForCode(String name, String value, boolean isMounted)
+      throws IOException {
+    VolumeDirectory volumes = volumesWith("/etcetera/.config", "/etcetera/.config/go/env");
+
+    assertThat(MountPlan.of(volumes, directory, Map.of(name, value)).mounts())
+        .hasSize(isMounted ? 1 : 0);
+  }
+
+  @Test
+  void anUpdateFollowsNoSymlinkOfTheProgram(@TempDir Path outside) throws IOException {
+    VolumeDirectory volumes = volumesWith("/a", "/a/key");
+    Files.createSymbolicLink(volumes.resolve("/a/link"), outside);
+    ContainerInputs.Mounts next =
+        new ContainerInputs.Mounts(Set.of("/a", "/a/link"), Map.of("/a/link/key", new byte[1]));
+
+    assertThatThrownBy(() -> volumes.update(next)).hasMessageContaining("is below the symlink");
+    assertThat(outside).isEmptyDirectory();
   }
 }
