@@ -34,9 +34,11 @@ final class PodFiles {
   private final Map<Reference, ObjectValue> objects = new HashMap<>();
 
   private Optional<Snapshot> atStart = Optional.empty();
+  private Optional<Snapshot> written = Optional.empty();
   private String kubeconfigToken = "";
 
-  private record Snapshot(Map<Reference, ObjectValue> objects, Map<String, String> tokens)
+  private record Snapshot(
+      ObjectValue pod, Map<Reference, ObjectValue> objects, Map<String, String> tokens)
       implements Reference.Lookup {
     @Override
     public Optional<ObjectValue> find(Reference reference) {
@@ -85,10 +87,14 @@ final class PodFiles {
     supplyCertificates(inputs);
     Snapshot current =
         new Snapshot(
+            pod.json(),
             new HashMap<>(objects),
             tokens.current(inputs, Instant.ofEpochSecond(reply.epochSecond())));
     atStart = atStart.or(() -> Optional.of(current));
-    volumes.update(inputs.mounts(atStart.get(), current));
+    if (!written.equals(Optional.of(current))) {
+      volumes.update(inputs.mounts(atStart.get(), current));
+      written = Optional.of(current);
+    }
     writeKubeconfig(pod, current.token(PodTokens.DEFAULT_AUDIENCE));
     return current;
   }
