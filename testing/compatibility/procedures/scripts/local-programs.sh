@@ -49,6 +49,13 @@ quietly kubectl create job migrate --image=migrate
 eventually prints '"exitCode":3' kubectl get --raw /api/v1/namespaces/default/pods
 prints migrated kubectl logs --selector job-name=migrate --ignore-errors
 
+tail --follow /dev/null &
+owner=$!
+binnacle run job/never --wait 5m --owner-pid "$owner" -- true 2> owned.log &
+eventually prints 'waiting: job/never' cat owned.log
+kill "$owner"
+eventually prints 'the process of --owner-pid has exited' cat owned.log
+
 quietly kubectl create clusterrolebinding ann --clusterrole=cluster-admin --user=ann
 refuses 'only members of system:masters' kubectl --as ann create --raw /binnacle/local-processes --filename - <<< '{}'
 stop DATA

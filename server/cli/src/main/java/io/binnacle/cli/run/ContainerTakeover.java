@@ -29,6 +29,9 @@ record ContainerTakeover(RunOptions options, ProcessReporter reporter, NoticePri
     Deadline deadline = Deadline.after(options.timeout());
     Deadline quiet = Deadline.after(QUIET_TIME);
     while (true) {
+      if (options.owner().filter(owner -> !owner.isAlive()).isPresent()) {
+        throw CommandErrors.failure("the process of --owner-pid has exited");
+      }
       Optional<Reply> reply = reporter.send();
       if (reply.isPresent() && completeSpec(reply.get())) {
         continue;

@@ -1,14 +1,14 @@
 package io.binnacle.cli.run;
 
-import io.binnacle.embedded.AnalysisReport;
-import io.binnacle.cli.testrun.AnalyzeMode;
-import java.util.Optional;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.cli.testrun.AnalyzeMode;
+import io.binnacle.cli.testrun.ProcessTree;
 import io.binnacle.cli.testrun.TestCommand;
 import io.binnacle.cli.testrun.Workspace;
+import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.LauncherMonitor;
@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
 import java.nio.file.Files;
+import java.util.Optional;
 
 /// Runs a local program in place of a container.
 public final class RunCommand {
@@ -87,10 +88,7 @@ public final class RunCommand {
               container.started();
               options
                   .owner()
-                  .ifPresent(
-                      owner -> {
-                        var _ = owner.onExit().thenRun(process.toHandle()::destroy);
-                      });
+                  .ifPresent(owner -> ProcessTree.terminateAfter(owner, process.toHandle()));
             });
     container.exited(status);
     return status;

@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// A process and the descendants that it was seen to have. They are remembered because a process
 /// stops being a descendant when its parent ends: `go test` leaves its test programs behind after
 /// SIGTERM. Thread-safe.
-final class ProcessTree {
+public final class ProcessTree {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
@@ -16,6 +18,18 @@ final class ProcessTree {
 
   ProcessTree(ProcessHandle root) {
     known.add(root);
+  }
+
+  /// Terminates a process when its owner exits. Nobody would be left to kill one that ignores
+  /// SIGTERM.
+  public static void terminateAfter(ProcessHandle owner, ProcessHandle process) {
+    var _ =
+        owner
+            .onExit()
+            .thenRun(process::destroy)
+            .thenRunAsync(
+                process::destroyForcibly,
+                CompletableFuture.delayedExecutor(GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   /// Looks for new descendants and returns the processes that are running.

@@ -13,4 +13,8 @@ for request in "$1"/requests/*/; do
 done 2> /dev/null
 # shellcheck disable=SC2086
 [ -z "$processes" ] || kill $processes 2> /dev/null
-rm -rf "$1"
+# A program can leave read-only directories in its volumes, as Go's module cache does.
+rm -rf "$1" 2> /dev/null || {
+  find "$1" -type d ! -perm -700 -exec chmod u+rwx {} \;
+  rm -rf "$1"
+}
