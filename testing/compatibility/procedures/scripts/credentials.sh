@@ -82,6 +82,7 @@ accepted_keys() { [[ $(kubectl get --raw /openid/v1/jwks | jq '.keys | length') 
 signs_otherwise() { new=$(kubectl create token builder) && [[ ${new%%.*} != "${old%%.*}" ]]; }
 old=$(kubectl create token builder)
 run 'openssl ecparam'
+run 'openssl ec -in' DATA/pki/sa.pub=keys.pub
 eventually accepted_keys 2
 cp new.key signing.key
 eventually signs_otherwise
