@@ -22,14 +22,16 @@ import java.util.stream.Stream;
 /// @param standardInput what the path `-` stands for
 /// @param kubectl the program that renders kustomizations
 /// @param argument what messages call a path on the command line
-record ManifestFiles(InputStream standardInput, String kubectl, String argument) {
+/// @param isTrusted whether pipes and devices below a directory are read
+record ManifestFiles(
+    InputStream standardInput, String kubectl, String argument, boolean isTrusted) {
   private static final Pattern EXTENSION = Pattern.compile("(?i).*\\.(ya?ml|json)");
 
   /// As a path, a URL has lost its second slash.
   private static final Pattern URL = Pattern.compile("(?is)https?:/.*");
 
   ManifestFiles(InputStream standardInput, String kubectl) {
-    this(standardInput, kubectl, "--manifests");
+    this(standardInput, kubectl, "--manifests", /* isTrusted= */ true);
   }
 
   /// Returns the objects of a file or a kustomization, or of the files below a directory in the
@@ -112,7 +114,7 @@ record ManifestFiles(InputStream standardInput, String kubectl, String argument)
                 entry, "skipped, because it links to a directory that contains it"));
       } else if (Files.isDirectory(entry)) {
         files.addAll(filesBelow(entry, visited, problems));
-      } else if (hasManifestExtension(entry) && isSpecialFile(entry)) {
+      } else if (!isTrusted && hasManifestExtension(entry) && isSpecialFile(entry)) {
         problems.report(
             ManifestProblem.warning(entry, "skipped, because it is not a regular file"));
       } else if (hasManifestExtension(entry)) {

@@ -13,7 +13,8 @@ public record ValidationInput(List<ManifestObject> objects, List<ManifestProblem
   /// @throws SpiException if a path cannot be read or has no objects
   public static ValidationInput read(String argument, List<Path> paths, InputStream standardInput)
       throws SpiException {
-    ManifestFiles files = new ManifestFiles(standardInput, "kubectl", argument);
+    ManifestFiles files =
+        new ManifestFiles(standardInput, "kubectl", argument, /* isTrusted= */ false);
     List<ManifestObject> objects = new ArrayList<>();
     List<ManifestProblem> problems = new ArrayList<>();
     for (Path path : paths) {
