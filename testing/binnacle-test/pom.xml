@@ -146,15 +146,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <!-- japicmp takes a new element of an annotation for an abstract method, even if it has a default. -->
-            <excludes>
-              <exclude>io.binnacle.test.BinnacleTest#featureGates()</exclude>
-              <exclude>io.binnacle.test.BinnacleTest#kubernetesVersion()</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
       </plugin>
     </plugins>
   </build>

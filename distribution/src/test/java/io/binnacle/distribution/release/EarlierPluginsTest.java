@@ -80,7 +80,7 @@ class EarlierPluginsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9ed88405", "525a9418"})
+  @ValueSource(strings = {"9ed88405", "525a9418", "d78fc1f0"})
   void theControllerCopiesWhatThePolicyLabeled(String release) throws Exception {
     Path configuration = folder.resolve("binnacle.yaml");
     Files.writeString(
@@ -105,8 +105,9 @@ class EarlierPluginsTest {
     }
   }
 
-  @Test
-  void theSchedulerPluginKeepsTenantsApart() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"525a9418", "d78fc1f0"})
+  void theSchedulerPluginKeepsTenantsApart(String release) throws Exception {
     Path scheduler =
         Files.writeString(
             folder.resolve("scheduler.yaml"),
@@ -125,7 +126,7 @@ class EarlierPluginsTest {
             nodes: 1
             controllers: {scheduler: {config: %s}}
             """
-                .formatted(plugins("525a9418"), scheduler));
+                .formatted(plugins(release), scheduler));
     try (ServerHere server =
         ServerHere.start(folder.resolve("data"), "--config", configuration.toString())) {
       ApiClient admin = server.admin();
@@ -142,8 +143,9 @@ class EarlierPluginsTest {
     }
   }
 
-  @Test
-  void thePolicyRejectsChangesThatItsCalendarFreezes() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"525a9418", "d78fc1f0"})
+  void thePolicyRejectsChangesThatItsCalendarFreezes(String release) throws Exception {
     HttpServer calendar =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     calendar.createContext(
@@ -164,7 +166,7 @@ class EarlierPluginsTest {
             admission:
               change-freeze: {url: "http://127.0.0.1:%d/", timeout: 30s, resources: [secrets]}
             """
-                .formatted(plugins("525a9418"), calendar.getAddress().getPort()));
+                .formatted(plugins(release), calendar.getAddress().getPort()));
     try (ServerHere server =
         ServerHere.start(folder.resolve("data"), "--config", configuration.toString())) {
       ObjectValue secret = object("{'metadata':{'name':'s'}}");

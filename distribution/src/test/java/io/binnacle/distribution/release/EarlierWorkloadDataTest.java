@@ -1,6 +1,5 @@
 package io.binnacle.distribution.release;
 
-import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Opens the data of releases since 0.2.0, which has workloads, custom resources and encrypted
-/// Secrets. 0.2.0 also has etcd keys and a finished CA rotation, and 0.3.0 startup manifests. See
-/// `releases/README.md`.
+/// Secrets. 0.2.0 also has etcd keys and a finished CA rotation, and later releases startup
+/// manifests. See `releases/README.md`.
 @Tag(Tier.FULL)
 class EarlierWorkloadDataTest {
   private static final long REVISION_BUMP = 1_000_000_000;
@@ -42,7 +41,14 @@ class EarlierWorkloadDataTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"9ed88405/h2", "9ed88405/raft-mapdb", "525a9418/h2", "525a9418/raft-mapdb"})
+      strings = {
+        "9ed88405/h2",
+        "9ed88405/raft-mapdb",
+        "525a9418/h2",
+        "525a9418/raft-mapdb",
+        "d78fc1f0/h2",
+        "d78fc1f0/raft-mapdb"
+      })
   void dataDirectoryOpens(String archive) throws Exception {
     EarlierDataTest.unpack(archive, folder);
     Path data = folder.resolve("data");
@@ -73,9 +79,10 @@ class EarlierWorkloadDataTest {
     }
   }
 
-  @Test
-  void backupWithKeysRestoresWithoutOtherFiles() throws Exception {
-    EarlierDataTest.unpack("525a9418/raft-mapdb", folder);
+  @ParameterizedTest
+  @ValueSource(strings = {"525a9418/raft-mapdb", "d78fc1f0/raft-mapdb"})
+  void backupWithKeysRestoresWithoutOtherFiles(String archive) throws Exception {
+    EarlierDataTest.unpack(archive, folder);
     Path restored = folder.resolve("restored");
     ServerHere.run(
         "restore",
@@ -92,7 +99,8 @@ class EarlierWorkloadDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"525a9418/h2", "525a9418/raft-mapdb"})
+  @ValueSource(
+      strings = {"525a9418/h2", "525a9418/raft-mapdb", "d78fc1f0/h2", "d78fc1f0/raft-mapdb"})
   void unencryptedBackupRestores(String archive) throws Exception {
     EarlierDataTest.unpack(archive, folder);
     Path restored = folder.resolve("restored");

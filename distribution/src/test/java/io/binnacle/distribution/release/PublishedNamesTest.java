@@ -40,9 +40,9 @@ class PublishedNamesTest {
   private static final Pattern VARIABLE = Pattern.compile("(BINNACLE_[A-Z_]+)");
   private static final Pattern CHECK = Pattern.compile("(?m)^\\[[+-]]([a-z0-9/-]+) ");
 
-  /// Pauses of the garbage collector are there once it has run.
+  /// Pauses and concurrent phases of the garbage collector are there once it has run.
   private static final Pattern METRIC =
-      Pattern.compile("(?m)^# TYPE (?!jvm_gc_pause)([a-z0-9_]+ [a-z]+)$");
+      Pattern.compile("(?m)^# TYPE (?!jvm_gc_pause|jvm_gc_concurrent)([a-z0-9_]+ [a-z]+)$");
 
   @TempDir private Path folder;
 
@@ -57,10 +57,12 @@ class PublishedNamesTest {
     List<String> released = new ArrayList<>(namesOf("4c0e6aa"));
     released.addAll(namesOf("9ed88405"));
     released.addAll(namesOf("525a9418"));
+    released.addAll(namesOf("d78fc1f0"));
     try (ServerHere server = start("raft-mapdb")) {
       checksAndMetrics(server.admin());
       assertPathsRespondAsIn("9ed88405", server.admin());
       assertPathsRespondAsIn("525a9418", server.admin());
+      assertPathsRespondAsIn("d78fc1f0", server.admin());
     }
     try (ServerHere server = start("h2")) {
       // Some metrics appear only after the controllers have started.

@@ -138,7 +138,8 @@ class KubernetesUpgradeIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"h2", "raft-mapdb"})
-  void theLastReleaseOpensAStoreAgainAfterItsRollback(String store) throws Exception {
+  void aReleaseWithOneKubernetesVersionOpensAStoreAgainAfterItsRollback(String store)
+      throws Exception {
     Path oldJar = EarlierRelease.V0_3_0.jar();
     try (UpgradedServer server = new UpgradedServer(folder, "single", "dev", "--store=" + store)) {
       server.start(jar);
