@@ -12,8 +12,9 @@ final class UpgradedWorkloads {
   private static final List<String> WORKLOADS =
       List.of("deployment/web", "statefulset/db", "daemonset/agent");
 
-  /// The template leaves many fields to their defaults and has quantities that are not canonical.
-  /// If a release stored or hashed any of them differently, it would replace the pods.
+  /// The template leaves many fields to their defaults, and has quantities that are not canonical
+  /// and characters that JSON can escape. If a release stored or hashed any of them differently, it
+  /// would replace the pods.
   private static final String MANIFEST =
       """
       ---
@@ -28,6 +29,7 @@ final class UpgradedWorkloads {
             containers:
             - name: main
               image: example.com/NAME:1
+              args: ["a && b > c", grün]
               ports: [{containerPort: 80}]
               env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
               resources: {requests: {cpu: "0.1", memory: 0.125Gi}}
