@@ -2,6 +2,8 @@
 # Cleans up after "binnacle envtest", "with-cluster" or "run", even if that is killed. $1 is its temporary directory.
 # Each line of the input lists the processes of the command that are running; the input ends when Binnacle does.
 trap '' HUP INT QUIT TERM
+# A build tool may have narrowed the PATH, and the directory has credentials.
+PATH=${PATH:+$PATH:}/usr/bin:/bin
 processes=
 while read -r line; do
   processes=$line

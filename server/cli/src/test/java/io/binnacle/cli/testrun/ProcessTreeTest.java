@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ProcessTreeTest {
   @Test
   void aProgramThatIgnoresSigtermDoesNotOutliveItsOwner() throws Exception {
-    Process owner = new ProcessBuilder("cat").start();
+    Process owner = new ProcessBuilder("/bin/sh", "-c", "read -r _").start();
     Process program =
         new ProcessBuilder("/bin/sh", "-c", "trap '' TERM; echo started; read -r _").start();
     assertThat(program.inputReader().readLine()).isEqualTo("started");
