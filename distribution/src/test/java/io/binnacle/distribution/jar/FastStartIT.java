@@ -85,7 +85,7 @@ class FastStartIT {
             server
                 .process()
                 .descendants()
-                .filter(each -> each.info().commandLine().orElse("").contains("TrainingRun"))
+                .filter(each -> each.info().commandLine().orElse("").contains("AOTCacheOutput"))
                 .findAny();
     Polling.eventually(TRAINING, () -> training.get().isPresent());
     return training.get().orElseThrow();
