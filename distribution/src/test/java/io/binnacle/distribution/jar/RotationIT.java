@@ -116,7 +116,7 @@ class RotationIT {
     assertRequestsAreSignedByTheFirstAuthority();
 
     assertThat(failure("finish")).contains("the switch was");
-    Polling.eventually(() -> failure("finish", "--unused-for=20s").contains("authority: CN=ann"));
+    Polling.eventually(() -> failure("finish", "--unused-for=20s").contains("old CA: CN=ann"));
     assertThat(rotate("status")).contains("old certificate of CN=ann");
     keepWriting(createKubeconfig("new-ann"));
     keepWriting(startPod("new-pod"));
