@@ -7,6 +7,8 @@ import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerEnvironment;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.value.Bytes;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -72,9 +74,8 @@ class DashboardFreshnessTest {
     String view = "/binnacle/ui/api/chain?resource=configmaps&namespace=default&name=a&from=999999";
     STORE.join().stall();
     try {
-      String object = "{\"metadata\": {\"name\": \"unseen\"}}";
-      assertThat(server.send("POST", "/api/v1/namespaces/default/configmaps", object))
-          .isEqualTo(201);
+      // Not through the API: admission would wait for the cache if the server has written since.
+      var _ = STORE.join().commit(Commit.create(Bytes.utf8("/unseen"), Bytes.utf8("value")));
 
       HttpResponse<String> response = server.get(ADMIN, view);
 
