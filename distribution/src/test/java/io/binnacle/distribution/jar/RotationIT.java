@@ -138,7 +138,7 @@ class RotationIT {
       assertThat(node(name).complaints()).as(name).doesNotContain("rejected a peer", "ERROR");
     }
     try (ApiClient pod = ApiClient.of(oldPod)) {
-      assertThatThrownBy(() -> pod.get(ROOT_CA)).hasMessageContaining("certification path");
+      assertThatThrownBy(() -> pod.get(ROOT_CA)).hasMessageContaining("unknown authority");
     }
     assertNoClientFailed();
   }
