@@ -8,6 +8,7 @@ import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.options.ServerEnvironment;
 import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.value.Bytes;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -75,7 +76,8 @@ class DashboardFreshnessTest {
     STORE.join().stall();
     try {
       // Not through the API: admission would wait for the cache if the server has written since.
-      var _ = STORE.join().commit(Commit.create(Bytes.utf8("/unseen"), Bytes.utf8("value")));
+      assertThat(STORE.join().commit(Commit.create(Bytes.utf8("/unseen"), Bytes.utf8("value"))))
+          .isInstanceOf(CommitResult.Committed.class);
 
       HttpResponse<String> response = server.get(ADMIN, view);
 
