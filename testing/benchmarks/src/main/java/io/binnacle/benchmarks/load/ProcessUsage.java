@@ -6,13 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Measures the CPU time and memory of another process.
 final class ProcessUsage {
-  /// Matches once for G1, and once for each generation of the serial collector.
-  private static final Pattern USED = Pattern.compile(", used (\\d+)K");
+  /// The last line of a class histogram, with the numbers of objects and bytes.
+  private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)$");
 
   private ProcessUsage() {}
 
@@ -34,14 +35,14 @@ final class ProcessUsage {
 
   /// Returns the heap that a JVM has in use right after a full collection, in MiB.
   static double heapAfterCollection(Process process) throws IOException {
-    jcmd(process, "GC.run");
-    String info = jcmd(process, "GC.heap_info");
-    long kibibytes =
-        USED.matcher(info).results().mapToLong(used -> Long.parseLong(used.group(1))).sum();
-    if (kibibytes == 0) {
-      throw new IOException("jcmd reports no heap usage: " + info);
+    // The histogram collects and counts in one pause. A second command would also count the
+    // garbage that a busy server has created since the collection.
+    String histogram = jcmd(process, "GC.class_histogram");
+    Matcher total = TOTAL.matcher(histogram);
+    if (!total.find()) {
+      throw new IOException("jcmd reports no heap usage: " + histogram);
     }
-    return kibibytes / 1024.0;
+    return Long.parseLong(total.group(1)) / (1024.0 * 1024);
   }
 
   private static String jcmd(Process process, String command) throws IOException {
