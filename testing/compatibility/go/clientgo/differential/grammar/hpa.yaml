@@ -51,7 +51,8 @@ setup:
     do: create
     kind: Pod
     with:
-      metadata: {name: one, labels: {app: web}}
+      # Without a finalizer, an immediate deletion leaves a pod terminating for an instant, which an evaluation sees by chance.
+      metadata: {name: one, labels: {app: web}, finalizers: [example.com/hold]}
       spec:
         containers:
           - {name: main, image: app, resources: !any [*small, *small, *small, *small, null]}
