@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,20 +16,15 @@ final class FileDigests {
   /// Unlike the modification time, no program can set `ctime`.
   private static final String ATTRIBUTES = "unix:dev,ino,size,ctime";
 
-  /// A file that has just changed can change again within the resolution of its timestamp.
-  private static final Duration TIMESTAMP_RESOLUTION = Duration.ofSeconds(3);
-
   /// A network file system can report old attributes until a file is opened.
   private static final int CHECKS_PER_READ = 60;
+
+  private static final Known UNKNOWN = new Known(FileStamp.NONE, "");
 
   private Map<Path, Known> known = Map.of();
   private int checks;
 
-  /// @param attributes empty if they prove nothing
-  /// @param since when the attributes were first seen, by [System#nanoTime]
-  /// @param isSettled whether the digest is newer than any change that has these attributes
-  private record Known(
-      Map<String, Object> attributes, long since, boolean isSettled, String digest) {}
+  private record Known(FileStamp stamp, String digest) {}
 
   /// Returns a text that changes with the content of the files.
   String of(List<Path> files) {
@@ -43,17 +37,16 @@ final class FileDigests {
 
   private Known check(Path file, boolean mustRead) {
     Map<String, Object> attributes = attributes(file);
-    Known last = known.get(file);
-    boolean isSame = last != null && !attributes.isEmpty() && last.attributes().equals(attributes);
-    if (last != null && isSame && last.isSettled() && !mustRead) {
+    Known last = known.getOrDefault(file, UNKNOWN);
+    if (last.stamp().isCurrent(attributes) && !mustRead) {
       return last;
     }
-    long now = System.nanoTime();
-    long since = last != null && isSame ? last.since() : now;
-    String digest = HexFormat.of().formatHex(Sha256.newDigest().digest(content(file)));
-    return new Known(attributes, since, now - since > TIMESTAMP_RESOLUTION.toNanos(), digest);
+    FileStamp stamp =
+        attributes.isEmpty() ? FileStamp.NONE : last.stamp().next(attributes, System.nanoTime());
+    return new Known(stamp, HexFormat.of().formatHex(Sha256.newDigest().digest(content(file))));
   }
 
+  /// Returns no attributes if there are none that prove anything.
   private static Map<String, Object> attributes(Path file) {
     try {
       return file.getFileSystem().supportedFileAttributeViews().contains("unix")
