@@ -54,6 +54,12 @@ public interface ServerTime extends Ticker {
     }
   }
 
+  /// Holds back some work, so that other work can finish first. Unlike a [#pause], it is not cut
+  /// short to share a wakeup: it returns early only in a control plane whose time a test controls.
+  default void delay(Duration duration) throws InterruptedException {
+    pause(duration);
+  }
+
   /// Keeps the server from standing by until the result is closed. After a standby, waits until the
   /// heartbeats and polls have caught up, so a request calls this before [#beginWork].
   default Work beginUse() {

@@ -52,8 +52,12 @@ final class SystemTime implements ServerTime {
 
   @Override
   public void pause(Duration longest) throws InterruptedException {
-    // A pause of one tick could otherwise end at once.
-    Thread.sleep(longest.equals(TimerCoalescing.TICK) ? longest : TimerCoalescing.align(longest));
+    TimerCoalescing.sleep(longest);
+  }
+
+  @Override
+  public void delay(Duration duration) throws InterruptedException {
+    Thread.sleep(duration);
   }
 
   @Override

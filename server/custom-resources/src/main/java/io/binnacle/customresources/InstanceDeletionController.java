@@ -156,7 +156,7 @@ public final class InstanceDeletionController implements ServerController {
     /// @return whether all objects are gone; false if this server can stop, because it no longer
     ///   leads or the CRD is gone
     private boolean deleteInstances() throws ApiFailure, InterruptedException {
-      time.pause(START_DELAY);
+      time.delay(START_DELAY);
       while (isLeader.getAsBoolean() && currentCrd().isPresent()) {
         if (served.isTerminating(name, uid)) {
           Optional<ResourceDefinition> resource = served.deletionResource(name);

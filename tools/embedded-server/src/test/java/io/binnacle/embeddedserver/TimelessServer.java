@@ -94,6 +94,11 @@ public final class TimelessServer implements AutoCloseable {
     }
 
     @Override
+    public void delay(Duration duration) throws InterruptedException {
+      system.delay(duration);
+    }
+
+    @Override
     public void join(Thread thread) throws InterruptedException {
       system.join(thread);
     }

@@ -132,7 +132,7 @@ public final class NamespaceController implements ServerController {
       return Outcome.DONE;
     }
     if (!deletion.hasStarted) {
-      time.pause(START_DELAY);
+      time.delay(START_DELAY);
       deletion.hasStarted = true;
     }
     if (!deleter.isTerminating(key.name(), deletion.uid)) {
