@@ -16,6 +16,7 @@ var verbs = map[string]func(*sandbox, step) []action{
 	"patch":     onTarget(patch),
 	"own":       onTarget(own),
 	"delete":    onTarget(remove),
+	"purge":     purge,
 	"evict":     onTarget(evict),
 	"exit":      onRunningPod(exit),
 	"probe":     onRunningPod(probe),
@@ -100,6 +101,16 @@ func remove(b *sandbox, s step, target canonicalObject) int {
 		collectPods(b, target.name)
 	}
 	return status
+}
+
+// purge deletes an object, and then removes its finalizers. The clusters settle in between, so both see the object
+// terminating. Without a finalizer, a controller would see that state only by chance.
+func purge(b *sandbox, s step) []action {
+	return slices.Concat(onTarget(remove)(b, s), onTarget(removeFinalizers)(b, s))
+}
+
+func removeFinalizers(b *sandbox, _ step, target canonicalObject) int {
+	return b.send(http.MethodPatch, b.path(target.reference), object{"metadata": object{"finalizers": nil}})
 }
 
 // quarantine stands for the 40 seconds that the pod garbage collector waits after a node is gone.

@@ -87,6 +87,7 @@ changes:
   - *measure
   - !any [*kubelet, {+: *pod, with: {metadata: {name: six}}}]
   - *pod-change
+  - !any [*measure, {do: purge, kind: Pod, pick: *pick, with: {gracePeriodSeconds: 0}}]
   - do: patch
     kind: Fleet
     with: !any
