@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Makes a server a member of a cluster at its first start.
 ///
@@ -44,6 +46,8 @@ import java.util.random.RandomGenerator;
 /// The request, the response and the file are trees instead of records, so that startup does not
 /// wait for Jackson to load here or in that member.
 public final class ClusterJoin {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+
   private static final String FILE = "entrance.json";
   private static final String KEY_FILE = "join.key";
 
@@ -54,6 +58,8 @@ public final class ClusterJoin {
 
   private static final int KEY_BYTES = 32;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+  private static final int MAX_ATTEMPTS = 30;
 
   private final Path data;
   private final RandomGenerator random;
@@ -115,14 +121,31 @@ public final class ClusterJoin {
   /// returns the members from the earlier response.
   ///
   /// @param caHash the hash of the expected CA
-  /// @throws SpiException when the cluster has another CA or rejects this server
-  public Entrance join(JoinTarget target, String caHash, Applicant applicant) throws SpiException {
+  /// @return empty if this server was stopped while it waited for the cluster
+  /// @throws SpiException when the cluster has another CA, rejects this server or stays unavailable
+  public Optional<Entrance> join(
+      JoinTarget target, String caHash, Applicant applicant, RetryPause pause)
+      throws SpiException, InterruptedException {
     String ca = CaDiscovery.fetchCa(target.host(), target.port(), caHash, TIMEOUT);
-    ApiResponse response = sendRequest(target, ca, applicant, serverKey());
-    if (refusesToken(response) && wasAccepted(caHash)) {
-      return recordedEntrance();
+    String serverKey = serverKey();
+    ApiResponse response = sendRequest(target, ca, applicant, serverKey);
+    for (int attempts = 1; attempts < MAX_ATTEMPTS && isUnavailable(response); attempts++) {
+      LOG.atWarn().addKeyValue("cause", response.message()).log("cannot join yet; retrying");
+      if (pause.isStopped(RETRY_INTERVAL)) {
+        return Optional.empty();
+      }
+      response = sendRequest(target, ca, applicant, serverKey);
     }
-    ObjectValue responseBody = requireAccepted(response, target);
+    if (refusesToken(response) && wasAccepted(caHash)) {
+      return Optional.of(recordedEntrance());
+    }
+    return Optional.of(store(requireAccepted(response, target), target, caHash, applicant));
+  }
+
+  /// Checks and stores the response of the member that has accepted this server.
+  private Entrance store(
+      ObjectValue responseBody, JoinTarget target, String caHash, Applicant applicant)
+      throws SpiException {
     Map<String, String> files = TextMaps.read(responseBody, "files");
     if (!CaHash.ofAll(files.getOrDefault("pki/ca.crt", "")).contains(caHash)) {
       throw CommandErrors.failure(
@@ -164,6 +187,11 @@ public final class ClusterJoin {
     } catch (IOException e) {
       throw CommandErrors.fileFailure(file + ": cannot be read or written", e);
     }
+  }
+
+  /// Whether the cluster is busy with other joins or has no leader, as during an election.
+  private static boolean isUnavailable(ApiResponse response) {
+    return response.status() == 429 || response.status() == 503;
   }
 
   private static boolean refusesToken(ApiResponse response) {

@@ -35,13 +35,6 @@ public final class SecretJoin {
   private final Path data;
   private final Clock clock;
 
-  /// Waits between two attempts.
-  @FunctionalInterface
-  public interface Pause {
-    /// Returns true if the server must stop instead.
-    boolean isStopped(Duration timeout) throws InterruptedException;
-  }
-
   /// @param data the data directory, which the caller has locked
   public SecretJoin(Configuration configuration, Path data, Clock clock) {
     this.configuration = configuration;
@@ -77,7 +70,7 @@ public final class SecretJoin {
   /// Waits until a server without a store has a cluster.
   ///
   /// @return the settings with which its store starts; empty if it was stopped before
-  public Optional<PeerSettings> enter(PeerSettings self, Pause pause)
+  public Optional<PeerSettings> enter(PeerSettings self, RetryPause pause)
       throws SpiException, InterruptedException {
     PeerSettings recorded = recorded(data, self);
     if (FounderId.read(data.resolve("pki"), self.name())

@@ -2,6 +2,7 @@ package io.binnacle.cli.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.httpserver.HttpServer;
@@ -28,12 +29,15 @@ import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nodes that ask a server of the cluster to let them in.
 @Timeout(60)
@@ -43,7 +47,9 @@ class ClusterJoinTest {
   @TempDir private Path directory;
 
   private HttpServer server;
-  private volatile boolean tokenHasExpired;
+
+  /// The status with which the server rejects joins; 0 if it accepts them.
+  private volatile int rejection;
 
   @BeforeEach
   void serve() throws Exception {
@@ -84,8 +90,8 @@ class ClusterJoinTest {
   }
 
   private Response answer(RawRequest request) {
-    if (tokenHasExpired) {
-      return new Response.Content(401, "application/json", new byte[0]);
+    if (rejection != 0) {
+      return new Response.Content(rejection, "application/json", new byte[0]);
     }
     ObjectValue.Builder files = ObjectValue.builder();
     try {
@@ -109,12 +115,48 @@ class ClusterJoinTest {
   }
 
   private Entrance join(String node, boolean storeOnly) throws Exception {
+    return join(node, storeOnly, _ -> fail("a retry")).orElseThrow();
+  }
+
+  private Optional<Entrance> join(String node, boolean storeOnly, RetryPause pause)
+      throws Exception {
     return new ClusterJoin(directory.resolve(node), new Random(1))
         .join(
             new JoinTarget("127.0.0.1", server.address().getPort()),
             CaHash.of(Files.readString(keys().resolve("ca.crt"))),
             new ClusterJoin.Applicant(
-                "abcdef.0123456789abcdef", node, "127.0.0.1:2381", true, storeOnly));
+                "abcdef.0123456789abcdef", node, "127.0.0.1:2381", true, storeOnly),
+            pause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {429, 503})
+  void aJoinWaitsUntilTheClusterIsAvailable(int status) throws Exception {
+    rejection = status;
+    RetryPause untilAvailable =
+        _ -> {
+          rejection = 0;
+          return false;
+        };
+
+    assertThat(join("b", /* storeOnly= */ false, untilAvailable))
+        .containsInstanceOf(Entrance.Join.class);
+  }
+
+  @Test
+  void aJoinFailsIfTheClusterStaysUnavailable() {
+    rejection = 503;
+
+    assertThatThrownBy(() -> join("b", /* storeOnly= */ false, _ -> false))
+        .hasMessage("--join: the server returned 503");
+  }
+
+  @Test
+  void aSignalStopsAJoinThatWaits() throws Exception {
+    rejection = 503;
+
+    assertThat(join("b", /* storeOnly= */ false, _ -> true)).isEmpty();
+    assertThat(ClusterJoin.hasRecord(directory.resolve("b"))).isFalse();
   }
 
   @Test
@@ -148,7 +190,7 @@ class ClusterJoinTest {
     Entrance entrance = join("b");
     assertThat(entrance).isEqualTo(new Entrance.Join(CLUSTER, Map.of("a", "127.0.0.1:2380"), true));
 
-    tokenHasExpired = true;
+    rejection = 401;
     assertThat(join("b")).isEqualTo(entrance);
     assertThatThrownBy(() -> join("c")).hasMessageStartingWith("--token: ");
   }
@@ -163,7 +205,7 @@ class ClusterJoinTest {
         authority,
         StandardCopyOption.REPLACE_EXISTING);
 
-    tokenHasExpired = true;
+    rejection = 401;
     assertThatThrownBy(() -> join("b")).hasMessageStartingWith("--token: ");
   }
 }

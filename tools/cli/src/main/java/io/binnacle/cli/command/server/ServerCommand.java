@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cli.join.JoinTarget;
+import io.binnacle.cli.join.RetryPause;
 import io.binnacle.cli.join.SecretJoin;
 import io.binnacle.cluster.join.ClusterSecret;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -44,7 +45,7 @@ public final class ServerCommand {
   /// Returns the settings of a starting member, whose data directory must be locked.
   ///
   /// @return empty if the server was stopped while it waited for the others
-  static Optional<PeerSettings> enterCluster(CommandCall call, Path data, SecretJoin.Pause pause)
+  static Optional<PeerSettings> enterCluster(CommandCall call, Path data, RetryPause pause)
       throws SpiException, InterruptedException {
     Configuration configuration = call.configuration();
     PeerSettings settings = peerSettings(configuration);
@@ -53,7 +54,7 @@ public final class ServerCommand {
     }
     return configuration.isSet(Setting.SERVERS)
         ? new SecretJoin(configuration, data, call.clock()).enter(settings, pause)
-        : Optional.of(settings.withEntrance(beginOrJoinCluster(configuration, data, settings)));
+        : beginOrJoinCluster(configuration, data, settings, pause).map(settings::withEntrance);
   }
 
   /// Checks that the store is replicated or shared, which joining a cluster requires.
@@ -163,10 +164,11 @@ public final class ServerCommand {
 
   /// Returns how this server gets into its cluster: by beginning it or by joining it. At the first
   /// start with `--join`, asks the cluster to accept it.
-  private static Entrance beginOrJoinCluster(
-      Configuration configuration, Path data, PeerSettings settings) throws SpiException {
+  private static Optional<Entrance> beginOrJoinCluster(
+      Configuration configuration, Path data, PeerSettings settings, RetryPause pause)
+      throws SpiException, InterruptedException {
     if (configuration.isTrue(Setting.INIT)) {
-      return new Entrance.Init();
+      return Optional.of(new Entrance.Init());
     }
     if (!configuration.isSet(Setting.JOIN)) {
       throw new ConfigurationException(
@@ -183,6 +185,7 @@ public final class ServerCommand {
                 settings.name(),
                 settings.advertised(),
                 configuration.isTrue(Setting.LEARNER),
-                configuration.isTrue(Setting.STORE_ONLY)));
+                configuration.isTrue(Setting.STORE_ONLY)),
+            pause);
   }
 }
