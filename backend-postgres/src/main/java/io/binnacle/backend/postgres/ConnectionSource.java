@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -40,6 +41,18 @@ final class ConnectionSource extends PGSimpleDataSource {
 
   private final transient Optional<Path> passwordFile;
   private final transient Optional<String> searchPath;
+  private final transient AtomicLong opened = new AtomicLong();
+
+  /// A connection could not be opened. The message, the state and the cause are the driver's.
+  private static final class FailedAttempt extends SQLException {
+    /// How many connections had been opened when the attempt began.
+    private final long openedBefore;
+
+    FailedAttempt(SQLException failure, long openedBefore) {
+      super(failure.getMessage(), failure.getSQLState(), failure.getCause());
+      this.openedBefore = openedBefore;
+    }
+  }
 
   ConnectionSource(PostgresPlugin.Config config) {
     passwordFile = config.passwordFile();
@@ -58,6 +71,22 @@ final class ConnectionSource extends PGSimpleDataSource {
 
   @Override
   public Connection getConnection() throws SQLException {
+    long openedBefore = opened.get();
+    try {
+      Connection connection = openSession();
+      opened.incrementAndGet();
+      return connection;
+    } catch (SQLException e) {
+      throw new FailedAttempt(e, openedBefore);
+    }
+  }
+
+  /// Whether this is a failure to connect, and the database has accepted a connection since.
+  boolean isOutdated(SQLException failure) {
+    return failure instanceof FailedAttempt attempt && attempt.openedBefore < opened.get();
+  }
+
+  private Connection openSession() throws SQLException {
     Connection connection = logIn();
     try {
       Transaction session = new Transaction(connection);

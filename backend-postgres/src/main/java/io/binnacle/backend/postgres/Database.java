@@ -241,8 +241,10 @@ final class Database implements AutoCloseable {
       try {
         return pool.getConnection();
       } catch (SQLTransientConnectionException e) {
-        // With a cause the database cannot be reached; without one the pool is busy.
-        if (e.getCause() instanceof SQLException cause) {
+        // With a cause the database cannot be reached; without one the pool is busy. The pool
+        // reports a cause until its next attempt, up to five seconds later. By then the heartbeats
+        // may have reconnected, and a server that reports itself as ready must not fail requests.
+        if (e.getCause() instanceof SQLException cause && !source.isOutdated(cause)) {
           throw cause;
         }
       }

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
+import io.binnacle.testing.PostgresServer;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Files;
@@ -135,6 +137,30 @@ class FailuresTest {
             return false;
           }
         });
+  }
+
+  @Test
+  void requestsSucceedOnceAnyConnectionReachesTheDatabaseAgain() throws Exception {
+    ConnectionSource source = new ConnectionSource(config);
+    StoreDirectory directory = new StoreDirectory(folder.resolve("b"));
+    NewestRevision newest = new NewestRevision();
+    RollbackDetector rollbacks = new RollbackDetector(directory, newest);
+    Database.Work<Long> revision = (_, state) -> state.revision();
+    try (Database database = new Database(source, 1, newest, rollbacks, (_, _) -> {})) {
+      long before = database.open(directory, (_, state) -> state.revision());
+      PostgresServer.shared().crash();
+      try {
+        // Meanwhile, the pause between the pool's attempts to connect grows to seconds.
+        for (int i = 0; i < 7; i++) {
+          assertThat(failureOf(() -> database.read(Deadline.usual(), revision)))
+              .isEqualTo(Code.NO_LEADER);
+        }
+      } finally {
+        PostgresServer.shared().start();
+      }
+      source.getConnection().close();
+      assertThat(database.read(Deadline.usual(), revision)).isEqualTo(before);
+    }
   }
 
   @Test
