@@ -114,7 +114,6 @@ class UpstreamIntegrationIT {
 
   private static void assertResults(List<Case> tests, Path outputs, Predicate<Case> shouldPass)
       throws IOException {
-    assertThat(tests).isNotEmpty();
     List<String> surprises = new ArrayList<>();
     for (Case test : tests) {
       boolean passes =

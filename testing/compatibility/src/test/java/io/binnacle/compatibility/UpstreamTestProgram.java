@@ -47,6 +47,7 @@ final class UpstreamTestProgram {
   ///
   /// @param host the command in which the tests run, which provides the programs that they start
   Path run(List<Case> cases, String label, List<String> host) throws Exception {
+    assertThat(cases).as("tests whose whole name matches -Donly").isNotEmpty();
     Stream.of("unshare", "ip", "bash", "setsid")
         .forEach(tool -> new Tool(tool, "Kubernetes' integration tests").require());
     Path outputs = Files.createTempDirectory(directory, label + "-");
