@@ -96,10 +96,12 @@ class StoredClusterTest {
   @Test
   void aServerThatIsStillRunningIsFound() throws Exception {
     String token = "0b0e8a52-6f0d-4b53-9c56-3f1f4c1f7a10";
+    String script = "echo ready; read line";
     Process server =
-        new ProcessBuilder("/bin/sh", "-c", "read line", "-Dbinnacle.cluster.token=" + token)
-            .start();
+        new ProcessBuilder("/bin/sh", "-c", script, "-Dbinnacle.cluster.token=" + token).start();
     try {
+      // Linux lets start return before the new process has its command line.
+      assertThat(server.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
       Files.writeString(
           cluster.directory().resolve("server.pid"), server.pid() + " " + token + "\n");
       assertThat(new BackgroundServer(cluster).process()).contains(server.toHandle());
