@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The README's command `./run`, and the command with which the quick starts build the jar.
+/// The README's command `./run`, and the Maven command of the installation page.
 class RunScriptIT {
   private static final String NO_JDK =
       "Binnacle needs JDK 25 or later: install one from https://adoptium.net or your package manager, and"
@@ -70,12 +70,13 @@ class RunScriptIT {
   @Test
   @Tag(Tier.LONG)
   @Tag(Suite.DOCS)
-  void theQuickStartsBuildTheJarWithoutRunningTests() throws Exception {
+  void theManualsMavenCommandBuildsTheJarWithoutRunningTests() throws Exception {
     ProcessResult ended =
         shell(
             UNPACK
                 + """
-                $(grep '^mvn ' docs/getting-started/install.md) -Dmaven.install.skip >&2
+                install=$(grep -o 'mvn [^`]* install' docs/getting-started/install.md)
+                $install -Dmaven.install.skip >&2
                 find . -name '*-reports' -o -path ./distribution/target/binnacle.jar
                 """,
             Map.of());
