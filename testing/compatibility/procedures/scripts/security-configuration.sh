@@ -21,7 +21,6 @@ save 'kind: AuthenticationConfiguration' authentication.yaml
 run '--requestheader-client-ca-file' 'dev=config check --authentication-config authentication.yaml'
 
 page security/authorization
-run 'Node,RBAC' 'server=config check'
 run 'RBAC,Webhook' 'server=config check'
 save 'kind: AuthorizationConfiguration' authorization.yaml
 

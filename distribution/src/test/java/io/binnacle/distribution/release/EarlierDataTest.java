@@ -99,7 +99,8 @@ class EarlierDataTest {
   /// Compares all objects, then writes: what comes now is later than all that clients have seen.
   private static void goesOn(Path data, Map<String, ObjectValue> before, long revision)
       throws Exception {
-    try (ServerHere server = ServerHere.start(data)) {
+    try (ServerHere server =
+        ServerHere.start(data, "--controllers=-*", "--scheduler=false", "--nodes=0")) {
       ApiClient admin = server.admin();
       Map<String, ObjectValue> now = objects(admin);
       assertThat(withoutCompleted(now))

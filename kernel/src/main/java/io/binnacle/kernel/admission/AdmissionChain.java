@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /// Calls the admission plugins in their order. Thread-safe.
@@ -43,13 +42,7 @@ public final class AdmissionChain {
   /// A plugin with its name and its place in the order.
   ///
   /// @param order plugins with lower numbers are called first
-  /// @param isActive whether the plugin is called at all
-  public record OrderedPlugin(
-      String name, int order, AdmissionPlugin plugin, BooleanSupplier isActive) {
-    public OrderedPlugin(String name, int order, AdmissionPlugin plugin) {
-      this(name, order, plugin, () -> true);
-    }
-  }
+  public record OrderedPlugin(String name, int order, AdmissionPlugin plugin) {}
 
   /// What decides which plugins handle a request.
   private record Target(Operation operation, GroupVersionResource resource, String subresource) {}
@@ -62,18 +55,14 @@ public final class AdmissionChain {
       AdmissionMetrics.Timer validation) {}
 
   private record Step<P extends AdmissionPlugin>(
-      String name, P plugin, BooleanSupplier isActive, AdmissionMetrics.Timer timer) {
+      String name, P plugin, AdmissionMetrics.Timer timer) {
 
     /// @throws ApiException if the plugin cannot take part in a dry run
-    boolean isCalledFor(AdmissionRequest request) {
-      if (!isActive.getAsBoolean()) {
-        return false;
-      }
+    void checkDryRun(AdmissionRequest request) {
       if (request.dryRun() && plugin.sideEffects()) {
         throw ApiErrors.badRequest(
             "admission plugin \"" + name + "\" has side effects and does not support dry run");
       }
-      return true;
     }
 
     void warn(List<String> warnings, RequestScope scope) {
@@ -142,7 +131,7 @@ public final class AdmissionChain {
           && plugin.handles(target.operation(), target.resource(), target.subresource())) {
         AdmissionMetrics.Timer timer =
             metrics.pluginTimer(metricsName(entry.name()), type, target.operation().name());
-        steps.add(new Step<>(entry.name(), phase.cast(plugin), entry.isActive(), timer));
+        steps.add(new Step<>(entry.name(), phase.cast(plugin), timer));
       }
     }
     return steps;
@@ -174,10 +163,9 @@ public final class AdmissionChain {
       Steps steps, AdmissionRequest request, RequestScope scope, RequestAdmission admission) {
     AdmissionRequest current = request;
     for (Step<MutatingAdmission> step : steps.mutating()) {
-      if (step.isCalledFor(current)) {
-        ClientThreadLimit.awaitTurn();
-        current = mutate(step, current, scope, admission);
-      }
+      step.checkDryRun(current);
+      ClientThreadLimit.awaitTurn();
+      current = mutate(step, current, scope, admission);
     }
     return current;
   }
@@ -221,10 +209,9 @@ public final class AdmissionChain {
     boolean rejected = true;
     try {
       for (Step<ValidatingAdmission> step : steps.validating()) {
-        if (step.isCalledFor(request)) {
-          ClientThreadLimit.awaitTurn();
-          validate(step, request, scope, admission);
-        }
+        step.checkDryRun(request);
+        ClientThreadLimit.awaitTurn();
+        validate(step, request, scope, admission);
       }
       rejected = false;
     } finally {

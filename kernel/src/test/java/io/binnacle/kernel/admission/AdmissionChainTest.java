@@ -30,7 +30,6 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -175,16 +174,13 @@ class AdmissionChainTest {
             return Verdict.allowed();
           }
         };
-    AtomicBoolean isActive = new AtomicBoolean();
-    AdmissionChain chain = chain(List.of(new OrderedPlugin("a", 1, statusOnly, isActive::get)));
+    AdmissionChain chain = chain(List.of(new OrderedPlugin("a", 1, statusOnly)));
 
-    chain.validate(request("status", false), scope);
-    isActive.set(true);
     for (String subresource : List.of("", "status", "", "status")) {
       chain.validate(request(subresource, false), scope);
     }
 
-    assertThat(asked).containsExactly("handles 'status'", "handles ''", "validate", "validate");
+    assertThat(asked).containsExactly("handles ''", "handles 'status'", "validate", "validate");
   }
 
   @Test

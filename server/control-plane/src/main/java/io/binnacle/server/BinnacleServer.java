@@ -2,7 +2,6 @@ package io.binnacle.server;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -259,16 +258,6 @@ public final class BinnacleServer implements AutoCloseable {
         .keys()
         .pki()
         .adminKubeconfig(address().toString(), parts.runtime().names().ownCertificateName());
-  }
-
-  /// Whether a ready server runs the controllers that no setting selects: not in a cluster that a
-  /// release without controllers created.
-  public boolean runsDefaultControllers() {
-    return parts
-        .openStore()
-        .get()
-        .filter(open -> open.follows(ClusterDefault.CONTROLLERS))
-        .isPresent();
   }
 
   /// The Kubernetes version of a ready server, which may be that of its store.

@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -34,7 +35,6 @@ import io.binnacle.memory.MemoryBudget;
 import io.binnacle.server.authorization.AuthorizationMetrics;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.authorization.ControllerAccount;
-import io.binnacle.server.authorization.NodeAuthorization;
 import io.binnacle.server.authorization.StartupHealthAuthorizer;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.health.ObjectStoreHealthChecks;
@@ -124,11 +124,10 @@ final class RequestComponentsFactory {
             clientCertificates(),
             extensions.start(ExtensionPoint.AUTHENTICATION, options.authenticators()),
             options.tokens().audiences());
-    NodeAuthorization nodes = startAuthorizers();
     AuthorizationChain authorization =
         new AuthorizationChain(
             List.of(ControllerAccount.AUTHORIZER),
-            nodes::authorizers,
+            startAuthorizers(),
             List.of(
                 new StartupHealthAuthorizer(runtime.lifecycle()::hasStarted),
                 new DashboardAuthorizer()));
@@ -148,8 +147,7 @@ final class RequestComponentsFactory {
 
     AdmissionChain admission =
         new AdmissionChain(
-            extensions.startAdmission(
-                authorization, clusterDefault -> store.defaults().contains(clusterDefault)),
+            extensions.startAdmission(authorization),
             new AdmissionObjectConverter(
                 api.catalog(),
                 api.objects()::get,
@@ -198,7 +196,6 @@ final class RequestComponentsFactory {
         limits,
         authentication,
         authorization,
-        nodes,
         admission,
         aggregation);
   }
@@ -213,14 +210,11 @@ final class RequestComponentsFactory {
     return auditLog;
   }
 
-  private NodeAuthorization startAuthorizers() throws SpiException {
+  private Supplier<List<Authorizer>> startAuthorizers() throws SpiException {
     AuthorizationMetrics metrics =
         new AuthorizationMetrics(
             runtime.metrics().kubernetesMeters(), runtime.clock(), runtime.names().serverId());
-    return new NodeAuthorization(
-        options,
-        ConfiguredAuthorizers.start(options, extensions, runtime.fileWatcher(), metrics),
-        choice -> ConfiguredAuthorizers.startMode(choice, extensions, metrics, options.features()));
+    return ConfiguredAuthorizers.start(options, extensions, runtime.fileWatcher(), metrics);
   }
 
   private List<PathHandler> ownPaths(

@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import java.util.List;
 import io.binnacle.apis.token.ExternalSigner;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
@@ -49,7 +50,6 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PeerTls;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -199,7 +199,9 @@ final class Startup {
         open.isPresent() ? startApi(api, extensions, store, open.get(), frontend) : _ -> {};
 
     closeAt(ShutdownStage.SERVICES, StoreRetries.whileUnavailable(services.maintenance()::start));
-    services.doctor().start(open.map(OpenStore::defaults).orElse(Set.of()), runtime.background());
+    services
+        .doctor()
+        .start(open.map(OpenStore::controllers).orElse(List.of()), runtime.background());
     if (options.isStoreOnly()) {
       LOG.atInfo()
           .addKeyValue("address", frontend.address())

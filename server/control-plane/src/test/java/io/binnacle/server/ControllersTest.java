@@ -42,9 +42,7 @@ class ControllersTest {
   private void start(String... names) throws Exception {
     ControllerOptions controllers =
         new ControllerOptions(
-            List.of(ExtensionChoice.of(ExtensionPoint.CONTROLLERS, "marking", "test")),
-            List.of(),
-            List.of());
+            List.of(ExtensionChoice.of(ExtensionPoint.CONTROLLERS, "marking", "test")));
     for (String name : names) {
       servers.add(
           new MemberServer(

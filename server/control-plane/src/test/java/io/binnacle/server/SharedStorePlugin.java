@@ -19,7 +19,6 @@ import io.binnacle.server.options.EncryptionOptions;
 import io.binnacle.server.options.EtcdEndpointOptions;
 import io.binnacle.server.options.FlowControlOptions;
 import io.binnacle.server.options.KubeletOptions;
-import io.binnacle.server.options.NodeAuthorizationOptions;
 import io.binnacle.server.options.ResourceOptions;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.options.ShutdownOptions;
@@ -123,7 +122,6 @@ public final class SharedStorePlugin implements Plugin {
         audit,
         Optional.empty(),
         etcd,
-        NodeAuthorizationOptions.NONE,
         StartupManifests.NONE,
         ResourceOptions.DEFAULTS,
         TlsPolicy.DEFAULT,

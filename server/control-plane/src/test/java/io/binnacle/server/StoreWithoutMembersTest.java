@@ -25,9 +25,7 @@ class StoreWithoutMembersTest {
       "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + MarkingController.LEASE;
   private static final ControllerOptions CONTROLLERS =
       new ControllerOptions(
-          List.of(ExtensionChoice.of(ExtensionPoint.CONTROLLERS, "marking", "test")),
-          List.of(),
-          List.of());
+          List.of(ExtensionChoice.of(ExtensionPoint.CONTROLLERS, "marking", "test")));
 
   private final SharedStore store = new SharedStore();
   private final List<MemberServer> servers = new ArrayList<>();

@@ -1,10 +1,10 @@
 package io.binnacle.server;
 
+import io.binnacle.cluster.release.ControllersMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.cluster.release.VersionRecord;
@@ -77,7 +77,7 @@ class VersionRecordTest {
 
   @Test
   void aProposalLosesToTheFirstWriteOfAnotherServer() throws Exception {
-    assertThat(ClusterDefault.CONTROLLERS.enableIfNew(store.state)).isTrue();
+    var _ = ControllersMarker.put(store.state);
 
     VersionRecord.propose(store.state, V137);
 

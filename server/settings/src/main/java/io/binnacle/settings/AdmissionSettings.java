@@ -6,7 +6,6 @@ import static io.binnacle.settings.SettingType.NAMES;
 import static io.binnacle.settings.SettingType.SECONDS;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.kernel.plugin.ExtensionPoint;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,16 +85,6 @@ public final class AdmissionSettings {
     }
     names.removeAll(configuration.pluginNames(disable));
     return names;
-  }
-
-  /// Returns an admission plugin that a setting implies; none if the configuration already enables
-  /// or disables it.
-  public List<ExtensionChoice> unlessSpecified(
-      Configuration configuration, String plugin, Setting<?> impliedBy) {
-    return configuration.pluginNames(enable).contains(plugin)
-            || configuration.pluginNames(disable).contains(plugin)
-        ? List.of()
-        : List.of(configuration.choice(ExtensionPoint.ADMISSION, plugin, impliedBy));
   }
 
   /// Returns the choice with the flags that override keys in its section.

@@ -10,7 +10,6 @@ import static io.binnacle.settings.SettingType.text;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
-import io.binnacle.server.options.NodeAuthorizationOptions;
 import io.binnacle.server.options.authorization.AuthorizationConfiguration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
@@ -32,12 +31,10 @@ public final class AuthorizerSettings {
   static final String NODE_RESTRICTION = "node-restriction";
 
   public final Setting<List<String>> mode =
-      common(Topic.AUTHORIZATION, "authorization-mode", list("MODES").orElse("RBAC"))
+      common(Topic.AUTHORIZATION, "authorization-mode", list("MODES").orElse("Node,RBAC"))
           .help(
-              "Authorizers; new HA clusters use Node,RBAC. They run in order. Choose from Node,"
-                  + " RBAC, ABAC, Webhook, AlwaysAllow, AlwaysDeny and those of plugins. The"
-                  + " default is Node,RBAC only for a cluster that was created with --init, and"
-                  + " with --real-nodes.");
+              "Authorizers, which run in order. Choose from Node, RBAC, ABAC, Webhook, AlwaysAllow,"
+                  + " AlwaysDeny and those of plugins.");
   public final Setting<Path> configFile =
       flag(Topic.AUTHORIZATION, "authorization-config", FILE)
           .help("AuthorizationConfiguration file, as an alternative to --authorization-mode.");
@@ -153,22 +150,6 @@ public final class AuthorizerSettings {
       // The server reports it when it reads the file.
       return false;
     }
-  }
-
-  /// Returns what depends on the cluster's default, which applies only if the configuration does
-  /// not specify the authorizers. A cluster that is created without the Node authorizer does not
-  /// get that default, so that members that join do not differ from the first one.
-  public NodeAuthorizationOptions nodeAuthorization(Configuration configuration, boolean isMember) {
-    if (configuration.isSet(mode)
-        || configuration.isSet(configFile)
-        || configuration.isTrue(Setting.REAL_NODES)) {
-      return new NodeAuthorizationOptions(
-          isMember && usesNodeAuthorizer(configuration), Optional.empty(), List.of());
-    }
-    return new NodeAuthorizationOptions(
-        isMember,
-        Optional.of(choice(configuration, NODE, mode)),
-        Setting.ADMISSION.unlessSpecified(configuration, NODE_RESTRICTION, mode));
   }
 
   /// Whether `AlwaysAllow` is among the modes.

@@ -22,7 +22,6 @@ public final class Configuration {
   private static final Map<Setting<?>, String> REAL_NODE_DEFAULTS =
       Map.of(
           Setting.BIND_ADDRESS, "0.0.0.0",
-          Setting.AUTHORIZATION.mode, "Node,RBAC",
           Setting.AUTHENTICATION.bootstrapTokenAuth, "true",
           Setting.KUBELETS.preferredAddressTypes, "InternalIP,ExternalIP,Hostname");
 

@@ -219,7 +219,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
       common(Topic.GENERAL, "real-nodes", OFF)
           .help(
               "Prepare the cluster for nodes that join with kubeadm. Changes these defaults:"
-                  + " listens on 0.0.0.0; enables the Node authorizer, bootstrap tokens, pod CIDR"
+                  + " listens on 0.0.0.0; enables bootstrap tokens, pod CIDR"
                   + " allocation and the add-ons; connects to kubelets by InternalIP and verifies"
                   + " them against the cluster CA; simulates no nodes or load balancers. Explicit"
                   + " settings take precedence. Requires Kubernetes 1.36 or later.");

@@ -78,6 +78,9 @@ class UpgradeIT {
     try (UpgradedServer a = UpgradedServer.member(folder, "a", flags);
         UpgradedServer b = UpgradedServer.member(folder, "b", flags);
         UpgradedServer c = UpgradedServer.member(folder, "c", flags)) {
+      if (isFirst) {
+        List.of(a, b, c).forEach(UpgradedServer::keepControllersDisabled);
+      }
       a.addFlags("--init");
       a.start(oldJar);
       for (UpgradedServer server : List.of(b, c)) {
@@ -216,6 +219,7 @@ class UpgradeIT {
     try (UpgradedServer a = UpgradedServer.member(folder, "a", "--init");
         UpgradedServer b = UpgradedServer.member(folder, "b", "--learner");
         UpgradedServer c = UpgradedServer.member(folder, "c")) {
+      List.of(a, b).forEach(UpgradedServer::keepControllersDisabled);
       // The first release cannot read the RSA token key that a new cluster would have.
       a.start(oldJar);
       a.stop();
@@ -292,6 +296,9 @@ class UpgradeIT {
   void singleServerRollsBackWithAllWrites(EarlierRelease release) throws Exception {
     Path oldJar = release.jar();
     try (UpgradedServer server = new UpgradedServer(folder, "single", "dev", "--store=h2")) {
+      if (release == EarlierRelease.V0_1_0) {
+        server.keepControllersDisabled();
+      }
       server.start(oldJar);
       server.kubectlOutput("", "create", "configmap", "by-old");
       server.stop();

@@ -27,6 +27,7 @@ final class UpgradedServer implements AutoCloseable {
   private final Path home;
   private final int port;
   private final List<String> commandLine = new ArrayList<>();
+  private final List<String> flagsOfThisRelease = new ArrayList<>();
   private Optional<Background> server = Optional.empty();
   private Optional<Path> jar = Optional.empty();
 
@@ -51,6 +52,11 @@ final class UpgradedServer implements AutoCloseable {
   /// Adds flags for all later starts.
   void addFlags(String... flags) {
     commandLine.addAll(List.of(flags));
+  }
+
+  /// Takes the upgrade step for a cluster of release 0.1.0, which lacks these flags.
+  void keepControllersDisabled() {
+    flagsOfThisRelease.addAll(List.of("--controllers=-*", "--scheduler=false", "--nodes=0"));
   }
 
   void joinBy(UpgradedServer member) throws Exception {
@@ -90,6 +96,9 @@ final class UpgradedServer implements AutoCloseable {
   private Background launch(Path newJar, String... moreFlags) throws IOException {
     List<String> command = java(newJar);
     command.addAll(commandLine);
+    if (newJar.equals(JarServer.jar())) {
+      command.addAll(flagsOfThisRelease);
+    }
     command.addAll(List.of(moreFlags));
     Background started = Background.start(command, home, ENVIRONMENT);
     jar = Optional.of(newJar);

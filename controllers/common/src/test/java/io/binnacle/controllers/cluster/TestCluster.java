@@ -84,7 +84,7 @@ public final class TestCluster implements AutoCloseable {
                     List.of(choice(ExtensionPoint.AUTHENTICATION, Administrators.NAME)),
                     List.of(choice(ExtensionPoint.AUTHORIZATION, "rbac")),
                     ADMISSION.stream().map(name -> choice(ExtensionPoint.ADMISSION, name)).toList(),
-                    new ControllerOptions(controllers, List.of(), List.of()))
+                    new ControllerOptions(controllers))
                 .withKubernetes(BuiltInApis.of(features)),
             plugins,
             new ServerEnvironment(

@@ -21,9 +21,9 @@ import java.util.Optional;
 /// @param yieldToRealNodes whether `hollow-0`, `hollow-1` and so on stop running pods when a real
 ///   kubelet registers; true for the default node of `dev`
 /// @param requireReferences whether Pods wait for the ConfigMaps, Secrets and keys that they use;
-///   true in new `dev` clusters
+///   true in `dev`
 /// @param runCommands whether Pods that may finish run the commands that the simulated shell knows,
-///   such as `exit 42`; true in new `dev` clusters
+///   such as `exit 42`; true in `dev`
 /// @param clientCaFile CAs whose client certificates the kubelet accepts, in addition to the
 ///   cluster CA; defaults to `--client-ca-file`
 public record HollowNodesSettings(

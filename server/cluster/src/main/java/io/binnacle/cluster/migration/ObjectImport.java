@@ -1,5 +1,6 @@
 package io.binnacle.cluster.migration;
 
+import io.binnacle.cluster.release.ControllersMarker;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -10,7 +11,6 @@ import io.binnacle.apis.allocation.Allocation;
 import io.binnacle.apis.allocation.AllocationObjects;
 import io.binnacle.apis.allocation.ServiceAllocations;
 import io.binnacle.cluster.migration.UpstreamDecoder.BuiltInObject;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -148,11 +148,8 @@ public final class ObjectImport {
       }
     }
     addMissingAllocations(revision);
-    for (ClusterDefault chosen :
-        List.of(ClusterDefault.CONTROLLERS, ClusterDefault.NO_SIMULATION)) {
-      Entry entry = chosen.entry(revision);
-      converted.put(entry.key(), entry);
-    }
+    Entry marker = ControllersMarker.entry(revision);
+    converted.put(marker.key(), marker);
     for (Entry entry : VersionRecord.entries(KubernetesRelease.of(catalog.features()), revision)) {
       converted.put(entry.key(), entry);
     }

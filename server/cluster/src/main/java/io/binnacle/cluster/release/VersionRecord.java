@@ -1,5 +1,6 @@
 package io.binnacle.cluster.release;
 
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
@@ -76,22 +77,21 @@ public final class VersionRecord {
   /// Whether no server has decided the version of a store yet.
   public static boolean isUndecided(Store store) throws StorageException {
     return read(store).isEmpty()
-        && !ClusterDefault.CONTROLLERS.isEnabled(store)
-        && !ClusterDefault.hasObjects(store);
+        && !ControllersMarker.exists(store)
+        && !InternalKeys.hasObjects(store);
   }
 
   /// Records the version of a store that was [#isUndecided], unless another server has decided
-  /// meanwhile. A server decides for [#UNRECORDED] by its first write, which enables
-  /// [ClusterDefault#CONTROLLERS]. So every server must [#read] the record after that write. An
-  /// ephemeral server makes no such write, so its store must not be shared by other versions.
+  /// meanwhile. A server decides for [#UNRECORDED] by its first write, which is the
+  /// [ControllersMarker]. So every server must [#read] the record after that write. An ephemeral
+  /// server makes no such write, so its store must not be shared by other versions.
   public static void propose(Store store, KubernetesRelease release) throws StorageException {
     List<Change> puts =
         entries(release, 1).stream()
             .<Change>map(entry -> new Change.Put(entry.key(), entry.value(), 0))
             .toList();
     if (!puts.isEmpty()) {
-      List<Condition> undecided =
-          List.of(Condition.absent(KEY), ClusterDefault.CONTROLLERS.notEnabled());
+      List<Condition> undecided = List.of(Condition.absent(KEY), ControllersMarker.absent());
       var _ = store.commit(new Commit(undecided, puts, Deadline.usual()));
     }
   }

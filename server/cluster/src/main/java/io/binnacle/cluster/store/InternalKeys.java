@@ -1,5 +1,8 @@
 package io.binnacle.cluster.store;
 
+import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Change;
@@ -21,6 +24,12 @@ public final class InternalKeys {
   public static long put(Store store, Bytes key, Bytes value) throws StorageException {
     Change put = new Change.Put(key, value, 0);
     return store.commit(new Commit(List.of(), List.of(put), Deadline.usual())).revision();
+  }
+
+  /// Whether a store has API objects, and not only internal keys. Needs a quorum.
+  public static boolean hasObjects(Store store) throws StorageException {
+    ListOptions first = new ListOptions(ReadOptions.latest(), 1, /* keysOnly= */ true);
+    return !store.list(KeyRange.prefix(Bytes.utf8(StorageKeys.ROOT)), first).entries().isEmpty();
   }
 
   /// Returns the revision of a key's last change that this member knows, or 0. Needs no quorum.

@@ -79,7 +79,7 @@ public final class ConfiguredAuthorizers {
   }
 
   /// Starts one authorizer of `--authorization-mode`.
-  public static Authorizer startMode(
+  private static Authorizer startMode(
       ExtensionChoice choice,
       Extensions extensions,
       AuthorizationMetrics metrics,

@@ -3,7 +3,6 @@ package io.binnacle.server.bootstrap;
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apis.apiextensions.PluginConversion;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
@@ -56,20 +55,10 @@ final class ControllerManagerFactory {
   /// @param dependencies what the controllers need to run
   /// @param identity identifies this server in the Leases of the controllers
   Optional<ControllerManager> create(
-      ControllerOptions options,
-      OpenStore storage,
-      ControllerDependencies dependencies,
-      String identity)
-      throws SpiException {
-    List<ExtensionChoice> choices = options.inCluster(storage.defaults());
-    if (!storage.follows(ClusterDefault.CONTROLLERS) && !options.byDefault().isEmpty()) {
-      LOG.atWarn()
-          .log(
-              "the data was written by a release without controllers, so controllers are disabled;"
-                  + " enable them with --controllers, --scheduler and --nodes");
-    }
+      OpenStore storage, ControllerDependencies dependencies, String identity) throws SpiException {
     List<EnabledController> controllers =
-        enabledControllers(choices, dependencies.clients(), storage.leadership().versions());
+        enabledControllers(
+            storage.controllers(), dependencies.clients(), storage.leadership().versions());
     return controllers.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -191,7 +191,6 @@ public final class ServerBootstrap {
             runtime.time());
     return new ControllerManagerFactory(extensions, api.catalog())
         .create(
-            options.controllers(),
             storage,
             dependencies,
             storage.leadership().identity().name()

@@ -76,8 +76,8 @@ final class ComparedSettings {
     addSections(ExtensionPoint.AUTHORIZATION, options.authorizers());
     putAll("authenticators", EffectiveExtensions.names(options.authenticators()));
     addSections(ExtensionPoint.AUTHENTICATION, options.authenticators());
-    putAll("admission plugins", EffectiveExtensions.names(extensions.admission()));
-    addSections(ExtensionPoint.ADMISSION, extensions.admission());
+    putAll("admission plugins", EffectiveExtensions.names(options.admission()));
+    addSections(ExtensionPoint.ADMISSION, options.admission());
     putAll("API extensions", EffectiveExtensions.names(options.resources().apis()));
     addSections(ExtensionPoint.APIS, options.resources().apis());
     // Not their sections, which have values that are derived from a server's address.

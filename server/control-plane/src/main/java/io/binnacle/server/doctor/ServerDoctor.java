@@ -1,5 +1,6 @@
 package io.binnacle.server.doctor;
 
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.clients.egress.EgressSelector;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Doctor;
@@ -9,7 +10,6 @@ import io.binnacle.cluster.doctor.LocalServer;
 import io.binnacle.cluster.doctor.Reporter;
 import io.binnacle.cluster.doctor.SharedSettings;
 import io.binnacle.cluster.doctor.Survey;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.customresources.conversion.FailingConversions;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.metrics.Metrics;
@@ -27,7 +27,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /// The checks of one server, wired to the path `/binnacle/doctor` and to the background tasks.
@@ -48,7 +47,7 @@ public final class ServerDoctor implements LocalServer {
   /// Certificates and other servers go by the system's time, even if a test controls the server's.
   private final Clock clock = ServerTime.system().clock();
 
-  /// Empty until the server has read the defaults of its cluster, which needs a quorum.
+  /// Empty until the server has opened its store, which needs a quorum.
   private volatile Optional<EffectiveExtensions> extensions = Optional.empty();
 
   /// @param name the name of this server in its store
@@ -87,10 +86,10 @@ public final class ServerDoctor implements LocalServer {
   }
 
   /// Starts to check in the background, and to report to the other servers.
-  public void start(Set<ClusterDefault> defaults, BackgroundTasks tasks) throws SpiException {
+  public void start(List<ExtensionChoice> controllers, BackgroundTasks tasks) throws SpiException {
     ServerOptions options = resources.options();
     StorageBackend storage = resources.storage();
-    extensions = Optional.of(new EffectiveExtensions(options, defaults));
+    extensions = Optional.of(new EffectiveExtensions(options, controllers));
     JavaCheck.logOnce();
     if (options.ephemeral()) {
       return;

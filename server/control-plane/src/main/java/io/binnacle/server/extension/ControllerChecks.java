@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,9 +84,7 @@ public final class ControllerChecks {
   }
 
   private List<ExtensionChoice> configured() {
-    return Stream.concat(options.enabled().stream(), options.byDefault().stream())
-        .filter(choice -> !choice.section().isEmpty())
-        .toList();
+    return options.enabled().stream().filter(choice -> !choice.section().isEmpty()).toList();
   }
 
   /// The informer of a controller that never runs.

@@ -7,7 +7,6 @@ import io.binnacle.clients.webhook.AdmissionWebhookClient;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.clients.webhook.WebhookClient;
 import io.binnacle.clients.webhook.WebhookUsers;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.customresources.plugin.ApiDeclarations;
 import io.binnacle.customresources.plugin.NamedApi;
@@ -53,9 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -277,41 +274,19 @@ public final class Extensions implements AutoCloseable {
   /// Starts the admission plugins.
   ///
   /// @param authorization the authorizer for the plugins
-  /// @param isEnabled whether a default is enabled in the cluster; only then are the admission
-  ///   plugins called that belong to it
-  public List<AdmissionChain.OrderedPlugin> startAdmission(
-      Authorizer authorization, Predicate<ClusterDefault> isEnabled) throws SpiException {
-
-    List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
-    addAdmission(orderedPlugins, authorization, options.admission(), () -> true);
-    addAdmission(
-        orderedPlugins,
-        authorization,
-        options.controllers().admissionByDefault(),
-        () -> isEnabled.test(ClusterDefault.CONTROLLERS));
-    addAdmission(
-        orderedPlugins,
-        authorization,
-        options.nodeAuthorization().admission(),
-        () -> isEnabled.test(ClusterDefault.NODE_AUTHORIZATION));
-    return orderedPlugins;
-  }
-
-  private void addAdmission(
-      List<AdmissionChain.OrderedPlugin> orderedPlugins,
-      Authorizer authorization,
-      List<ExtensionChoice> choices,
-      BooleanSupplier isActive)
+  public List<AdmissionChain.OrderedPlugin> startAdmission(Authorizer authorization)
       throws SpiException {
-    for (ExtensionChoice choice : choices) {
+    List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
+    for (ExtensionChoice choice : options.admission()) {
       int order =
           plugins.factory(ExtensionPoint.ADMISSION, choice) instanceof AdmissionFactory<?> factory
               ? factory.order()
               : Integer.MAX_VALUE;
       AdmissionPlugin plugin = createAdmission(choice, authorization);
       start(plugin);
-      orderedPlugins.add(new AdmissionChain.OrderedPlugin(choice.name(), order, plugin, isActive));
+      orderedPlugins.add(new AdmissionChain.OrderedPlugin(choice.name(), order, plugin));
     }
+    return orderedPlugins;
   }
 
   /// Returns the CAs whose client certificates the server or one of its extensions accepts.

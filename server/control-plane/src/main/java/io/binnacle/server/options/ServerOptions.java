@@ -56,7 +56,6 @@ import java.util.stream.Stream;
 /// @param audit the options of the audit log
 /// @param tracingFile the file with a `TracingConfiguration`; empty if nothing is traced
 /// @param etcd the options of the endpoint for etcd's clients; empty if it is off
-/// @param nodeAuthorization the extensions that depend on the cluster's default
 /// @param manifests the objects to load at startup
 /// @param resources the options of single built-in resources
 /// @param tls the TLS versions and cipher suites of the API port
@@ -91,7 +90,6 @@ public record ServerOptions(
     AuditOptions audit,
     Optional<Path> tracingFile,
     Optional<EtcdEndpointOptions> etcd,
-    NodeAuthorizationOptions nodeAuthorization,
     StartupManifests manifests,
     ResourceOptions resources,
     TlsPolicy tls,
@@ -166,7 +164,6 @@ public record ServerOptions(
         audit,
         tracingFile,
         etcd,
-        nodeAuthorization,
         newManifests,
         resources,
         tls,

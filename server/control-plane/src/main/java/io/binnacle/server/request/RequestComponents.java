@@ -8,7 +8,6 @@ import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.RequestPipeline;
-import io.binnacle.server.authorization.NodeAuthorization;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.spi.model.UserInfo;
 import java.util.List;
@@ -22,7 +21,6 @@ public record RequestComponents(
     RequestLimits limits,
     AuthenticationChain authentication,
     AuthorizationChain authorization,
-    NodeAuthorization nodeAuthorization,
     AdmissionChain admission,
     ApiAggregator aggregation) {
   /// The user for the server's own requests.

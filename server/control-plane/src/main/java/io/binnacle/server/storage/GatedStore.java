@@ -2,7 +2,6 @@ package io.binnacle.server.storage;
 
 import io.binnacle.cluster.join.FormationEndpoint;
 import io.binnacle.cluster.join.JoinHandler;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.dashboard.DashboardStore;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.catalog.ResourceCatalog;
@@ -72,11 +71,6 @@ public final class GatedStore {
   /// Handles a request for objects.
   public Response dispatch(OperationRequest request) {
     return open.get().orElseThrow(errors::error).operations().dispatch(request);
-  }
-
-  /// The defaults of its cluster that this server follows; the usual one until they are known.
-  public Set<ClusterDefault> defaults() {
-    return open.get().map(OpenStore::defaults).orElseGet(() -> Set.of(ClusterDefault.CONTROLLERS));
   }
 
   public Optional<ObjectStore> objects() {

@@ -1,5 +1,9 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.views.core.v1.Node;
+import java.util.stream.StreamSupport;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apis.EngineOptions;
 import io.binnacle.apis.admissionregistration.PolicyParameterCheck;
@@ -13,7 +17,6 @@ import io.binnacle.clients.http.Proxy;
 import io.binnacle.clients.webhook.HollowPodRoutes;
 import io.binnacle.cluster.join.JoinTokenWriteCheck;
 import io.binnacle.cluster.maintenance.StoreRetries;
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.customresources.ServedCrds;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
@@ -36,11 +39,7 @@ import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
-import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.storage.Store;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// Loads the API objects of a started store, and wires the operations on them.
@@ -73,15 +72,8 @@ public final class StoreLoader {
     }
     VersionCheck version = new VersionCheck(options, storage.store());
     version.proposeIfNew();
-    Set<ClusterDefault> defaults = EnumSet.of(ClusterDefault.CONTROLLERS);
     if (!options.ephemeral()) {
-      defaults = StoreRetries.whileUnavailable(() -> readDefaults(storage.store()));
-      if (requests.nodeAuthorization().followCluster(storage.store())) {
-        defaults.add(ClusterDefault.NODE_AUTHORIZATION);
-      }
-    } else if (options.controllers().simulation().isPresent()
-        && !options.manifests().hasExportedNodes()) {
-      defaults.addAll(Set.of(ClusterDefault.SIMULATION, ClusterDefault.SIMULATED_INGRESS));
+      ControllersCheck.run(storage.store(), options.controllers());
     }
     version.requireRecorded(services.versions().orElseThrow());
     StorageBackend forObjects = services.maintenance().storageForObjects();
@@ -108,13 +100,19 @@ public final class StoreLoader {
           return objects;
         });
     ResourceEngine engine = engine(objects, requests);
-    PluginApis pluginApis = pluginApis(engine, requests, defaults);
+    List<ExtensionChoice> controllers =
+        options
+            .controllers()
+            .forDump()
+            .filter(_ -> holdsDump(objects))
+            .orElse(options.controllers().enabled());
+    PluginApis pluginApis = pluginApis(engine, requests, controllers);
     ServedCrds crds = serveCrds(objects, pluginApis, services.doctor().failingConversions());
     objects.shareLoadedObjects(false);
     OperationDispatcher operations = crds.awaitingNewCrds(dispatcher(engine, requests));
     return new OpenStore(
         store.leadership(),
-        defaults,
+        controllers,
         objects,
         crds,
         pluginApis,
@@ -125,36 +123,18 @@ public final class StoreLoader {
         requests);
   }
 
-  /// Returns the defaults for controllers that this server follows. A new store gets them first.
-  private Set<ClusterDefault> readDefaults(Store keys) throws StorageException {
-    Set<ClusterDefault> followed = EnumSet.noneOf(ClusterDefault.class);
-    if (ClusterDefault.CONTROLLERS.enableIfNew(keys)) {
-      followed.add(ClusterDefault.CONTROLLERS);
-    }
-    if (ClusterDefault.NO_SIMULATION.isEnabled(keys)) {
-      followed.add(ClusterDefault.NO_SIMULATION);
-    } else if (options.controllers().simulation().isPresent() && hasSimulationDefault(keys)) {
-      followed.add(ClusterDefault.SIMULATION);
-      if (ClusterDefault.SIMULATED_INGRESS.enableIfNew(keys)) {
-        followed.add(ClusterDefault.SIMULATED_INGRESS);
-      }
-    }
-    return followed;
-  }
-
-  /// A copy of another cluster does not get the default: a default StorageClass would bind its
-  /// pending claims, and its Pods would wait for the Secrets that a partial dump lacks.
-  private boolean hasSimulationDefault(Store keys) throws StorageException {
+  /// Whether the cluster reproduces another one, also after a restart without its dump.
+  private boolean holdsDump(ObjectStore objects) {
+    ResourceDefinition nodes = api.catalog().get().find(Node.TYPE.resource()).orElseThrow();
     return options.manifests().hasExportedNodes()
-        ? ClusterDefault.SIMULATION.isEnabled(keys)
-        : ClusterDefault.SIMULATION.enableIfNew(keys);
+        || StreamSupport.stream(objects.cachedReadable(nodes, "").spliterator(), false)
+            .anyMatch(node -> HollowNodes.isExported(node.value()));
   }
 
   private PluginApis pluginApis(
-      ResourceEngine engine, RequestComponents requests, Set<ClusterDefault> defaults)
+      ResourceEngine engine, RequestComponents requests, List<ExtensionChoice> controllers)
       throws SpiException {
-    ApiDeclarations declared =
-        extensions.startApis(options.controllers().inCluster(defaults), requests.authorization());
+    ApiDeclarations declared = extensions.startApis(controllers, requests.authorization());
     ApiAggregator aggregation = requests.aggregation();
     PluginApis apis =
         new PluginApis(declared, engine, aggregation::mayBeAggregated, runtime.clock());

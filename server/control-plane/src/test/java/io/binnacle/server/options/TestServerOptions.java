@@ -55,7 +55,6 @@ public final class TestServerOptions {
         AuditOptions.NONE,
         Optional.empty(),
         Optional.empty(),
-        NodeAuthorizationOptions.NONE,
         StartupManifests.NONE,
         resources(controllers),
         TlsPolicy.DEFAULT,

@@ -1,5 +1,7 @@
 package io.binnacle.settings.server;
 
+import static io.binnacle.server.options.ControllerOptions.HOLLOW_NODES;
+import java.util.LinkedHashSet;
 import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -27,16 +29,12 @@ import java.util.stream.Collectors;
 /// Selects the controllers, the scheduler and the hollow nodes from the configuration.
 final class ControllerSettings {
 
-  private static final String HOLLOW_NODES = "hollow-nodes";
-
-  /// The controllers that `*` also selects in a new `dev` cluster with hollow nodes.
+  /// The controllers that `*` also selects in `dev` with hollow nodes.
   private static final Set<String> WITH_HOLLOW_NODES =
       Set.of(
           "default-storage-class-controller",
           ControllerOptions.HOLLOW_METRICS,
-          ControllerOptions.HOLLOW_INGRESS);
-
-  private static final String SERVICE_ACCOUNT_ADMISSION = "service-account";
+          "hollow-ingress-controller");
 
   /// Controllers of upstream whose work the API server always does. `--controllers` accepts their
   /// names without effect, so that flags of kube-controller-manager can be reused.
@@ -61,74 +59,75 @@ final class ControllerSettings {
 
   private final Configuration configuration;
   private final PluginRegistry plugins;
-  private final List<ExtensionChoice> enabled = new ArrayList<>();
-  private final List<ExtensionChoice> byDefault = new ArrayList<>();
 
   private ControllerSettings(Configuration configuration, PluginRegistry plugins) {
     this.configuration = configuration;
     this.plugins = plugins;
   }
 
-  /// Returns the selected controllers. Without a setting that selects them, controllers run neither
-  /// on the stores of releases that had none, nor with `--ephemeral` alone, since tests write
-  /// statuses themselves. `--real-nodes` selects them in both cases.
+  /// Returns the selected controllers. With `--ephemeral` alone none run, since tests write
+  /// statuses themselves.
   ///
   /// @throws ConfigurationException when a controller does not exist
   static ControllerOptions of(Configuration configuration, PluginRegistry plugins)
       throws ConfigurationException, PluginException {
     ControllerSettings selection = new ControllerSettings(configuration, plugins);
-    for (String name : selection.selectedControllers(selection::isOnByDefault)) {
-      selection.add(Setting.CONTROLLERS, name, selection.derivedSettings(name));
-    }
-    if (!configuration.text(Setting.SCHEDULER).equals("false")) {
-      selection.add(Setting.SCHEDULER, ControllerOptions.SCHEDULER, ObjectValue.empty());
-    }
-    int nodes = selection.hollowNodes();
-    if (nodes > 0) {
-      selection.add(Setting.NODES, HOLLOW_NODES, selection.hollowNodeSettings(nodes));
-    }
+    boolean isDev = selection.isDevWithHollowNodes();
+    List<ExtensionChoice> enabled = selection.choices(isDev);
     return new ControllerOptions(
-        selection.enabled,
-        selection.byDefault,
-        selection.admissionByDefault(),
-        selection.simulation(nodes),
-        unnamedSimulators(configuration),
+        enabled,
+        // A default StorageClass would bind the dump's pending claims, simulated metrics would
+        // scale its workloads, and its Pods would wait for the Secrets that a partial dump lacks.
+        isDev ? Optional.of(selection.choices(/* withDevFeatures= */ false)) : Optional.empty(),
+        selection.impliedFlags(enabled),
         RealNodeSettings.source(configuration));
   }
 
-  private static Set<String> unnamedSimulators(Configuration configuration) {
-    Set<String> names = new HashSet<>();
-    if (!configuration
-        .list(Setting.CONTROLLERS)
-        .contains(RealNodeSettings.SIMULATED_LOAD_BALANCER)) {
-      names.add(RealNodeSettings.SIMULATED_LOAD_BALANCER);
-    }
-    if (!configuration.isSet(Setting.NODES)) {
-      names.add(HOLLOW_NODES);
-    }
-    return names;
-  }
-
-  /// Returns the controllers that differ in a new `dev` cluster; empty for other servers.
-  private Optional<List<ExtensionChoice>> simulation(int nodes)
+  private List<ExtensionChoice> choices(boolean withDevFeatures)
       throws ConfigurationException, PluginException {
-    if (lacksDefaults() || hasRealNodes() || ServerSettings.isMember(configuration)) {
-      return Optional.empty();
-    }
     List<ExtensionChoice> choices = new ArrayList<>();
-    if (nodes > 0 && plugins.names(ExtensionPoint.CONTROLLERS).contains(HOLLOW_NODES)) {
-      ObjectValue settings =
-          hollowNodeSettings(nodes)
-              .with("require-references", Value.of(true))
-              .with("run-commands", Value.of(true));
-      choices.add(choice(Setting.NODES, HOLLOW_NODES, settings));
-      for (String name : selectedControllers(_ -> true)) {
-        if (WITH_HOLLOW_NODES.contains(name)) {
-          choices.add(choice(Setting.CONTROLLERS, name, ObjectValue.empty()));
-        }
+    for (String name :
+        selectedControllers(
+            factory ->
+                isOnByDefault(factory)
+                    || (withDevFeatures && WITH_HOLLOW_NODES.contains(factory.name())))) {
+      if (runs(Setting.CONTROLLERS, name)) {
+        choices.add(choice(Setting.CONTROLLERS, name, derivedSettings(name)));
       }
     }
-    return Optional.of(choices);
+    if (!configuration.text(Setting.SCHEDULER).equals("false")
+        && runs(Setting.SCHEDULER, ControllerOptions.SCHEDULER)) {
+      choices.add(choice(Setting.SCHEDULER, ControllerOptions.SCHEDULER, ObjectValue.empty()));
+    }
+    if (hasHollowNodes()) {
+      ObjectValue settings = hollowNodeSettings(hollowNodes());
+      choices.add(
+          choice(
+              Setting.NODES,
+              HOLLOW_NODES,
+              withDevFeatures
+                  ? settings
+                      .with("require-references", Value.of(true))
+                      .with("run-commands", Value.of(true))
+                  : settings));
+    }
+    return choices;
+  }
+
+  private List<String> impliedFlags(List<ExtensionChoice> enabled) {
+    Set<String> flags = new LinkedHashSet<>();
+    for (ExtensionChoice choice : enabled) {
+      Map.Entry<Setting<?>, String> flag =
+          switch (choice.name()) {
+            case ControllerOptions.SCHEDULER -> Map.entry(Setting.SCHEDULER, "--scheduler");
+            case HOLLOW_NODES -> Map.entry(Setting.NODES, "--nodes=1");
+            default -> Map.entry(Setting.CONTROLLERS, "--controllers='*'");
+          };
+      if (!isRequested(configuration, flag.getKey())) {
+        flags.add(flag.getValue());
+      }
+    }
+    return List.copyOf(flags);
   }
 
   /// @param derivedSettings apply unless the controller's section has the same keys
@@ -142,18 +141,31 @@ final class ControllerSettings {
         configuration.sourceOf(setting));
   }
 
-  private void add(Setting<?> setting, String name, ObjectValue derivedSettings) {
-    ExtensionChoice choice = choice(setting, name, derivedSettings);
-    if (configuration.isSet(setting) || hasRealNodes()) {
-      enabled.add(choice);
-    } else if (!lacksDefaults() && plugins.names(ExtensionPoint.CONTROLLERS).contains(name)) {
-      byDefault.add(choice);
-    }
+  /// Whether a controller that a setting selects runs, be it by the setting's default.
+  private boolean runs(Setting<?> setting, String name) {
+    return isRequested(configuration, setting)
+        || (!lacksDefaults(configuration)
+            && plugins.names(ExtensionPoint.CONTROLLERS).contains(name));
   }
 
-  private boolean lacksDefaults() {
+  private static boolean isRequested(Configuration configuration, Setting<?> setting) {
+    return configuration.isSet(setting) || configuration.isTrue(Setting.REAL_NODES);
+  }
+
+  private static boolean lacksDefaults(Configuration configuration) {
     return configuration.isTrue(Setting.EPHEMERAL)
         && !configuration.isTrue(Setting.DEFAULT_CONTROLLERS);
+  }
+
+  private boolean hasHollowNodes() {
+    return hollowNodes() > 0 && runs(Setting.NODES, HOLLOW_NODES);
+  }
+
+  private boolean isDevWithHollowNodes() {
+    return hasHollowNodes()
+        && !lacksDefaults(configuration)
+        && !hasRealNodes()
+        && !ServerSettings.isMember(configuration);
   }
 
   private boolean hasRealNodes() {
@@ -286,24 +298,11 @@ final class ControllerSettings {
     return hasRealNodes() ? RealNodeSettings.sectionOf(configuration, name) : ObjectValue.empty();
   }
 
-  /// Returns the admission plugin for service accounts if the controller that creates them runs by
-  /// default: pods then need their tokens.
-  private List<ExtensionChoice> admissionByDefault() {
-    return runsByDefault(ControllerOptions.SERVICE_ACCOUNTS)
-        ? Setting.ADMISSION.unlessSpecified(
-            configuration, SERVICE_ACCOUNT_ADMISSION, Setting.CONTROLLERS)
-        : List.of();
-  }
-
-  private boolean runsByDefault(String name) {
-    return byDefault.stream().anyMatch(choice -> choice.name().equals(name));
-  }
-
-  /// Whether `--controllers` or `--real-nodes` selects the controller of service accounts, so that
-  /// the admission plugin is enabled with it.
+  /// Whether the controller of service accounts runs, so that the admission plugin is enabled with
+  /// it.
   static boolean createsServiceAccounts(Configuration configuration) {
     if (!configuration.isSet(Setting.CONTROLLERS)) {
-      return configuration.isTrue(Setting.REAL_NODES);
+      return configuration.isTrue(Setting.REAL_NODES) || !lacksDefaults(configuration);
     }
     List<String> items = configuration.list(Setting.CONTROLLERS);
     boolean isNamed =

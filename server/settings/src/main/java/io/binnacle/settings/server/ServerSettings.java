@@ -80,7 +80,6 @@ public final class ServerSettings {
         Setting.AUDIT.read(configuration),
         configuration.path(Setting.TRACING_CONFIG_FILE),
         EtcdSettings.of(configuration),
-        Setting.AUTHORIZATION.nodeAuthorization(configuration, peers.isPresent()),
         kubernetes.manifests(),
         ResourceSettings.of(configuration, plugins.names(ExtensionPoint.APIS)),
         Setting.TLS.policy(configuration),

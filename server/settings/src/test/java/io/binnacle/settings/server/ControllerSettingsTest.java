@@ -3,7 +3,6 @@ package io.binnacle.settings.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.cluster.release.ClusterDefault;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -14,22 +13,18 @@ import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ControllerSettingsTest {
-  private static final Set<ClusterDefault> NOT_IMPORTED =
-      EnumSet.complementOf(EnumSet.of(ClusterDefault.NO_SIMULATION));
-
   private static final String STORAGE = "default-storage-class-controller";
   private static final String METRICS = "hollow-metrics-controller";
+  private static final String INGRESS = "hollow-ingress-controller";
   private static final PluginRegistry PLUGINS =
       PluginRegistry.load(ControllerSettingsTest.class.getClassLoader(), Optional.empty());
 
@@ -47,27 +42,37 @@ class ControllerSettingsTest {
   }
 
   @Test
-  void withoutFlagsAllRunOnNewStoresAlone() throws Exception {
+  void withoutFlagsAllDefaultControllersRun() throws Exception {
     ControllerOptions selected = select(Map.of());
-    assertThat(selected.enabled()).isEmpty();
-    assertThat(names(selected.byDefault()))
+    assertThat(names(selected.enabled()))
         .contains("replicaset-controller", "serviceaccount-controller", "scheduler", "hollow-nodes")
         .doesNotContain("token-cleaner-controller");
-    assertThat(names(selected.admissionByDefault())).containsExactly("service-account");
+    assertThat(selected.impliedFlags())
+        .containsExactly("--controllers='*'", "--scheduler", "--nodes=1");
+    assertThat(select(Map.of(Setting.CONTROLLERS, "*", Setting.NODES, "0")).impliedFlags())
+        .containsExactly("--scheduler");
+  }
+
+  @Test
+  void everyServerRestrictsKubeletsAndGivesPodsTokens() throws Exception {
+    EnabledExtensions extensions =
+        EnabledExtensions.of(Configuration.of(Map.of(), Map.of(), Optional.empty()));
+
+    assertThat(names(extensions.authorizers())).containsExactly("node", "rbac");
+    assertThat(names(extensions.admission())).contains("node-restriction", "service-account");
   }
 
   @Test
   void onlyTheDefaultHollowNodeYieldsToRealNodes() throws Exception {
-    ExtensionChoice byDefault = select(Map.of()).byDefault().getLast();
+    ExtensionChoice byDefault = select(Map.of()).enabled().getLast();
     ExtensionChoice requested = select(Map.of(Setting.NODES, "1")).enabled().getLast();
 
     assertThat(byDefault.section().flag("yield-to-real-nodes")).isTrue();
     assertThat(requested.section().flag("yield-to-real-nodes")).isFalse();
   }
 
-  private static List<ExtensionChoice> inNewCluster(Map<Setting<?>, String> flags)
-      throws SpiException {
-    return select(flags).inCluster(NOT_IMPORTED);
+  private static List<ExtensionChoice> enabled(Map<Setting<?>, String> flags) throws SpiException {
+    return select(flags).enabled();
   }
 
   private static List<ObjectValue> hollowNodes(List<ExtensionChoice> choices) {
@@ -78,19 +83,22 @@ class ControllerSettingsTest {
   }
 
   @Test
-  void onlyANewDevClusterSimulatesStorageMetricsAndReferences() throws Exception {
-    List<ExtensionChoice> fresh = inNewCluster(Map.of(Setting.NODES, "3"));
-    List<ExtensionChoice> existing =
-        select(Map.of(Setting.NODES, "3")).inCluster(Set.of(ClusterDefault.CONTROLLERS));
+  void onlyDevWithoutADumpSimulatesStorageMetricsIngressesAndReferences() throws Exception {
+    ControllerOptions dev = select(Map.of(Setting.NODES, "3"));
 
-    assertThat(names(fresh)).contains(STORAGE, METRICS);
-    assertThat(hollowNodes(fresh)).singleElement().matches(it -> it.flag("require-references"));
-    assertThat(names(existing)).doesNotContain(STORAGE, METRICS);
-    assertThat(hollowNodes(existing)).singleElement().matches(it -> !it.has("require-references"));
-    assertThat(select(Map.of(Setting.EPHEMERAL, "true", Setting.NODES, "1")).simulation())
-        .isEmpty();
-    assertThat(select(Map.of(Setting.NAME, "a", Setting.NODES, "1")).simulation()).isEmpty();
-    assertThat(names(inNewCluster(Map.of(Setting.NODES, "0")))).doesNotContain(STORAGE, METRICS);
+    assertThat(names(dev.enabled())).contains(STORAGE, METRICS, INGRESS);
+    assertThat(hollowNodes(dev.enabled()))
+        .singleElement()
+        .matches(it -> it.flag("require-references"));
+    for (List<ExtensionChoice> other :
+        List.of(
+            dev.forDump().orElseThrow(),
+            enabled(Map.of(Setting.EPHEMERAL, "true", Setting.NODES, "1")),
+            enabled(Map.of(Setting.NAME, "a", Setting.NODES, "1")))) {
+      assertThat(names(other)).doesNotContain(STORAGE, METRICS, INGRESS);
+      assertThat(hollowNodes(other)).singleElement().matches(it -> !it.has("require-references"));
+    }
+    assertThat(names(enabled(Map.of(Setting.NODES, "0")))).doesNotContain(STORAGE, METRICS);
   }
 
   @ParameterizedTest
@@ -103,59 +111,38 @@ class ControllerSettingsTest {
         Configuration.of(
             Map.of(), Map.of(), Optional.of(ConfigurationFile.of("binnacle.yaml", content)));
 
-    List<ExtensionChoice> choices =
-        ControllerSettings.of(configuration, PLUGINS).inCluster(NOT_IMPORTED);
+    List<ExtensionChoice> choices = ControllerSettings.of(configuration, PLUGINS).enabled();
 
     assertThat(hollowNodes(choices))
         .singleElement()
         .matches(it -> !it.flag(disabled) && it.flag(other));
   }
 
-  private static List<String> inClusterWithoutIngress(Map<Setting<?>, String> flags)
-      throws SpiException {
-    return names(
-        select(flags).inCluster(Set.of(ClusterDefault.CONTROLLERS, ClusterDefault.SIMULATION)));
-  }
-
-  @Test
-  void anExistingDevClusterSimulatesIngressesOnlyOnRequest() throws Exception {
-    String ingress = "hollow-ingress-controller";
-    assertThat(names(inNewCluster(Map.of()))).contains(ingress);
-    assertThat(inClusterWithoutIngress(Map.of())).contains(METRICS).doesNotContain(ingress);
-    assertThat(inClusterWithoutIngress(Map.of(Setting.CONTROLLERS, "*"))).doesNotContain(ingress);
-    assertThat(inClusterWithoutIngress(Map.of(Setting.CONTROLLERS, "*," + ingress)))
-        .contains(ingress);
-  }
-
   @Test
   void storageAndMetricsAreSelectedLikeOtherControllers() throws Exception {
-    assertThat(names(inNewCluster(Map.of(Setting.CONTROLLERS, "*,-" + METRICS))))
+    assertThat(names(enabled(Map.of(Setting.CONTROLLERS, "*,-" + METRICS))))
         .contains(STORAGE)
         .doesNotContain(METRICS);
-    assertThat(names(inNewCluster(Map.of(Setting.CONTROLLERS, "replicaset"))))
+    assertThat(names(enabled(Map.of(Setting.CONTROLLERS, "replicaset"))))
         .doesNotContain(STORAGE, METRICS);
-    assertThat(names(inNewCluster(Map.of(Setting.CONTROLLERS, "*," + METRICS))))
+    assertThat(names(enabled(Map.of(Setting.CONTROLLERS, "*," + METRICS))))
         .containsOnlyOnce(METRICS);
-    assertThat(names(inNewCluster(Map.of(Setting.EPHEMERAL, "true", Setting.CONTROLLERS, STORAGE))))
+    assertThat(names(enabled(Map.of(Setting.EPHEMERAL, "true", Setting.CONTROLLERS, STORAGE))))
         .containsExactly(STORAGE);
   }
 
   @Test
   void aClusterNodeSimulatesNoNodes() throws Exception {
     ControllerOptions selected = select(Map.of(Setting.NAME, "a", Setting.INIT, "true"));
-    assertThat(names(selected.byDefault())).contains("scheduler").doesNotContain("hollow-nodes");
+    assertThat(names(selected.enabled())).contains("scheduler").doesNotContain("hollow-nodes");
   }
 
   @Test
   void anEphemeralServerRunsOnlySelectedControllers() throws Exception {
-    assertThat(select(Map.of(Setting.EPHEMERAL, "true")))
-        .usingRecursiveComparison()
-        .ignoringFields("unnamedSimulators")
-        .isEqualTo(ControllerOptions.none());
+    assertThat(select(Map.of(Setting.EPHEMERAL, "true"))).isEqualTo(ControllerOptions.none());
     ControllerOptions selected =
         select(Map.of(Setting.EPHEMERAL, "true", Setting.CONTROLLERS, "replicaset"));
     assertThat(names(selected.enabled())).containsExactly("replicaset-controller");
-    assertThat(selected.byDefault()).isEmpty();
   }
 
   @Test
@@ -169,7 +156,8 @@ class ControllerSettingsTest {
                     .enabled()))
         .contains("replicationcontroller-controller")
         .doesNotContain("replicaset-controller");
-    assertThat(select(Map.of(Setting.CONTROLLERS, "-*")).enabled()).isEmpty();
+    assertThat(names(enabled(Map.of(Setting.CONTROLLERS, "-*"))))
+        .containsExactly("scheduler", "hollow-nodes");
     assertThatThrownBy(() -> select(Map.of(Setting.CONTROLLERS, "*,replicaset-controler")))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining("is not in the list of known controllers")
@@ -181,6 +169,5 @@ class ControllerSettingsTest {
     ControllerOptions selected =
         select(Map.of(Setting.CONTROLLERS, "-*", Setting.SCHEDULER, "true", Setting.NODES, "0"));
     assertThat(names(selected.enabled())).containsExactly("scheduler");
-    assertThat(selected.byDefault()).isEmpty();
   }
 }

@@ -62,7 +62,7 @@ class RealNodeSettingsTest {
     assertThat(names(options.authenticators())).contains("bootstrap-token");
     assertThat(options.kubelets().addressTypes()).startsWith("InternalIP");
     assertThat(options.kubelets().trustsClusterAuthority()).isTrue();
-    assertThat(options.controllers().byDefault()).isEmpty();
+    assertThat(options.controllers().impliedFlags()).isEmpty();
     assertThat(names(options.controllers().enabled()))
         .contains(
             "scheduler",

@@ -21,7 +21,7 @@ class ControllerLeaseAccessTest {
   @Test
   void onlyAClientThatMayUpdateTheLeaseCanStopTheControllers(@TempDir Path data) throws Exception {
     var controller = ExtensionChoice.of(ExtensionPoint.CONTROLLERS, "ttl-controller", "test");
-    var controllers = new ControllerOptions(List.of(controller), List.of(), List.of());
+    var controllers = new ControllerOptions(List.of(controller));
     try (RunningServer server = new RunningServer(data, CertificateOptions.none(), controllers)) {
       server.create(
           RBAC + "clusterroles",

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.server;
 
+import static io.binnacle.server.options.ControllerOptions.HOLLOW_NODES;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -14,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,14 +23,10 @@ import org.slf4j.LoggerFactory;
 final class ReadyNotes {
   private static final Logger LOG = LoggerFactory.getLogger(ReadyNotes.class);
 
-  private static final String HOLLOW_NODES = "hollow-nodes";
-
   private ReadyNotes() {}
 
   /// Prints nothing at the log levels `warn` and `error`.
-  ///
-  /// @param runsDefaultControllers false for a cluster that a release without controllers created
-  static void print(CommandCall call, ServerOptions options, boolean runsDefaultControllers) {
+  static void print(CommandCall call, ServerOptions options) {
     if (!LOG.isInfoEnabled()) {
       return;
     }
@@ -38,8 +34,7 @@ final class ReadyNotes {
     List<String> lines = new ArrayList<>();
     lines.add(
         "export KUBECONFIG=" + ShellWords.quotedIfNeeded(kubeconfig.toAbsolutePath().normalize()));
-    disabled(call.configuration(), options.controllers(), runsDefaultControllers)
-        .ifPresent(lines::add);
+    disabled(call.configuration(), options.controllers()).ifPresent(lines::add);
     if (call.configuration().text(Setting.LOGGING_FORMAT).equalsIgnoreCase("json")) {
       lines.forEach(LOG::info);
     } else {
@@ -48,13 +43,8 @@ final class ReadyNotes {
   }
 
   private static Optional<String> disabled(
-      Configuration configuration, ControllerOptions controllers, boolean runsDefaults) {
-    List<String> running =
-        Stream.concat(
-                controllers.enabled().stream(),
-                runsDefaults ? controllers.byDefault().stream() : Stream.empty())
-            .map(ExtensionChoice::name)
-            .toList();
+      Configuration configuration, ControllerOptions controllers) {
+    List<String> running = controllers.enabled().stream().map(ExtensionChoice::name).toList();
     Map<String, String> flags = new LinkedHashMap<>();
     if (running.stream()
         .allMatch(name -> name.equals(ControllerOptions.SCHEDULER) || name.equals(HOLLOW_NODES))) {

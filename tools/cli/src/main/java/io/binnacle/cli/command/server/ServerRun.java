@@ -120,7 +120,7 @@ final class ServerRun {
       starter.onReady(server);
       call.print(String.join(System.lineSeparator(), readyLines(server, options)));
       if (options.peers().isEmpty() && !options.isStoreOnly()) {
-        ReadyNotes.print(call, options, server.runsDefaultControllers());
+        ReadyNotes.print(call, options);
       }
       return awaitStop(server);
     } catch (IOException e) {
