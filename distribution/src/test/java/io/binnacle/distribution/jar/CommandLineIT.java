@@ -1,5 +1,6 @@
 package io.binnacle.distribution.jar;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.ProcessResult;
@@ -67,6 +68,40 @@ class CommandLineIT {
     assertThat(ended.errorLine()).startsWith("binnacle: ").contains(mistake.complaint());
     assertThat(ended.status()).isEqualTo(2);
     assertThat(ended.out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup f, KUBECONFIG",
+    "history pod/a, KUBECONFIG",
+    "doctor, HOME",
+    "kubeconfig create --user ann, HOME"
+  })
+  void theDefaultsMustBeOneCluster(String command, String variable) throws Exception {
+    Path config = writeKubeconfig(".kube/config", "production");
+    writeKubeconfig("binnacle-data/admin.kubeconfig", "scratch");
+    Map<String, String> variables =
+        variable.equals("HOME")
+            ? Map.of("HOME", folder.toString(), "KUBECONFIG", "")
+            : Map.of(variable, config.toString());
+
+    ProcessResult ended = JarProcess.run(folder, variables, command.split(" ", -1));
+
+    assertThat(ended.status()).isEqualTo(2);
+    assertThat(ended.errorLine())
+        .contains("different clusters", "--data-dir binnacle-data or --context production");
+  }
+
+  private Path writeKubeconfig(String file, String name) throws Exception {
+    Files.createDirectories(folder.resolve(file).getParent());
+    return Files.writeString(
+        folder.resolve(file),
+        """
+        current-context: %s
+        contexts: [{name: %<s, context: {cluster: k}}]
+        clusters: [{name: k, cluster: {server: to-%<s}}]
+        """
+            .formatted(name));
   }
 
   @Test

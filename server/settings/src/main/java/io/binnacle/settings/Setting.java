@@ -268,8 +268,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
       flag(Topic.GENERAL, "kubeconfig", FILE)
           .help(
               "Kubeconfig for connecting to the server. Defaults to admin.kubeconfig in the data"
-                  + " directory if it exists, and otherwise to KUBECONFIG or ~/.kube/config. A"
-                  + " server does not write to this file.");
+                  + " directory, or to kubectl's kubeconfig. A server does not write to this file.");
   public static final Setting<String> CONTEXT =
       flag(Topic.GENERAL, "context", text("NAME"))
           .help(

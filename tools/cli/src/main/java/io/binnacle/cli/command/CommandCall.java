@@ -15,15 +15,31 @@ import java.util.random.RandomGenerator;
 ///
 /// @param arguments the values of the command's own parameters
 /// @param random a cryptographically strong source
+/// @param printsTarget whether the command prints which cluster it connects to
 public record CommandCall(
     Configuration configuration,
     Arguments arguments,
     CommandEnvironment environment,
     Clock clock,
-    RandomGenerator random) {
+    RandomGenerator random,
+    boolean printsTarget) {
   /// Returns an administrator's client of the [TargetServer], which the caller closes.
   public ApiClient client() throws SpiException {
-    return TargetServer.client(configuration, environment);
+    return clientOf(TargetServer.select(configuration, environment));
+  }
+
+  /// As [#client], for a command that acts as the user.
+  public ApiClient userClient() throws SpiException {
+    return clientOf(TargetServer.selectAsUser(configuration, environment));
+  }
+
+  /// As [#client], for a command that needs the target's kubeconfig too.
+  public ApiClient clientOf(Target target) throws SpiException {
+    if (printsTarget) {
+      // Standard output can be data, such as a backup or a token.
+      environment.err().println("cluster: " + target.describe());
+    }
+    return TargetServer.client(target, configuration, environment);
   }
 
   /// As [#client], for a command that reads this type of response. Without an AOT cache, loading

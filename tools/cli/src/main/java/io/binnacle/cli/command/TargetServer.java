@@ -1,5 +1,6 @@
 package io.binnacle.cli.command;
 
+import io.binnacle.process.ShellWords;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cluster.maintenance.ServerStatus;
@@ -19,8 +20,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Chooses the server that a command sends its requests to: the one in the file that `--kubeconfig`
-/// names, else the one that owns the data directory, else the one that kubectl would use.
+/// The one rule by which commands select a server.
+///
+/// The data directory, `--kubeconfig` and `--context` are explicit wherever they are set, and
+/// nothing replaces them. Without them, the default data directory and kubectl's current context
+/// are the candidates. Two candidates of the same rank must belong to one cluster.
 public final class TargetServer {
   /// The file in the data directory to which a server writes the administrator's kubeconfig.
   public static final String ADMIN_KUBECONFIG = "admin.kubeconfig";
@@ -29,88 +33,177 @@ public final class TargetServer {
 
   private TargetServer() {}
 
-  /// Returns a client for the commands of an administrator.
-  ///
-  /// @throws SpiException also if `--name` is not the name of the server
-  public static ApiClient client(Configuration configuration, CommandEnvironment environment)
+  /// Returns the target of an administrator's command.
+  public static Target select(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    return clientOf(kubeconfig(configuration, environment), configuration, environment);
+    return select(configuration, environment, /* prefersUser= */ false);
   }
 
-  /// Returns a client for commands that act as a user instead of the administrator. They prefer
-  /// `KUBECONFIG` to the default data directory.
-  public static ApiClient userClient(Configuration configuration, CommandEnvironment environment)
+  /// Returns the same cluster as [#select], with kubectl's credentials if both defaults exist.
+  public static Target selectAsUser(Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    return clientOf(userKubeconfig(configuration, environment), configuration, environment);
+    return select(configuration, environment, /* prefersUser= */ true);
   }
 
-  /// Returns the kubeconfig that [#userClient] uses.
-  public static KubeconfigFiles userKubeconfig(
-      Configuration configuration, CommandEnvironment environment) throws SpiException {
-    List<Path> inVariable = kubeconfigsInVariable(environment);
-    return inVariable.isEmpty()
-            || isExplicit(configuration)
-            || configuration.isSet(Setting.DATA_DIR)
-        ? kubeconfig(configuration, environment)
-        : KubeconfigFiles.readMerged(inVariable);
+  private static Target select(
+      Configuration configuration, CommandEnvironment environment, boolean prefersUser)
+      throws SpiException {
+    if (hasKubeconfigSetting(configuration)) {
+      Target target = ofKubeconfigSettings(configuration, environment);
+      requireSameAsDataDirectory(target, configuration);
+      return target;
+    }
+    if (configuration.isSet(Setting.DATA_DIR)) {
+      return ofDataDirectory(configuration);
+    }
+    Optional<Target> current = currentContext(environment);
+    if (current.isEmpty()) {
+      return ofDataDirectory(configuration);
+    }
+    if (!hasAdminKubeconfig(configuration)) {
+      return current.get();
+    }
+    Target local = ofDataDirectory(configuration);
+    requireSameDefaults(local, current.get(), configuration);
+    return prefersUser ? current.get() : local;
   }
 
-  /// Whether a setting selects a server regardless of the data directory.
-  public static boolean isExplicit(Configuration configuration) {
+  /// Whether a setting selects a kubeconfig other than that of the data directory.
+  public static boolean hasKubeconfigSetting(Configuration configuration) {
     return configuration.isSet(Setting.KUBECONFIG) || configuration.isSet(Setting.CONTEXT);
   }
 
-  /// Returns the kubeconfig that [#client] uses.
-  public static KubeconfigFiles kubeconfig(
+  /// Returns the data directory of the selected cluster, for a command that needs a server's files.
+  /// A directory that only the default selects need not exist.
+  ///
+  /// @return empty if the cluster has no data directory here that the command knows of
+  public static Optional<Path> dataDirectory(
       Configuration configuration, CommandEnvironment environment) throws SpiException {
+    Path data = DirectoryTrust.dataDirectory(configuration);
+    if (!hasKubeconfigSetting(configuration)) {
+      if (!configuration.isSet(Setting.DATA_DIR) && hasAdminKubeconfig(configuration)) {
+        Optional<Target> current = currentContext(environment);
+        if (current.isPresent()) {
+          requireSameDefaults(ofDataDirectory(configuration), current.get(), configuration);
+        }
+      }
+      return Optional.of(data);
+    }
+    Target target = select(configuration, environment);
     if (configuration.isSet(Setting.CONTEXT)) {
-      return withContext(configuration, environment);
+      Optional<Path> named =
+          namedClusterKubeconfig(configuration.text(Setting.CONTEXT), environment);
+      if (named.isPresent() && ofNamedCluster(named.get()).server().equals(target.server())) {
+        return named.map(Path::getParent);
+      }
     }
-    Optional<Path> file = configuration.path(Setting.KUBECONFIG);
-    if (file.isPresent()) {
-      return KubeconfigFiles.read(file.get());
-    }
-    Path own = adminKubeconfig(configuration);
-    if (Files.exists(own)) {
-      return KubeconfigFiles.readGenerated(
-          DirectoryTrust.dataDirectory(configuration).resolve(ADMIN_KUBECONFIG));
-    }
-    // A misspelled data directory must not select a production cluster.
-    boolean mayUseHome =
-        !configuration.isSet(Setting.DATA_DIR) && Files.exists(homeKubeconfig(environment));
-    if (kubeconfigsInVariable(environment).isEmpty() && !mayUseHome) {
-      throw SpiException.misconfigured(
-          own
-              + ": kubeconfig not found; start a server, or select one with --data-dir,"
-              + " --kubeconfig or KUBECONFIG");
-    }
-    return KubeconfigFiles.readMerged(kubectlKubeconfigs(environment));
+    return hasAdminKubeconfig(configuration) && ofDataDirectory(configuration).isSameCluster(target)
+        ? Optional.of(data)
+        : Optional.empty();
   }
 
-  /// Finds the context as kubectl does, or else a named cluster, which need not have a context.
-  private static KubeconfigFiles withContext(
+  private static void requireSameDefaults(Target local, Target current, Configuration configuration)
+      throws SpiException {
+    if (!local.isSameCluster(current)) {
+      throw new ConfigurationException(
+          "",
+          "%s and %s are different clusters; select one with --data-dir %s or --context %s"
+              .formatted(
+                  local.describe(),
+                  current.describe(),
+                  configuration.dataDirectory(),
+                  ShellWords.quotedIfNeeded(
+                      current.kubeconfig().currentContextName().orElseThrow())));
+    }
+  }
+
+  /// Only a flag must be the directory of a server: the container image and the package set the
+  /// directory for every user and command, also for those that connect to another machine.
+  private static void requireSameAsDataDirectory(Target target, Configuration configuration)
+      throws SpiException {
+    if (configuration.isFlag(Setting.DATA_DIR)
+        || (configuration.isSet(Setting.DATA_DIR)
+            && Files.isReadable(adminKubeconfig(configuration)))) {
+      Target local = ofDataDirectory(configuration);
+      if (!local.isSameCluster(target)) {
+        Setting<?> other =
+            configuration.isSet(Setting.CONTEXT) ? Setting.CONTEXT : Setting.KUBECONFIG;
+        throw configuration.error(
+            Setting.DATA_DIR,
+            "selects %s, but %s selects another cluster, %s; remove one of the two settings"
+                .formatted(local.describe(), configuration.sourceOf(other), target.describe()));
+      }
+    }
+  }
+
+  /// True also in a directory that this user cannot enter, which still belongs to a cluster.
+  private static boolean hasAdminKubeconfig(Configuration configuration) {
+    return !Files.notExists(adminKubeconfig(configuration));
+  }
+
+  private static Target ofDataDirectory(Configuration configuration) throws SpiException {
+    if (!hasAdminKubeconfig(configuration)) {
+      throw SpiException.misconfigured(
+          adminKubeconfig(configuration)
+              + ": kubeconfig not found; "
+              + (configuration.isSet(Setting.DATA_DIR)
+                  ? "check %s, or remove it and use --kubeconfig or --context"
+                      .formatted(configuration.sourceOf(Setting.DATA_DIR))
+                  : "start a server, or select one with --data-dir, --kubeconfig or KUBECONFIG"));
+    }
+    Path data = DirectoryTrust.dataDirectory(configuration);
+    return new Target(
+        KubeconfigFiles.readGenerated(data.resolve(ADMIN_KUBECONFIG)), "data directory " + data);
+  }
+
+  private static Target ofNamedCluster(Path kubeconfig) throws SpiException {
+    return new Target(
+        KubeconfigFiles.readGenerated(kubeconfig), "data directory " + kubeconfig.getParent());
+  }
+
+  /// Returns what kubectl would use; empty if it has no current context.
+  ///
+  /// @throws SpiException also if no file in `KUBECONFIG` exists
+  private static Optional<Target> currentContext(CommandEnvironment environment)
+      throws SpiException {
+    if (kubeconfigsInVariable(environment).isEmpty()
+        && !Files.exists(homeKubeconfig(environment))) {
+      return Optional.empty();
+    }
+    KubeconfigFiles kubeconfig = KubeconfigFiles.readMerged(kubectlKubeconfigs(environment));
+    return kubeconfig.currentContextName().isPresent()
+        ? Optional.of(Target.ofContext(kubeconfig))
+        : Optional.empty();
+  }
+
+  /// Finds a context as kubectl does, or else a named cluster, which need not have a context.
+  private static Target ofKubeconfigSettings(
       Configuration configuration, CommandEnvironment environment) throws SpiException {
     String name = configuration.text(Setting.CONTEXT);
     String source = configuration.sourceOf(Setting.CONTEXT);
     Optional<Path> file = configuration.path(Setting.KUBECONFIG);
     if (file.isPresent()) {
-      return KubeconfigFiles.read(file.get())
-          .selecting(name)
-          .orElseThrow(
-              () ->
-                  new ConfigurationException(
-                      source, file.get() + " has no context " + quoted(name)));
+      KubeconfigFiles kubeconfig = KubeconfigFiles.read(file.get());
+      return Target.ofContext(
+          name.isEmpty()
+              ? kubeconfig
+              : kubeconfig
+                  .selecting(name)
+                  .orElseThrow(
+                      () ->
+                          new ConfigurationException(
+                              source, file.get() + " has no context " + quoted(name))));
     }
     List<Path> files = kubectlKubeconfigs(environment);
     if (files.stream().anyMatch(Files::exists)) {
       Optional<KubeconfigFiles> selected = KubeconfigFiles.readMerged(files).selecting(name);
       if (selected.isPresent()) {
-        return selected.get();
+        return Target.ofContext(selected.get());
       }
     }
     Optional<Path> own = namedClusterKubeconfig(name, environment);
     if (own.isPresent()) {
-      return KubeconfigFiles.readGenerated(own.get());
+      return ofNamedCluster(own.get());
     }
     throw new ConfigurationException(
         source,
@@ -128,28 +221,13 @@ public final class TargetServer {
             context.replaceFirst("^" + NamedClusters.CONTEXT_PREFIX, ""), environment);
   }
 
-  /// Returns the data directory of the named cluster that `--context` selects; empty if it selects
-  /// another server.
-  public static Optional<Path> namedClusterData(
-      Configuration configuration, CommandEnvironment environment) throws SpiException {
-    Optional<String> server =
-        withContext(configuration, environment).currentCluster().text("server");
-    Optional<Path> own = namedClusterKubeconfig(configuration.text(Setting.CONTEXT), environment);
-    return own.isPresent()
-            && KubeconfigFiles.readGenerated(own.get())
-                .currentCluster()
-                .text("server")
-                .equals(server)
-        ? own.map(Path::getParent)
-        : Optional.empty();
-  }
-
-  /// Closes the client if it is for another server than `--name` specifies. Returns a client for a
-  /// kubeconfig that the caller has read.
-  public static ApiClient clientOf(
-      KubeconfigFiles kubeconfig, Configuration configuration, CommandEnvironment environment)
+  /// Returns a client of the target.
+  ///
+  /// @throws SpiException also if `--name` is not the name of the server
+  static ApiClient client(
+      Target target, Configuration configuration, CommandEnvironment environment)
       throws SpiException {
-    ApiClient client = ApiClient.of(kubeconfig);
+    ApiClient client = ApiClient.of(target.kubeconfig());
     try {
       if (configuration.isFlag(Setting.NAME)) {
         requireName(client, configuration.text(Setting.NAME), environment);
@@ -164,11 +242,7 @@ public final class TargetServer {
   private static void requireName(ApiClient client, String name, CommandEnvironment environment)
       throws SpiException {
     Optional<Path> named = NamedClusters.adminKubeconfig(name, environment);
-    if (named.isPresent()
-        && KubeconfigFiles.readGenerated(named.get())
-            .currentCluster()
-            .text("server")
-            .equals(Optional.of(client.server()))) {
+    if (named.isPresent() && ofNamedCluster(named.get()).server().equals(client.server())) {
       return;
     }
     if (!client.get(ServerStatus.PATH).object().hasTextAt(name, "node")) {

@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import static io.binnacle.cli.command.Command.printingTarget;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
@@ -43,14 +44,14 @@ final class ClusterCommandTable {
                 "defragment",
                 "Release unused disk space in a running server's store.",
                 CommandSettings.CLIENT,
-                StatusCommand::defragment)
+                printingTarget(StatusCommand::defragment))
             .withExample("Defragment the local server", "binnacle defragment"),
         command(
                 "scrub",
                 "Check the files of a running server's store for damage. Prints each damaged file,"
                     + " and the server starts to repair it. The exit code is 1 if a file is damaged.",
                 CommandSettings.CLIENT,
-                ScrubCommand::run)
+                printingTarget(ScrubCommand::run))
             .withExample("Check the files of the local server", "binnacle scrub"),
         group(
             "secrets",
@@ -60,7 +61,7 @@ final class ClusterCommandTable {
                     "Re-encrypt all stored objects with the current key. Also removes their"
                         + " earlier values from the files of all servers.",
                     CommandSettings.CLIENT,
-                    ReencryptCommand::run)
+                    printingTarget(ReencryptCommand::run))
                 .withExample("Re-encrypt after a key rotation", "binnacle secrets reencrypt")));
   }
 
@@ -82,21 +83,21 @@ final class ClusterCommandTable {
                 "promote",
                 "Promote a learner to a voter. The learner must have caught up with the leader.",
                 CommandSettings.CLIENT,
-                MemberCommands::promote,
+                printingTarget(MemberCommands::promote),
                 MemberCommands.NAME)
             .withExample("Promote member d", "binnacle member promote d"),
         command(
                 "remove",
                 "Remove a member permanently.",
                 CommandSettings.CLIENT,
-                MemberCommands::remove,
+                printingTarget(MemberCommands::remove),
                 MemberCommands.NAME)
             .withExample("Remove member c", "binnacle member remove c"),
         command(
                 "move-leader",
                 "Transfer leadership to another voter.",
                 CommandSettings.CLIENT,
-                MemberCommands::moveLeader,
+                printingTarget(MemberCommands::moveLeader),
                 MemberCommands.NAME)
             .withExample("Make member b the leader", "binnacle member move-leader b"),
         command(
@@ -104,7 +105,7 @@ final class ClusterCommandTable {
                 "Create a join token for a new member. Prints the token and the hash of the"
                     + " cluster CA on one line: TOKEN sha256:HASH.",
                 CommandSettings.CLIENT,
-                JoinTokenCommand::run,
+                printingTarget(JoinTokenCommand::run),
                 JoinTokenCommand.TTL)
             .withExample("Create a token that is valid for an hour", "binnacle member token")
             .withExample(
@@ -120,7 +121,7 @@ final class ClusterCommandTable {
                 "Create a bootstrap token and print the kubeadm join command. The server must"
                     + " run with --real-nodes.",
                 CommandSettings.CLIENT,
-                NodeTokenCommand::run,
+                printingTarget(NodeTokenCommand::run),
                 NodeTokenCommand.TTL)
             .withExample("Print a join command that is valid for a day", "binnacle node token")
             .withExample(
@@ -141,7 +142,7 @@ final class ClusterCommandTable {
                 "set",
                 "Set the default log level, or one logger's level, until the server stops.",
                 CommandSettings.CLIENT,
-                LogLevelCommands::set,
+                printingTarget(LogLevelCommands::set),
                 LogLevelCommands.LEVEL,
                 LogLevelCommands.LOGGER)
             .withExample("Enable debug logging", "binnacle log-level set debug")
@@ -151,7 +152,7 @@ final class ClusterCommandTable {
                 "reset",
                 "Restore the startup log levels, or reset one logger to the default level.",
                 CommandSettings.CLIENT,
-                LogLevelCommands::reset,
+                printingTarget(LogLevelCommands::reset),
                 LogLevelCommands.LOGGER)
             .withExample("Restore all levels", "binnacle log-level reset")
             .withExample("Reset one logger", "binnacle log-level reset --logger raft"));

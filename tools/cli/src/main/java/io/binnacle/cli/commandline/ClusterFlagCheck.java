@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import java.util.List;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
@@ -18,11 +19,11 @@ final class ClusterFlagCheck {
     CommandSettings used = invocation.listedSettings();
     boolean configuresServer = used.lists(Setting.BIND_ADDRESS);
     if (used.lists(Setting.CONTEXT)) {
-      if (!configuresServer
-          && configuration.isFlag(Setting.CONTEXT)
-          && !configuration.isSet(Setting.CONTEXT)) {
-        // An unset shell variable must not select the current context.
-        throw configuration.error(Setting.CONTEXT, "must not be empty");
+      for (Setting<?> setting : List.of(Setting.KUBECONFIG, Setting.CONTEXT)) {
+        if (!configuresServer && configuration.isFlag(setting) && !configuration.isSet(setting)) {
+          // An unset shell variable must not select the current context.
+          throw configuration.error(setting, "must not be empty");
+        }
       }
       return;
     }
@@ -33,6 +34,10 @@ final class ClusterFlagCheck {
               + (used.lists(Setting.DATA_DIR) ? Setting.DATA_DIR : Setting.NAME).flag());
     }
     if (used.lists(Setting.DATA_DIR) && !configuresServer) {
+      if (configuration.isFlag(Setting.KUBECONFIG) && !configuration.isSet(Setting.DATA_DIR)) {
+        throw configuration.error(
+            Setting.KUBECONFIG, "has no effect here; select the cluster with --data-dir");
+      }
       NamedClusters.rejectNameFlag(configuration, environment);
     }
   }

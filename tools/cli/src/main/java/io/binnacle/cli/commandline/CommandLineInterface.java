@@ -79,7 +79,8 @@ public final class CommandLineInterface {
             invocation.arguments(),
             environment,
             Clock.systemUTC(),
-            new SecureRandom());
+            new SecureRandom(),
+            /* printsTarget= */ false);
     return invocation.command().run(call);
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import static io.binnacle.cli.command.Command.printingTarget;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
@@ -32,7 +33,7 @@ final class CredentialCommandTable {
                         "create",
                         "Create a kubeconfig for a user or a service account.",
                         CommandSettings.CLIENT,
-                        CreateKubeconfigCommand::run,
+                        printingTarget(CreateKubeconfigCommand::run),
                         CreateKubeconfigCommand.PARAMETERS)
                     .withExample(
                         "Give a user access for a year",
@@ -58,7 +59,7 @@ final class CredentialCommandTable {
                     "create",
                     "Create a service account token, or a static token for a user.",
                     CommandSettings.TOKENS,
-                    CreateTokenCommand::run,
+                    printingTarget(CreateTokenCommand::run),
                     CreateTokenCommand.PARAMETERS)
                 .withExample(
                     "Request a short-lived service account token",
@@ -126,20 +127,20 @@ final class CredentialCommandTable {
                 "start",
                 "Create new CAs, which all servers trust alongside the old ones.",
                 CommandSettings.CLIENT,
-                RotateCommands::start)
+                printingTarget(RotateCommands::start))
             .withExample("Start a rotation", "binnacle certs rotate start"),
         command(
                 "switch",
                 "Reissue all certificates from the new CAs. Certificates from the old CAs stay"
                     + " valid.",
                 CommandSettings.CLIENT,
-                RotateCommands::switchOver)
+                printingTarget(RotateCommands::switchOver))
             .withExample("Switch to the new CAs", "binnacle certs rotate switch"),
         command(
                 "finish",
                 "Remove the old CAs. Certificates that they issued are rejected from then on.",
                 CommandSettings.CLIENT,
-                RotateCommands::finish,
+                printingTarget(RotateCommands::finish),
                 RotateCommands.UNUSED_FOR)
             .withExample("Finish the rotation", "binnacle certs rotate finish")
             .withExample(
@@ -149,7 +150,7 @@ final class CredentialCommandTable {
                 "cancel",
                 "Cancel a rotation before the switch, and remove the new CAs.",
                 CommandSettings.CLIENT,
-                RotateCommands::cancel)
+                printingTarget(RotateCommands::cancel))
             .withExample("Cancel the rotation", "binnacle certs rotate cancel"),
         command(
                 "status",

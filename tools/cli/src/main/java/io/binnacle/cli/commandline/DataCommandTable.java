@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import static io.binnacle.cli.command.Command.printingTarget;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 
 import io.binnacle.cli.command.Command;
@@ -38,7 +39,7 @@ final class DataCommandTable {
                 "backup",
                 "Back up a running server.",
                 CommandSettings.CLIENT,
-                BackupCommand::run,
+                printingTarget(BackupCommand::run),
                 Parameter.positional(
                     BackupCommand.FILE, "Backup file to write; \"-\" means standard output."),
                 BackupKeyFlag.PARAMETER,
@@ -124,7 +125,7 @@ final class DataCommandTable {
                 "export",
                 "Export a running server or a backup as an etcd snapshot.",
                 CommandSettings.CLIENT,
-                ExportCommand::run,
+                printingTarget(ExportCommand::run),
                 Parameter.positional(BackupCommand.FILE, "Snapshot file to write."),
                 ExportCommand.BACKUP,
                 BackupKeyFlag.PARAMETER)

@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import static io.binnacle.cli.command.Command.printingTarget;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
@@ -38,7 +39,7 @@ final class KubernetesCommandTable {
                     + " kubelets and stored objects first, and asks for confirmation. Each server"
                     + " serves the new version after its next restart.",
                 CommandSettings.CLIENT,
-                VersionChangeCommands::upgrade,
+                printingTarget(VersionChangeCommands::upgrade),
                 VersionChangeCommands.PARAMETERS)
             .withExample(
                 "Check an upgrade", "binnacle kubernetes upgrade 1.37 --dry-run --fail-on-warnings")
@@ -50,7 +51,7 @@ final class KubernetesCommandTable {
                     + " version would reject, drop or stop serving, and asks for confirmation."
                     + " Deletes nothing. Each server serves the older version after its next restart.",
                 CommandSettings.CLIENT,
-                VersionChangeCommands::rollback,
+                printingTarget(VersionChangeCommands::rollback),
                 VersionChangeCommands.PARAMETERS)
             .withExample("Check a rollback", "binnacle kubernetes rollback 1.36 --dry-run")
             .withExample("Roll back in a script", "binnacle kubernetes rollback 1.36 --yes"),

@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import static io.binnacle.cli.command.Command.printingTarget;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 
 import io.binnacle.cli.command.Parameter;
@@ -36,7 +37,7 @@ final class TestCommandTable {
                     + " container's variables, volumes and ServiceAccount, and receives its webhook"
                     + " calls.",
                 CommandSettings.CLIENT,
-                RunCommand::run,
+                printingTarget(RunCommand::run),
                 RunOptions.PARAMETERS.toArray(Parameter[]::new))
             .withExample(
                 "Run an operator that a chart has installed",

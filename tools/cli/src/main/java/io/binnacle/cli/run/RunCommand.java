@@ -1,5 +1,6 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.cli.command.Target;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
@@ -10,7 +11,6 @@ import io.binnacle.cli.testrun.ProcessTree;
 import io.binnacle.cli.testrun.TestCommand;
 import io.binnacle.cli.testrun.Workspace;
 import io.binnacle.embedded.AnalysisReport;
-import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.LauncherMonitor;
 import io.binnacle.server.localprocess.ProcessReport.Reply;
@@ -34,8 +34,8 @@ public final class RunCommand {
     TestCommand command = TestCommand.of(options.command(), environment);
     LauncherMonitor.start();
     CommandCall.preload(Reply.class);
-    KubeconfigFiles kubeconfig = TargetServer.userKubeconfig(call.configuration(), environment);
-    try (ApiClient client = TargetServer.clientOf(kubeconfig, call.configuration(), environment);
+    Target target = TargetServer.selectAsUser(call.configuration(), environment);
+    try (ApiClient client = call.clientOf(target);
         Workspace workspace = Workspace.create(Workspace.parent(environment), environment)) {
       requireThisMachine(client.server());
       if (options.readyFile().isPresent()) {
@@ -46,7 +46,7 @@ public final class RunCommand {
               call,
               options,
               client,
-              kubeconfig.currentCluster(),
+              target.kubeconfig().currentCluster(),
               workspace,
               new HostNetwork(),
               new NoticePrinter(environment.err()));

@@ -67,6 +67,7 @@ class TargetServerTest {
           status --context ../clusters/staging | is neither a context nor a named cluster
           status --context= | --context: must not be empty
           kubeconfig --context staging | --context: has no effect here
+          certs renew --kubeconfig prod | --kubeconfig: has no effect here
           cluster stop --context staging | select the cluster with --name
           kubeconfig --name staging | --name: does not select a cluster here
           """)
@@ -89,6 +90,61 @@ class TargetServerTest {
     CommandRun run = CommandRun.of(folder, variables, command.split(" ", -1));
 
     assertThat(run.err()).contains("--context: must not be empty");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup f", "doctor", "ui", "history pod/a", "run pod/a -- true"})
+  void explicitTargetsNeverFallBack(String command) throws Exception {
+    writeKubeconfig("config", "current");
+    writeKubeconfig("data/admin.kubeconfig", "local");
+    String config = folder.resolve("config").toString();
+    String data = folder.resolve("data").toString();
+
+    assertThat(run(command, "KUBECONFIG", config, "--data-dir=typo"))
+        .contains("typo/admin.kubeconfig: kubeconfig not found; check --data-dir");
+    assertThat(run(command, "BINNACLE_KUBECONFIG", config, "--data-dir=typo"))
+        .contains("typo/admin.kubeconfig: kubeconfig not found; check --data-dir");
+    assertThat(run(command, "BINNACLE_DATA_DIR", "typo", "--log-level=info"))
+        .contains("kubeconfig not found; check BINNACLE_DATA_DIR");
+    assertThat(run(command, "KUBECONFIG", config, "--kubeconfig="))
+        .contains("--kubeconfig: must not be empty");
+    assertThat(run(command, "BINNACLE_DATA_DIR", data, "--kubeconfig=" + config))
+        .contains("BINNACLE_DATA_DIR: selects to-local", "--kubeconfig selects another cluster");
+    assertThat(run(command, "KUBECONFIG", config, "--data-dir=" + data)).contains("\"to-local\"");
+    assertThat(run(command, "BINNACLE_DATA_DIR", "empty-volume", "--kubeconfig=" + config))
+        .contains("\"to-current\"");
+  }
+
+  private String run(String command, String variable, String value, String flag) {
+    String[] words = command.replaceFirst(" |$", " " + flag + " ").strip().split(" ", -1);
+    CommandRun run = CommandRun.of(folder, Map.of(variable, value), words);
+    assertThat(run.status()).as(run.err()).isEqualTo(2);
+    return run.err();
+  }
+
+  @Test
+  void theCaIdentifiesAClusterAndCommandsThatChangeItPrintIt() throws Exception {
+    Path data = folder.resolve("data");
+    ServerHere.start(folder.resolve("other"), "--store=h2").close();
+    try (ServerHere server = ServerHere.start(data, "--ephemeral")) {
+      String url = server.admin().server();
+      String otherUrl = url.replace("127.0.0.1", "localhost");
+      Path copy = folder.resolve("copy");
+      Files.writeString(
+          copy, Files.readString(data.resolve("admin.kubeconfig")).replace(url, otherUrl));
+      Path other = folder.resolve("other/admin.kubeconfig");
+      Files.writeString(other, Files.readString(other).replaceFirst("https://[\\d.:]+", url));
+
+      CommandRun same =
+          CommandRun.of(folder, "log-level", "reset", "--data-dir=" + data, "--kubeconfig=" + copy);
+      CommandRun different =
+          CommandRun.of(folder, "status", "--data-dir=" + data, "--kubeconfig=" + other);
+
+      assertThat(same.status()).as(same.err()).isZero();
+      assertThat(same.err()).startsWith("cluster: " + otherUrl + " (context ").contains("" + copy);
+      assertThat(different.err()).contains("selects another cluster");
+      assertThat(CommandRun.of(folder, "status", "--data-dir=" + data).err()).isEmpty();
+    }
   }
 
   @Test

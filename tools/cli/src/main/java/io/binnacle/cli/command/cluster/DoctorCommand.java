@@ -19,7 +19,6 @@ import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
-import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Value;
 import java.nio.file.Path;
@@ -62,11 +61,12 @@ public final class DoctorCommand {
     if (call.arguments().isTrue(WORKLOADS.name())) {
       return checkWorkloads(call, namespace, isJson);
     }
+    boolean isRemote = TargetServer.hasKubeconfigSetting(configuration);
     Path data =
-        TargetServer.isExplicit(configuration)
+        isRemote
             ? configuration.dataDirectory()
-            : DirectoryTrust.dataDirectory(configuration);
-    boolean isLocal = !TargetServer.isExplicit(configuration) && DirectoryChecks.hasData(data);
+            : TargetServer.dataDirectory(configuration, call.environment()).orElseThrow();
+    boolean isLocal = !isRemote && DirectoryChecks.hasData(data);
     boolean isStopped = isLocal && !DataDirectory.isLocked(data);
     DirectoryChecks directory = new DirectoryChecks(call);
     Diagnosis diagnosis;

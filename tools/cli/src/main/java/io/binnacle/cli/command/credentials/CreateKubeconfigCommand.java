@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.command.Target;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
@@ -11,7 +12,6 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -61,9 +61,9 @@ public final class CreateKubeconfigCommand {
       throws SpiException {
     ServiceAccountCredentials account = ServiceAccountFlag.read(call.arguments());
     Duration life = DurationFlag.read(call.arguments());
-    KubeconfigEntry cluster =
-        TargetServer.kubeconfig(call.configuration(), call.environment()).currentCluster();
-    try (ApiClient client = call.client()) {
+    Target target = TargetServer.select(call.configuration(), call.environment());
+    KubeconfigEntry cluster = target.kubeconfig().currentCluster();
+    try (ApiClient client = call.clientOf(target)) {
       ObjectValue fields =
           cluster.content().with("server", Value.of(server.orElse(client.server())));
       return account.kubeconfig(
@@ -92,19 +92,15 @@ public final class CreateKubeconfigCommand {
         dataDirectory(call), user, groups, DurationFlag.read(arguments), server, call.clock());
   }
 
-  /// Returns the directory with the CA's key. A context in the environment does not select it,
-  /// since that is meant for commands that send requests.
+  /// Returns the directory with the CA's key.
   private static Path dataDirectory(CommandCall call) throws SpiException {
     Configuration configuration = call.configuration();
-    if (!configuration.isFlag(Setting.CONTEXT)) {
-      NamedClusters.rejectNameFlag(configuration, call.environment());
-      return DirectoryTrust.dataDirectory(configuration);
-    }
-    return TargetServer.namedClusterData(configuration, call.environment())
+    NamedClusters.rejectNameFlag(configuration, call.environment());
+    return TargetServer.dataDirectory(configuration, call.environment())
         .orElseThrow(
             () ->
                 configuration.error(
-                    Setting.CONTEXT,
+                    configuration.isSet(Setting.CONTEXT) ? Setting.CONTEXT : Setting.KUBECONFIG,
                     "is not a named cluster, and --user needs the CA's key; use --data-dir instead"));
   }
 }

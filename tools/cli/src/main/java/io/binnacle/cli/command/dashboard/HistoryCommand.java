@@ -7,7 +7,6 @@ import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
@@ -44,7 +43,7 @@ public final class HistoryCommand {
           OBJECT.name(), "specify a kind and a name, such as deployment/web");
     }
     CommandCall.preload(HistoryText.History.class);
-    try (ApiClient client = TargetServer.userClient(call.configuration(), call.environment())) {
+    try (ApiClient client = call.userClient()) {
       DiscoveredResource resource = DiscoveredResource.find(client, object[0]);
       String given = arguments.get(NAMESPACE.name());
       String namespace = given.isEmpty() ? client.namespace() : given;

@@ -6,7 +6,6 @@ import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.LauncherMonitor;
@@ -26,7 +25,7 @@ public final class UiCommand {
 
   public static int run(CommandCall call) throws SpiException {
     int port = port(call.arguments());
-    try (ApiClient client = TargetServer.userClient(call.configuration(), call.environment())) {
+    try (ApiClient client = call.userClient()) {
       ApiResponse page = client.get(UiProxy.PAGE);
       if (!page.succeeded()) {
         throw new ClientException(

@@ -81,8 +81,9 @@ class CredentialCommandsTest {
   }
 
   private void assertIdentity(String flags, String user, String namespace) throws Exception {
-    assertThat(run("kubeconfig create --output DATA/kc " + flags))
-        .isEqualTo(new CommandRun(ExitStatus.CLEAN, "", ""));
+    CommandRun created = run("kubeconfig create --output DATA/kc " + flags);
+    assertThat(created.status()).as(created.err()).isEqualTo(ExitStatus.CLEAN);
+    assertThat(created.out()).isEmpty();
     try (ApiClient client = ApiClient.of(data.resolve("kc"))) {
       ObjectValue review =
           client

@@ -119,7 +119,7 @@ class EtcdSnapshotCommandsTest {
 
       CommandRun exported =
           CommandRun.of(folder, "export", path("export.db"), "--data-dir", path("data"));
-      assertThat(exported.err()).isEmpty();
+      assertThat(exported.err()).startsWith("cluster: https:").hasLineCount(1);
       assertThat(CommandRun.of(folder, "export", path("other.db"), "--key-file", path("key")).err())
           .contains("snapshots are not encrypted");
     }
