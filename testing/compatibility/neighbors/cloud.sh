@@ -11,7 +11,7 @@ start_cloud_controller() {
 }
 
 mkdir cloud
-start_binnacle --controllers '*,-service-lb-controller'
+start_binnacle
 await kubectl get serviceaccount default
 start_cloud_controller
 

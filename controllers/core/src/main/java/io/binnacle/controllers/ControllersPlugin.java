@@ -1,5 +1,7 @@
 package io.binnacle.controllers;
 
+import io.binnacle.kinds.simulation.SimulatedAddresses;
+import io.binnacle.controllers.simulation.SimulationCleanupController;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.autoscaler.HpaController;
 import io.binnacle.controllers.autoscaler.HpaSettings;
@@ -162,12 +164,14 @@ public final class ControllersPlugin implements Plugin {
             .withAccount("endpointslicemirroring-controller")
             .withEventComponent("endpoint-slice-mirroring-controller"),
         BuiltInController.of(
-                "service-lb-controller",
+                SimulatedAddresses.SERVICE_CONTROLLER,
                 LoadBalancerController.Settings.class,
                 LoadBalancerController::new)
             .withAlias("service")
             .withAccount("service-controller")
-            .withProgram("cloud-controller-manager"),
+            .withProgram("cloud-controller-manager")
+            .withOwnFieldManager()
+            .disabledByDefault(),
         // Volumes
         BuiltInController.of(
                 "persistentvolume-binder-controller",
@@ -264,6 +268,11 @@ public final class ControllersPlugin implements Plugin {
         // Not in Kubernetes
         BuiltInController.optional(
             "default-storage-class-controller", _ -> new DefaultStorageClassController()),
+        BuiltInController.optional(
+                "simulation-cleanup-controller",
+                SimulationCleanupController.Settings.class,
+                SimulationCleanupController::new)
+            .enabledByDefault(),
         BuiltInController.optional(
             "kubelet-serving-approver-controller",
             KubeletServingSettings.class,

@@ -129,6 +129,12 @@ public final class ManifestClient {
     }
   }
 
+  /// Whether no other client has created or changed an object.
+  static boolean isOnlyManagerOf(ObjectValue stored) {
+    return stored.objects("metadata", "managedFields").stream()
+        .allMatch(entry -> entry.hasTextAt(FIELD_MANAGER, "manager"));
+  }
+
   /// Returns why server-side apply cannot express an object, and stores nothing.
   public Optional<String> whyNotApplicable(GroupVersionResource resource, ObjectValue object) {
     int known = warnings.size();

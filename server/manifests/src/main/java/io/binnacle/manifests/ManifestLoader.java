@@ -94,12 +94,17 @@ public final class ManifestLoader {
   /// @throws SpiException naming the file and line of the object that the server rejects
   public static void load(StartupManifests manifests, Target target)
       throws SpiException, InterruptedException {
-    if (manifests.objects().isEmpty()) {
-      return;
+    if (!manifests.objects().isEmpty()) {
+      load(manifests.objects(), target);
     }
+    DumpPermit.revoke(target.storage().store());
+  }
+
+  private static void load(List<ManifestObject> objects, Target target)
+      throws SpiException, InterruptedException {
     ManifestHistory history = ManifestHistory.read(target.storage().store());
-    ManifestLoader loader = new ManifestLoader(manifests.objects(), target, history);
-    loader.requireSingleServerForExports(target.storage());
+    ManifestLoader loader = new ManifestLoader(objects, target, history);
+    loader.requireNewClusterForExports(target.storage());
     try {
       loader.loadAll();
     } catch (ManifestException e) {
@@ -110,10 +115,18 @@ public final class ManifestLoader {
     loader.log();
   }
 
-  private void requireSingleServerForExports(StorageBackend storage)
+  private void requireNewClusterForExports(StorageBackend storage)
       throws SpiException, InterruptedException {
     Optional<ManifestObject> exported =
         objects.stream().filter(object -> object.isExported() && history.isNew(object)).findFirst();
+    if (exported.isPresent() && !DumpPermit.exists(storage.store())) {
+      throw exported
+          .get()
+          .error(
+              "metadata.uid",
+              "an exported object can be loaded only into a new cluster without --real-nodes; use a"
+                  + " new --data-dir, or remove metadata.uid to apply it as a manifest");
+    }
     Optional<Membership> membership = storage.membership();
     if (exported.isPresent()
         && membership.isPresent()
@@ -291,6 +304,7 @@ public final class ManifestLoader {
     boolean hasStatus = value.object("status").filter(status -> !status.isEmpty()).isPresent();
     if (hasStatus
         && history.isNew(object)
+        && ManifestClient.isOnlyManagerOf(stored)
         && !object.isCrd()
         && resource.subresource("status").isPresent()) {
       client.applyStatus(

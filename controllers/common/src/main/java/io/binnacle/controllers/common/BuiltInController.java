@@ -107,6 +107,11 @@ public final class BuiltInController<C extends Record> implements ControllerFact
     return this;
   }
 
+  public BuiltInController<C> enabledByDefault() {
+    isOnByDefault = true;
+    return this;
+  }
+
   public BuiltInController<C> disabledByDefault() {
     isOnByDefault = false;
     return this;

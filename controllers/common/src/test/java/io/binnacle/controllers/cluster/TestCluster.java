@@ -1,5 +1,7 @@
 package io.binnacle.controllers.cluster;
 
+import io.binnacle.kernel.exchange.Query;
+import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
@@ -159,6 +161,30 @@ public final class TestCluster implements AutoCloseable {
       awaitIdle();
     }
     return server.handle(request);
+  }
+
+  /// Creates a Node as a real kubelet does.
+  public void registerKubelet(String name) {
+    writeAs(
+        "kubelet",
+        "POST",
+        "/api/v1/nodes",
+        """
+        metadata: {name: %s, labels: {kubernetes.io/os: linux}}
+        status: {nodeInfo: {containerRuntimeVersion: 'containerd://2.1.0'}}
+        """
+            .formatted(name));
+  }
+
+  /// Creates or merge-patches an object under the name of another program.
+  public void writeAs(String fieldManager, String method, String path, String yaml) {
+    byte[] body = JsonWriter.write(parse(yaml));
+    String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
+    Query query = Query.parse("fieldManager=" + fieldManager);
+    int status = handle(RawRequest.loopback(method, path, query, type, () -> body)).status();
+    if (status >= 300) {
+      throw new AssertionError(method + " " + path + " returned " + status);
+    }
   }
 
   private void awaitIdle() {

@@ -11,21 +11,25 @@ import java.util.function.Predicate;
 /// @param range the text of the IP range
 /// @param first the first address that may be used, as a number
 /// @param last the last address that may be used
-record AddressPool(String range, long first, long last) {
+public record AddressPool(String range, long first, long last) {
   private static final int BITS = 32;
 
   /// From this size on, the first and last addresses of a range are not assigned: they are the
   /// network address and the broadcast address.
   private static final int MIN_SIZE_WITH_BROADCAST = 4;
 
+  public static Cidr parseRange(String range) throws SpiException {
+    return Cidr.parseIpv4(range)
+        .orElseThrow(
+            () ->
+                SpiException.misconfigured(
+                    "address-pool must be an IPv4 range such as 192.0.2.0/24, not " + range));
+  }
+
   static AddressPool parse(String range) throws SpiException {
-    Optional<Cidr> cidr = Cidr.parseIpv4(range);
-    if (cidr.isEmpty()) {
-      throw SpiException.misconfigured(
-          "address-pool must be an IPv4 range such as 192.0.2.0/24, not " + range);
-    }
-    long size = 1L << (BITS - cidr.get().prefixLength());
-    long start = cidr.get().networkAddress().bits().longValue();
+    Cidr cidr = parseRange(range);
+    long size = 1L << (BITS - cidr.prefixLength());
+    long start = cidr.networkAddress().bits().longValue();
     return size < MIN_SIZE_WITH_BROADCAST
         ? new AddressPool(range, start, start + size - 1)
         : new AddressPool(range, start + 1, start + size - 2);

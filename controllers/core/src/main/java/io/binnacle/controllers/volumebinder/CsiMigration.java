@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
 import io.binnacle.controllers.common.MigratedPlugin;
-import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;

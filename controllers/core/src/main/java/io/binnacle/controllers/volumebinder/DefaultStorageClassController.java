@@ -1,6 +1,9 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.volume.StorageClasses;
+import io.binnacle.views.core.v1.Node;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.SpiException;
@@ -16,7 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /// Gives a cluster a default StorageClass with simulated volumes, once. A ConfigMap records that,
-/// so that the class stays as the user leaves it: changed, no longer the default, or deleted.
+/// so that the class stays as the user leaves it: changed, no longer the default, or deleted. A
+/// cluster with a real node gets none.
 public final class DefaultStorageClassController implements TypedController, RoleOwner {
 
   private final StorageClass storageClass = StorageClass.of(load("default-storage-class.yaml"));
@@ -50,7 +54,8 @@ public final class DefaultStorageClassController implements TypedController, Rol
     if (client.fetch(ConfigMap.TYPE, key).isPresent()) {
       return new Result.Done();
     }
-    if (client.fetchAll(StorageClass.TYPE, "", "").stream().noneMatch(this::takesPrecedence)) {
+    if (client.fetchAll(Node.TYPE, "", "").stream().noneMatch(HollowNodes::hasRealKubelet)
+        && client.fetchAll(StorageClass.TYPE, "", "").stream().noneMatch(this::takesPrecedence)) {
       client.create(storageClass);
     }
     client.create(key.namespace(), marker);
@@ -58,6 +63,6 @@ public final class DefaultStorageClassController implements TypedController, Rol
   }
 
   private boolean takesPrecedence(StorageClass existing) {
-    return StorageObjects.isDefault(existing) || existing.name().equals(storageClass.name());
+    return StorageClasses.isDefault(existing) || existing.name().equals(storageClass.name());
   }
 }

@@ -1,5 +1,8 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.kinds.volume.StorageClasses;
+import io.binnacle.controllers.common.node.RealNodes;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.kinds.pod.Pods;
@@ -43,6 +46,7 @@ final class StorageObjects {
   private final TypedInformer<StorageClass> classes;
   private final TypedInformer<Pod> pods;
   private final TypedInformer<Node> nodes;
+  private final RealNodes realNodes;
   private final TypedInformer.Index<PersistentVolumeClaim> claimsByVolume;
   private final TypedInformer.Index<PersistentVolumeClaim> unboundClaimsByClass;
   private final TypedInformer.Index<PersistentVolume> volumesByClaim;
@@ -55,6 +59,7 @@ final class StorageObjects {
     classes = TypedInformer.of(context, StorageClass.TYPE);
     pods = TypedInformer.of(context, Pod.TYPE);
     nodes = TypedInformer.of(context, Node.TYPE);
+    realNodes = new RealNodes(nodes);
     claimsByVolume = claims.index(VOLUME_OF_CLAIM);
     unboundClaimsByClass = claims.index(CLASS_OF_UNBOUND_CLAIM);
     volumesByClaim = volumes.index(CLAIM_OF_VOLUME);
@@ -98,6 +103,13 @@ final class StorageObjects {
     return nodes.get("", name);
   }
 
+  /// Whether a real node has joined, and no hollow node runs pods alongside it.
+  boolean hasOnlyRealNodes() {
+    return realNodes.any().isPresent()
+        && nodes.list().stream()
+            .noneMatch(node -> HollowNodes.isHollow(node.json()) && !HollowNodes.isRetired(node));
+  }
+
   Optional<Pod> pod(ObjectKey key) {
     return pods.get(key);
   }
@@ -134,12 +146,6 @@ final class StorageObjects {
 
   /// Returns the StorageClass for claims that name none: the newest that is marked as default.
   Optional<StorageClass> defaultClass() {
-    return classes.list().stream().filter(StorageObjects::isDefault).min(NEWEST_FIRST);
-  }
-
-  static boolean isDefault(StorageClass storageClass) {
-    Optional<String> yes = Optional.of("true");
-    return storageClass.annotation("storageclass.kubernetes.io/is-default-class").equals(yes)
-        || storageClass.annotation("storageclass.beta.kubernetes.io/is-default-class").equals(yes);
+    return classes.list().stream().filter(StorageClasses::isDefault).min(NEWEST_FIRST);
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
@@ -42,20 +43,17 @@ public final class VolumeBinder extends QueueingController {
   /// @param enableDynamicProvisioning whether to provision volumes for PVCs that have no matching
   ///   volume
   /// @param simulatedVolumes whether to create volumes without storage for PVCs whose StorageClass
-  ///   has the provisioner `binnacle.io/simulated`; intended for Pods on hollow nodes
+  ///   has the provisioner `binnacle.io/simulated`; true on a server with hollow nodes
   public record Settings(
       @Default("true") boolean enableDynamicProvisioning,
-      @Default("true") boolean simulatedVolumes) {}
+      @Default("false") boolean simulatedVolumes) {}
 
   public VolumeBinder(Settings settings, PluginContext context) {
     objects = new StorageObjects(context);
     binder = new PvcBinder(objects, new VolumeProvisioner(settings, objects));
     recyclerEvents = new RecyclerEvents(context.objects());
     reclaimer =
-        new VolumeReclaimer(
-            objects,
-            new VolumeRecycler(objects, recyclerEvents, context.clock()),
-            settings.simulatedVolumes());
+        new VolumeReclaimer(objects, new VolumeRecycler(objects, recyclerEvents, context.clock()));
   }
 
   @Override
@@ -108,7 +106,7 @@ public final class VolumeBinder extends QueueingController {
   private List<ObjectKey> claimsOfClass(StorageClass storageClass) {
     scheduleRetry();
     List<ObjectKey> keys = keysOf(objects.unboundClaims(storageClass.name()));
-    if (StorageObjects.isDefault(storageClass)) {
+    if (StorageClasses.isDefault(storageClass)) {
       keys.addAll(keysOf(objects.unboundClaims("")));
     }
     return keys;

@@ -1,6 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.views.core.v1.PersistentVolume;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,12 +19,11 @@ sealed interface VolumeDeletion {
   /// The only `hostPath` directories that upstream deletes.
   Pattern DELETABLE_DIRECTORY = Pattern.compile("/tmp/.+");
 
-  /// @param simulatedVolumes whether this controller creates simulated volumes
-  static VolumeDeletion of(PersistentVolume volume, boolean simulatedVolumes) {
+  static VolumeDeletion of(PersistentVolume volume) {
     Optional<String> provisioner =
         volume.annotation(SimulatedVolumes.PROVISIONED_BY).filter(name -> !name.isEmpty());
     if (provisioner.isPresent()) {
-      return ofProvisioned(volume, provisioner.get(), simulatedVolumes);
+      return ofProvisioned(volume, provisioner.get());
     }
     if (volume.spec().csi().isPresent()) {
       return new ByProvisioner();
@@ -37,9 +36,8 @@ sealed interface VolumeDeletion {
             .formatted(volume.name(), volume.spec().nfs().isPresent() ? "deletable " : ""));
   }
 
-  private static VolumeDeletion ofProvisioned(
-      PersistentVolume volume, String provisioner, boolean simulatedVolumes) {
-    if (simulatedVolumes && SimulatedVolumes.isSimulated(volume)) {
+  private static VolumeDeletion ofProvisioned(PersistentVolume volume, String provisioner) {
+    if (SimulatedVolumes.isSimulated(volume)) {
       return new OfObject();
     }
     if (provisioner.equals("kubernetes.io/host-path")) {

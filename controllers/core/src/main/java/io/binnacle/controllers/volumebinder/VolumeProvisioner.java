@@ -1,7 +1,8 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.controllers.common.MigratedPlugin;
-import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.views.core.v1.Node;
@@ -39,7 +40,7 @@ final class VolumeProvisioner {
     StorageClass storageClass = found.get();
     String provisioner = storageClass.provisioner();
     Optional<String> driver = MigratedPlugin.named(provisioner).map(MigratedPlugin::driver);
-    if (settings.simulatedVolumes() && provisioner.equals(SimulatedVolumes.PROVISIONER)) {
+    if (provisioner.equals(SimulatedVolumes.PROVISIONER)) {
       simulate(claim, storageClass, writes);
     } else if (driver.isPresent() || !provisioner.startsWith(IN_TREE_PREFIX)) {
       request(claim, driver.orElse(provisioner), writes);
@@ -88,17 +89,28 @@ final class VolumeProvisioner {
   private void simulate(
       PersistentVolumeClaim claim, StorageClass storageClass, StorageWrites writes)
       throws SpiException {
+    if (!settings.simulatedVolumes() || objects.hasOnlyRealNodes()) {
+      fail(
+          claim,
+          ("The StorageClass %s only simulates volumes for hollow nodes, and this cluster runs none."
+                  + " Create the claim again with the StorageClass of a real provisioner.")
+              .formatted(storageClass.name()),
+          writes);
+      return;
+    }
     if (claim.spec().volumeAttributesClassName().isPresent()) {
       fail(claim, "Simulated volumes have no VolumeAttributesClass", writes);
       return;
     }
     Optional<String> nodeName = claim.annotation(StorageFields.SELECTED_NODE);
     Optional<Node> node = nodeName.flatMap(objects::node);
-    if (nodeName.isPresent() && node.isEmpty()) {
-      fail(
-          claim,
-          "Failed to get target node: node \"%s\" not found".formatted(nodeName.get()),
-          writes);
+    if (nodeName.isPresent()
+        && node.filter(found -> HollowNodes.isHollow(found.json())).isEmpty()) {
+      String message =
+          node.isEmpty()
+              ? "Failed to get target node: node \"%s\" not found"
+              : "Simulated volumes are only for hollow nodes, and node \"%s\" is not one";
+      fail(claim, message.formatted(nodeName.get()), writes);
       // Without the annotation the scheduler chooses another node.
       var _ = writes.save(claim, claim.withoutAnnotation(StorageFields.SELECTED_NODE));
       return;

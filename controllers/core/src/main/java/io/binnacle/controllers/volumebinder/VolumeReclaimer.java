@@ -1,6 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.controllers.common.claim.VolumeBindings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
@@ -16,13 +16,10 @@ import java.util.Optional;
 final class VolumeReclaimer {
   private final StorageObjects objects;
   private final VolumeRecycler recycler;
-  private final boolean deletesSimulatedVolumes;
 
-  VolumeReclaimer(
-      StorageObjects objects, VolumeRecycler recycler, boolean deletesSimulatedVolumes) {
+  VolumeReclaimer(StorageObjects objects, VolumeRecycler recycler) {
     this.objects = objects;
     this.recycler = recycler;
-    this.deletesSimulatedVolumes = deletesSimulatedVolumes;
   }
 
   Result reconcile(PersistentVolume volume, StorageWrites writes) throws SpiException {
@@ -113,7 +110,7 @@ final class VolumeReclaimer {
   }
 
   private void delete(PersistentVolume volume, StorageWrites writes) throws SpiException {
-    switch (VolumeDeletion.of(volume, deletesSimulatedVolumes)) {
+    switch (VolumeDeletion.of(volume)) {
       case VolumeDeletion.ByProvisioner _ -> {}
       case VolumeDeletion.Impossible(String reason) ->
           writes.fail(volume, "VolumeFailedDelete", reason);

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumeexpander;
 
 import io.binnacle.controllers.common.MigratedPlugin;
-import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

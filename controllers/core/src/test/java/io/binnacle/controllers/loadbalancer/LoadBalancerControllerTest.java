@@ -71,8 +71,7 @@ class LoadBalancerControllerTest {
   void allocatesAndReleasesAddresses() {
     create("one", "loadBalancerIP: 198.51.100.2");
     eventually("it is the one", () -> addresses("one").equals(List.of("198.51.100.2")));
-    assertThat(cluster.get(SERVICES, "one").texts("metadata", "finalizers"))
-        .containsExactly("service.kubernetes.io/load-balancer-cleanup");
+    assertThat(cluster.get(SERVICES, "one").texts("metadata", "finalizers")).isEmpty();
     create("two", "");
     eventually("it is another one", () -> addresses("two").equals(List.of("198.51.100.1")));
     create("three", "");
@@ -88,6 +87,12 @@ class LoadBalancerControllerTest {
   @ValueSource(strings = {"{hostname: lb.example.com}", "{ip: 203.0.113.1}, {ip: '2001:db8::1'}"})
   void leavesLoadBalancerOfAnotherControllerAlone(String ingress) {
     create("cloud", "");
+    var _ =
+        cluster.patch(
+            SERVICES,
+            "cloud",
+            "",
+            "metadata: {finalizers: [%s]}".formatted(LoadBalancers.FINALIZER));
     ObjectValue provisioned =
         cluster.patch(
             SERVICES, "cloud", "status", "status: {loadBalancer: {ingress: [" + ingress + "]}}");
@@ -96,6 +101,32 @@ class LoadBalancerControllerTest {
     cluster.delete(SERVICES, "cloud", "");
     cluster.remains("the finalizer stays", () -> cluster.find(SERVICES, "cloud").isPresent());
     var _ = cluster.patch(SERVICES, "cloud", "", "metadata: {finalizers: null}");
+  }
+
+  @Test
+  void leavesAServiceAloneForWhichACloudHasNoAddressYet() {
+    var _ =
+        cluster.create(
+            SERVICES,
+            "{metadata: {name: early, finalizers: [%s]}, spec: {type: LoadBalancer, ports: [{port: 80}]}}"
+                .formatted(LoadBalancers.FINALIZER));
+    cluster.remains("no address", () -> addresses("early").isEmpty());
+
+    cluster.delete(SERVICES, "early", "");
+
+    cluster.remains("the finalizer stays", () -> cluster.find(SERVICES, "early").isPresent());
+    var _ = cluster.patch(SERVICES, "early", "", "metadata: {finalizers: null}");
+  }
+
+  @Test
+  void assignsNoAddressWhileARealNodeExists() {
+    cluster.registerKubelet("real");
+    create("web", "");
+    cluster.remains("no address", () -> addresses("web").isEmpty());
+
+    cluster.delete(GroupVersionResource.core("nodes"), "real", "");
+
+    eventually("it has an address", () -> !addresses("web").isEmpty());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.kinds.volume.StorageClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
@@ -25,7 +26,7 @@ class DefaultStorageClassControllerTest {
   void theClassIsCreatedOnceUnlessAnotherDefaultExists() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, "default-storage-class-controller")) {
       ObjectValue standard = cluster.get(StorageClass.TYPE.resource(), "standard");
-      assertThat(StorageObjects.isDefault(StorageClass.of(standard))).isTrue();
+      assertThat(StorageClasses.isDefault(StorageClass.of(standard))).isTrue();
       assertThat(standard.text("provisioner")).contains("binnacle.io/simulated");
 
       cluster.delete(StorageClass.TYPE.resource(), "standard", "");
@@ -48,6 +49,13 @@ class DefaultStorageClassControllerTest {
           .map(each -> AnyObject.of(each).name())
           .containsExactly("own");
       assertThat(cluster.client().fetch(CONFIG_MAPS, MARKER, "")).isPresent();
+
+      cluster.delete(StorageClass.TYPE.resource(), "own", "");
+      cluster.client().delete(CONFIG_MAPS, MARKER, ObjectValue.empty());
+      cluster.registerKubelet("real");
+      var _ = new DefaultStorageClassController().reconcile(MARKER, cluster.client());
+
+      assertThat(cluster.list(StorageClass.TYPE.resource())).isEmpty();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.volumebinder;
 
+import java.util.Map;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +25,12 @@ record StorageCluster(TestCluster cluster) implements AutoCloseable {
   private static final GroupVersionResource CLASSES = StorageClass.TYPE.resource();
 
   static StorageCluster start(Path directory) throws Exception {
-    return new StorageCluster(TestCluster.start(directory, "persistentvolume-binder-controller"));
+    return new StorageCluster(
+        TestCluster.start(
+            directory,
+            Map.of(
+                "persistentvolume-binder-controller",
+                TestCluster.parse("simulated-volumes: true"))));
   }
 
   @Override

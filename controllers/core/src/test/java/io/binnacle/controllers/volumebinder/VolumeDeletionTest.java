@@ -36,7 +36,7 @@ class VolumeDeletionTest {
             """
                 .formatted(provisioner, source));
     assertThat(
-            switch (VolumeDeletion.of(PersistentVolume.of(volume), true)) {
+            switch (VolumeDeletion.of(PersistentVolume.of(volume))) {
               case VolumeDeletion.Impossible(String why) -> why;
               case VolumeDeletion.OfObject _ -> "OfObject";
               case VolumeDeletion.ByProvisioner _ -> "ByProvisioner";

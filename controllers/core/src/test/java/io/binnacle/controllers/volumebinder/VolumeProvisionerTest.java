@@ -1,9 +1,10 @@
 package io.binnacle.controllers.volumebinder;
 
+import io.binnacle.controllers.cluster.TestCluster;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.controllers.common.claim.SimulatedVolumes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
@@ -50,12 +51,27 @@ class VolumeProvisionerTest {
     storage.awaitPhase(CLAIMS, "data", "Bound");
     String name = "pvc-" + AnyObject.of(created).uid();
     ObjectValue volume = storage.cluster().get(VOLUMES, name);
-    assertThat(volume.text("spec", "hostPath", "path")).contains("/var/lib/simulated/" + name);
+    assertThat(volume.text("spec", "hostPath", "path")).contains("/dev/null/simulated/" + name);
+    assertThat(volume.text("spec", "hostPath", "type")).contains("Directory");
     assertThat(volume.text("spec", "capacity", "storage")).contains("1536Mi");
-    assertThat(volume.at("spec", "nodeAffinity")).isEmpty();
+    assertThat(volume.objects("spec", "nodeAffinity", "required", "nodeSelectorTerms"))
+        .containsExactly(
+            TestCluster.parse(
+                "matchExpressions: [{key: binnacle.io/hollow, operator: In, values: ['true']}]"));
     storage.awaitEvent("data", "ProvisioningSucceeded", "Successfully provisioned volume " + name);
     storage.cluster().delete(CLAIMS, "data", "");
     storage.awaitPhase(VOLUMES, name, "deleted");
+  }
+
+  @Test
+  void simulatesNoVolumeInAClusterWithOnlyRealNodes() {
+    storage.createClass("simulated", SimulatedVolumes.PROVISIONER, "reclaimPolicy: Delete");
+    storage.cluster().registerKubelet("real");
+
+    var _ = storage.createClaim("data", "1Gi", "storageClassName: simulated");
+
+    storage.awaitEvent("data", "ProvisioningFailed", "this cluster runs none");
+    assertThat(storage.cluster().list(VOLUMES)).isEmpty();
   }
 
   @Test
@@ -92,6 +108,12 @@ class VolumeProvisionerTest {
                 .annotation(StorageFields.SELECTED_NODE)
                 .isEmpty());
     selectNode("one");
+    storage.awaitEvent("data", "ProvisioningFailed", "only for hollow nodes");
+    var _ =
+        storage
+            .cluster()
+            .patch(NODES, "one", "", "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
+    selectNode("one");
     storage.awaitPhase(CLAIMS, "data", "Bound");
     ObjectValue volume =
         storage
@@ -107,7 +129,7 @@ class VolumeProvisionerTest {
                 .orElseThrow()
                 .items("nodeSelectorTerms"))
         .asString()
-        .contains("kubernetes.io/hostname", "host-1");
+        .contains("kubernetes.io/hostname", "host-1", "binnacle.io/hollow");
   }
 
   private static void selectNode(String name) {

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.volumeexpander;
 
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Map;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,8 +31,11 @@ class VolumeExpanderTest {
     cluster =
         TestCluster.start(
             directory,
-            "persistentvolume-binder-controller",
-            "persistentvolume-expander-controller");
+            Map.of(
+                "persistentvolume-binder-controller",
+                TestCluster.parse("simulated-volumes: true"),
+                "persistentvolume-expander-controller",
+                ObjectValue.empty()));
     var _ =
         cluster.create(
             CLASSES,

@@ -123,8 +123,10 @@ record HollowNode(
                 new NodeDaemonEndpoints()
                     .withKubeletEndpoint(new DaemonEndpoint().withPort(kubelet.port())))
             .withDeclaredFeatures(declaredFeatures());
-    Node reported = node.withStatus(status.withNodeInfo(nodeInfo(node)));
-    return NodeRetirement.isRetired(node) ? NodeRetirement.withoutRoom(reported) : reported;
+    Node reported =
+        node.withLabel(HollowNodes.HOLLOW_LABEL, "true")
+            .withStatus(status.withNodeInfo(nodeInfo(node)));
+    return HollowNodes.isRetired(node) ? NodeRetirement.withoutRoom(reported) : reported;
   }
 
   /// Returns the node with the capacity that it reports, and with what is allocatable of it.

@@ -194,7 +194,7 @@ final class HollowNodesController extends QueueingController
     List<ObjectKey> keys = new ArrayList<>();
     keys.add(new ObjectKey("", name));
     boolean becomesHollow = becomes(node -> HollowNodes.isHollow(node.json()), before, after);
-    boolean retires = becomes(NodeRetirement::isRetired, before, after);
+    boolean retires = becomes(HollowNodes::isRetired, before, after);
     if (becomesHollow || retires) {
       keys.add(NodeLeases.key(name));
     }
@@ -207,7 +207,7 @@ final class HollowNodesController extends QueueingController
       keys.addAll(pods.waitingForRoom(name));
     }
     if (settings.yieldToRealNodes()
-        && (becomes(RealNodes::isReal, before, after)
+        && (becomes(HollowNodes::hasRealKubelet, before, after)
             || becomes(node -> HollowNodes.isExported(node.json()), before, after))) {
       keys.addAll(ownNodes());
     }
@@ -265,7 +265,7 @@ final class HollowNodesController extends QueueingController
     if (!HollowNodes.isHollow(node.json()) || node.isBeingDeleted()) {
       return new Result.Done();
     }
-    boolean isRetired = NodeRetirement.isRetired(node);
+    boolean isRetired = HollowNodes.isRetired(node);
     // Deleting a retired node that the user now asks for brings it back as a new one.
     boolean isWantedAgain = isRetired && !settings.yieldToRealNodes();
     // The dump of a Binnacle cluster has numbered nodes, which only `--nodes` removes.

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.kinds.simulation.SimulatedAddresses;
 import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.controllers.hollownode.ingress.HollowIngressController;
 import io.binnacle.controllers.hollownode.metrics.MetricsApi;
@@ -16,7 +17,7 @@ public final class HollowNodesPlugin implements Plugin {
     return List.of(
         new HollowNodesFactory(),
         BuiltInController.optional(
-            "hollow-ingress-controller",
+            SimulatedAddresses.INGRESS_CONTROLLER,
             HollowIngressController.Settings.class,
             HollowIngressController::new),
         BuiltInController.optional(MetricsApi.CONTROLLER, _ -> new MetricsReaderRole()));

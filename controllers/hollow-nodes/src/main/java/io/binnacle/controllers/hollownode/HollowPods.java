@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
@@ -115,7 +116,7 @@ final class HollowPods {
     if (node.isEmpty() || (pod.isBeingDeleted() && !turn.tryTake())) {
       return new Result.Done();
     }
-    if (NodeRetirement.isRetired(node.get()) && Pods.isActive(pod)) {
+    if (HollowNodes.isRetired(node.get()) && Pods.isActive(pod)) {
       NodeRetirement.turnAway(pod, client);
       return new Result.Done();
     }

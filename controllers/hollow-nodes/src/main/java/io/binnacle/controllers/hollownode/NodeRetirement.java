@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import io.binnacle.kinds.node.HollowNodes;
 import static io.binnacle.kinds.pod.Taint.NO_EXECUTE;
 import static io.binnacle.kinds.pod.Taint.NO_SCHEDULE;
 
@@ -22,21 +23,16 @@ import org.slf4j.LoggerFactory;
 /// The taint records the retirement, so it lasts across restarts and while real nodes come and go.
 final class NodeRetirement {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRetirement.class);
-  private static final String TAINT = "binnacle.io/real-nodes-joined";
   private static final String REASON = "HollowNodeRetired";
 
   private NodeRetirement() {}
-
-  static boolean isRetired(Node node) {
-    return node.spec().taints().anyMatch(taint -> taint.key().equals(TAINT));
-  }
 
   /// Taints a node and reports why. Also removes its OS labels: DaemonSets such as kube-proxy
   /// tolerate every taint, but select nodes by those labels.
   static void retire(Node node, String realNode, TypedClient client) throws SpiException {
     List<Taint> taints = new ArrayList<>(node.spec().taints());
     for (String effect : List.of(NO_SCHEDULE, NO_EXECUTE)) {
-      taints.add(new Taint().withKey(TAINT).withEffect(effect));
+      taints.add(new Taint().withKey(HollowNodes.RETIRED_TAINT).withEffect(effect));
     }
     client.update(
         node.withSpec(spec -> spec.withTaints(taints))

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeRetirementTest {
   private static final GroupVersionResource EVENTS = GroupVersionResource.core("events");
-  private static final GroupVersionResource SERVICES = GroupVersionResource.core("services");
   @TempDir private Path directory;
 
   private static void createNode(TestCluster cluster, String name, String manager, String runtime) {
@@ -73,16 +72,9 @@ class NodeRetirementTest {
     try (TestCluster cluster =
         TestCluster.start(
             directory,
-            Map.of(
-                "hollow-nodes",
-                TestCluster.parse("{count: 1, yield-to-real-nodes: true}"),
-                "service-lb-controller",
-                ObjectValue.empty()))) {
+            Map.of("hollow-nodes", TestCluster.parse("{count: 1, yield-to-real-nodes: true}")))) {
       createNode(cluster, "copied", "kubectl-create", "containerd://2.1.0");
       createNode(cluster, "fake", "kubelet", "");
-      var _ =
-          cluster.create(
-              SERVICES, "{metadata: {name: lb}, spec: {type: LoadBalancer, ports: [{port: 80}]}}");
       createPod(cluster, "old");
       eventually(
           "the pod is ready", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "old"))));
@@ -105,7 +97,6 @@ class NodeRetirementTest {
               new Taint("binnacle.io/real-nodes-joined", "", "NoExecute"));
       assertThat(AnyObject.of(node).labels().json().has("kubernetes.io/os")).isFalse();
       awaitEvent(cluster, "hollow-0", "HollowNodeRetired");
-      awaitEvent(cluster, "lb", "SimulatedLoadBalancer");
 
       createPod(cluster, "new");
       awaitEvent(cluster, "new", "HollowNodeRetired");

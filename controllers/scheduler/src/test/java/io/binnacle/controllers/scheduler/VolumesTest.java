@@ -1,5 +1,7 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.spi.value.ObjectValue;
+import java.util.Map;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.scheduler.SchedulingCluster.NOT_HELPFUL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +32,14 @@ class VolumesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = TestCluster.start(directory, "scheduler", "persistentvolume-binder-controller");
+    cluster =
+        TestCluster.start(
+            directory,
+            Map.of(
+                "scheduler",
+                ObjectValue.empty(),
+                "persistentvolume-binder-controller",
+                TestCluster.parse("simulated-volumes: true")));
     scheduling = new SchedulingCluster(cluster);
     createClass("created", "binnacle.io/simulated");
     createClass("local", "kubernetes.io/no-provisioner");
@@ -75,7 +84,13 @@ class VolumesTest {
 
   @Test
   void hasVolumesCreatedForTheNode() {
-    scheduling.createNode("a", "", "");
+    scheduling.createNode("a", "binnacle.io/hollow: 'true'", "");
+    var _ =
+        cluster.patch(
+            SchedulingCluster.NODES,
+            "a",
+            "",
+            "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
     scheduling.createPod("web", "1", claim("fresh"));
     scheduling.awaitMessage(
         "web", "0/1 nodes are available: persistentvolumeclaim \"fresh\" not found." + NOT_HELPFUL);

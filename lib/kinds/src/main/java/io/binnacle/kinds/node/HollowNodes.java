@@ -1,14 +1,21 @@
 package io.binnacle.kinds.node;
 
+import io.binnacle.views.core.v1.Node;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The annotations and names that identify simulated Nodes.
+/// The annotations and names that tell simulated Nodes from real ones.
 public final class HollowNodes {
   /// `true` on a Node whose kubelet is simulated.
   public static final String HOLLOW_ANNOTATION = "binnacle.io/hollow";
+
+  /// `true` on a Node that has been simulated, for the node affinity of simulated volumes.
+  public static final String HOLLOW_LABEL = "binnacle.io/hollow";
+
+  /// On a hollow node that no longer runs pods, because a real node has joined.
+  public static final String RETIRED_TAINT = "binnacle.io/real-nodes-joined";
 
   /// `true` on a Node that was loaded from the dump of another cluster.
   public static final String EXPORTED_ANNOTATION = "binnacle.io/exported";
@@ -21,6 +28,9 @@ public final class HollowNodes {
 
   private static final Pattern NUMBERED_NAME = Pattern.compile("hollow-(0|[1-9]\\d{0,8})");
 
+  /// A kubelet's field manager is the name of its program.
+  private static final Pattern KUBELET_MANAGER = Pattern.compile("kubelet|k3s");
+
   private HollowNodes() {}
 
   public static boolean isHollow(ObjectValue node) {
@@ -29,6 +39,27 @@ public final class HollowNodes {
 
   public static boolean isExported(ObjectValue node) {
     return node.hasTextAt("true", "metadata", "annotations", EXPORTED_ANNOTATION);
+  }
+
+  public static boolean isRetired(Node node) {
+    return node.spec().taints().anyMatch(taint -> taint.key().equals(RETIRED_TAINT));
+  }
+
+  /// Whether a Node is hollow, or simulates a failure.
+  public static boolean hasHollowAnnotation(Node node) {
+    return node.annotation(HOLLOW_ANNOTATION).isPresent();
+  }
+
+  /// Whether a kubelet with a container runtime has written a Node in this cluster. The status
+  /// alone is no proof: tests create Nodes by hand, often from a copy of a real one.
+  public static boolean hasRealKubelet(Node node) {
+    String runtime = node.status().nodeInfo().containerRuntimeVersion();
+    return runtime.contains("://")
+        && !runtime.startsWith("hollow://")
+        && !isExported(node.json())
+        && node.metadata()
+            .managedFields()
+            .anyMatch(entry -> KUBELET_MANAGER.matcher(entry.manager()).lookingAt());
   }
 
   /// Returns the name of one of the Nodes that `--nodes` creates.

@@ -32,7 +32,8 @@ public enum Check {
   KEYS,
   CONVERSION_WEBHOOK,
   NAMESPACE,
-  EGRESS;
+  EGRESS,
+  SIMULATION;
 
   /// The name in JSON and in metrics, such as `clock-skew`.
   public String id() {

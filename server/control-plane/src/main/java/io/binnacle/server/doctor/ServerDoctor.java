@@ -38,6 +38,7 @@ public final class ServerDoctor implements LocalServer {
   private final PluginApiChecks pluginApis;
   private final FailingConversions conversions = new FailingConversions();
   private final ObjectChecks objects;
+  private final SimulationChecks simulations;
   private final EgressSelector egress;
   private final PluginRegistry plugins;
   private final Supplier<Encryption> encryption;
@@ -70,6 +71,7 @@ public final class ServerDoctor implements LocalServer {
     this.pluginApis = pluginApis;
     this.objects =
         new ObjectChecks(objects, processes, metrics.admission().failingWebhooks(), conversions);
+    this.simulations = new SimulationChecks(stored::cached);
     this.egress = egress;
     this.plugins = plugins;
     this.encryption = encryption;
@@ -156,6 +158,8 @@ public final class ServerDoctor implements LocalServer {
 
   @Override
   public List<Finding> objectFindings() {
-    return objects.sharedFindings(clock.instant());
+    List<Finding> findings = new ArrayList<>(objects.sharedFindings(clock.instant()));
+    extensions.ifPresent(known -> findings.addAll(simulations.findings(known)));
+    return findings;
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.server.doctor;
 
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.encryption.SecretsKeyFile;
@@ -53,6 +54,15 @@ public final class StoredObjectChecks {
       Supplier<ResourceCatalog> catalog, Supplier<Optional<ObjectStore>> store) {
     this.catalog = catalog;
     this.store = store;
+  }
+
+  /// Returns the objects of a built-in resource without parsing them; none before they are loaded.
+  Iterable<ObjectVersion> cached(GroupVersionResource resource) {
+    return catalog
+        .get()
+        .find(resource)
+        .flatMap(definition -> store.get().map(objects -> objects.cachedReadable(definition, "")))
+        .orElse(List.of());
   }
 
   /// Adds the largest resources to a finding about the quota, and returns any other unchanged.

@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.manifests.DumpPermit;
 import io.binnacle.views.core.v1.Node;
 import java.util.stream.StreamSupport;
 import io.binnacle.kinds.node.HollowNodes;
@@ -74,6 +75,9 @@ public final class StoreLoader {
     version.proposeIfNew();
     if (!options.ephemeral()) {
       ControllersCheck.run(storage.store(), options.controllers());
+    }
+    if (options.controllers().realNodesSource().isEmpty()) {
+      DumpPermit.grantIfNew(storage.store(), options.manifests());
     }
     version.requireRecorded(services.versions().orElseThrow());
     StorageBackend forObjects = services.maintenance().storageForObjects();

@@ -1,5 +1,6 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.kinds.simulation.SimulatedAddresses;
 import static io.binnacle.server.options.ControllerOptions.HOLLOW_NODES;
 import java.util.LinkedHashSet;
 import io.binnacle.apimachinery.name.Suggestion;
@@ -34,7 +35,9 @@ final class ControllerSettings {
       Set.of(
           "default-storage-class-controller",
           ControllerOptions.HOLLOW_METRICS,
-          "hollow-ingress-controller");
+          SimulatedAddresses.INGRESS_CONTROLLER);
+
+  private static final String CLEANUP = "simulation-cleanup-controller";
 
   /// Controllers of upstream whose work the API server always does. `--controllers` accepts their
   /// names without effect, so that flags of kube-controller-manager can be reused.
@@ -86,13 +89,16 @@ final class ControllerSettings {
   private List<ExtensionChoice> choices(boolean withDevFeatures)
       throws ConfigurationException, PluginException {
     List<ExtensionChoice> choices = new ArrayList<>();
-    for (String name :
+    List<String> selected =
         selectedControllers(
             factory ->
                 isOnByDefault(factory)
-                    || (withDevFeatures && WITH_HOLLOW_NODES.contains(factory.name())))) {
+                    || (withDevFeatures && WITH_HOLLOW_NODES.contains(factory.name())));
+    for (String name : selected) {
       if (runs(Setting.CONTROLLERS, name)) {
-        choices.add(choice(Setting.CONTROLLERS, name, derivedSettings(name)));
+        ObjectValue derived =
+            name.equals(CLEANUP) ? cleanupSettings(selected) : derivedSettings(name);
+        choices.add(choice(Setting.CONTROLLERS, name, derived));
       }
     }
     if (!configuration.text(Setting.SCHEDULER).equals("false")
@@ -173,12 +179,25 @@ final class ControllerSettings {
   }
 
   private boolean isOnByDefault(ControllerFactory<?> factory) {
-    if (!hasRealNodes()) {
-      return factory.isOnByDefault();
+    if (factory.name().equals(SimulatedAddresses.SERVICE_CONTROLLER)) {
+      return hasHollowNodes() && !hasRealNodes();
     }
-    return RealNodeSettings.ADDED_CONTROLLERS.contains(factory.name())
-        || (factory.isOnByDefault()
-            && !factory.name().equals(RealNodeSettings.SIMULATED_LOAD_BALANCER));
+    return factory.isOnByDefault()
+        || (hasRealNodes() && RealNodeSettings.ADDED_CONTROLLERS.contains(factory.name()));
+  }
+
+  /// The cleanup must not undo what another of the selected controllers does.
+  private ObjectValue cleanupSettings(List<String> selected) {
+    boolean simulates =
+        (hasHollowNodes() && !hasRealNodes())
+            || selected.contains(SimulatedAddresses.SERVICE_CONTROLLER)
+            || selected.stream().anyMatch(WITH_HOLLOW_NODES::contains);
+    ObjectValue settings = ObjectValue.of("wait-for-real-node", Value.of(simulates));
+    return configuration
+        .sections(ExtensionPoint.CONTROLLERS)
+        .at(SimulatedAddresses.SERVICE_CONTROLLER, "address-pool")
+        .map(pool -> settings.with("address-pool", pool))
+        .orElse(settings);
   }
 
   /// Only the node that the user did not ask for yields to real nodes.
@@ -281,6 +300,9 @@ final class ControllerSettings {
 
   /// Returns the settings of a controller that follow from settings of the server.
   private ObjectValue derivedSettings(String name) throws ConfigurationException {
+    if (name.equals("persistentvolume-binder-controller")) {
+      return ObjectValue.of("simulated-volumes", Value.of(hasHollowNodes()));
+    }
     if (name.equals("serviceaccount-token-controller")) {
       return configuration
           .path(Setting.SERVICE_ACCOUNTS.signingKeyFile)

@@ -30,9 +30,6 @@ final class RealNodeSettings {
           "token-cleaner-controller",
           SERVING_APPROVER);
 
-  /// The default controller that `--real-nodes` removes.
-  static final String SIMULATED_LOAD_BALANCER = "service-lb-controller";
-
   private RealNodeSettings() {}
 
   /// Returns the flag, variable or key that prepares the cluster for real nodes; empty if none

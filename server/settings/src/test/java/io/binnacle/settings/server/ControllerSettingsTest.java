@@ -1,5 +1,7 @@
 package io.binnacle.settings.server;
 
+import java.util.stream.Collectors;
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -129,6 +131,26 @@ class ControllerSettingsTest {
         .containsOnlyOnce(METRICS);
     assertThat(names(enabled(Map.of(Setting.EPHEMERAL, "true", Setting.CONTROLLERS, STORAGE))))
         .containsExactly(STORAGE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', '', true", "'', 0, false", "a, '', false", "a, 3, true"})
+  void volumesAndAddressesAreSimulatedOnlyWithHollowNodes(
+      String name, String nodes, boolean isSimulated) throws Exception {
+    Map<Setting<?>, String> flags = new HashMap<>(Map.of(Setting.NAME, name, Setting.NODES, nodes));
+    flags.values().removeIf(String::isEmpty);
+    Map<String, ObjectValue> sections =
+        enabled(flags).stream()
+            .collect(Collectors.toMap(ExtensionChoice::name, ExtensionChoice::section));
+
+    assertThat(sections.containsKey("service-lb-controller")).isEqualTo(isSimulated);
+    assertThat(sections)
+        .containsEntry(
+            "persistentvolume-binder-controller",
+            ObjectValue.of("simulated-volumes", Value.of(isSimulated)))
+        .containsEntry(
+            "simulation-cleanup-controller",
+            ObjectValue.of("wait-for-real-node", Value.of(isSimulated)));
   }
 
   @Test

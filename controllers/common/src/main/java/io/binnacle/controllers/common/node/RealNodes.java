@@ -1,5 +1,6 @@
 package io.binnacle.controllers.common.node;
 
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.core.v1.Node;
@@ -18,21 +19,12 @@ public final class RealNodes {
     this.index = nodes.index(IF_REAL);
   }
 
-  /// Whether a kubelet with a container runtime has written a Node. The status alone is no proof:
-  /// tests create Nodes by hand, often from a copy of a real one.
-  public static boolean isReal(Node node) {
-    String runtime = node.status().nodeInfo().containerRuntimeVersion();
-    return runtime.contains("://")
-        && !runtime.startsWith("hollow://")
-        && node.metadata().managedFields().anyMatch(entry -> entry.manager().startsWith("kubelet"));
-  }
-
   /// Returns the name of a real node, if the cluster has one.
   public Optional<String> any() {
     return index.get(REAL).stream().findFirst().map(Node::name);
   }
 
   private static List<String> keyIfReal(Node node) {
-    return isReal(node) ? List.of(REAL) : List.of();
+    return HollowNodes.hasRealKubelet(node) ? List.of(REAL) : List.of();
   }
 }

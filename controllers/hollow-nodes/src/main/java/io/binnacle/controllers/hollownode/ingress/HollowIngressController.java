@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.ingress;
 
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
@@ -68,7 +69,7 @@ public final class HollowIngressController implements TypedController, RoleOwner
   }
 
   private List<ObjectKey> affectedByNode(Optional<Node> before, Optional<Node> after) {
-    return after.isEmpty() && before.filter(RealNodes::isReal).isPresent()
+    return after.isEmpty() && before.filter(HollowNodes::hasRealKubelet).isPresent()
         ? ingresses.list().stream().map(Ingress::key).toList()
         : List.of();
   }

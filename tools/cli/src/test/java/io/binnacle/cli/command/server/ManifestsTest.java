@@ -116,6 +116,55 @@ class ManifestsTest {
   }
 
   @Test
+  void aClusterThatHasDataRejectsADump() throws Exception {
+    start(Files.writeString(folder.resolve("app.yaml"), configMap("a", "b"))).close();
+
+    assertThatThrownBy(() -> start(dump())).hasMessageContaining("only into a new cluster");
+
+    try (ServerHere server = ServerHere.start(folder.resolve("data"))) {
+      assertThat(get(server, "/api/v1/nodes").objects("items")).hasSize(1);
+      assertThat(server.admin().get(SHOP).status()).isEqualTo(404);
+    }
+  }
+
+  @Test
+  void aDumpThatFailedToLoadContinuesButTakesNoAdditions() throws Exception {
+    String exported =
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: %1$s, uid: %1$s, creationTimestamp: "2024-01-01T00:00:00Z"}
+        data: {"%2$s": c}
+        """;
+    Path file = Files.writeString(folder.resolve("dump.yaml"), exported.formatted("one", "a b"));
+    assertThatThrownBy(() -> start(file)).hasMessageContaining("a valid config key");
+
+    try (ServerHere server = start(Files.writeString(file, exported.formatted("one", "a")))) {
+      assertThat(get(server, CONFIG_MAPS + "one").text("metadata", "uid")).contains("one");
+    }
+
+    Files.writeString(file, exported.formatted("two", "a"));
+    assertThatThrownBy(() -> start(file)).hasMessageContaining("only into a new cluster");
+  }
+
+  @Test
+  void aManifestDoesNotReplaceTheStatusOfAnExistingObject() throws Exception {
+    String node =
+        "{apiVersion: v1, kind: Node, metadata: {name: n1, labels: {a: b}}, status: {phase: %s}}";
+    try (ServerHere server = ServerHere.start(folder.resolve("data"))) {
+      var _ =
+          server
+              .admin()
+              .send("POST", "/api/v1/nodes", "application/yaml", node.formatted("Running"));
+    }
+
+    try (ServerHere server =
+        start(Files.writeString(folder.resolve("m.yaml"), node.formatted("Pending")))) {
+      assertThat(get(server, "/api/v1/nodes/n1").text("status", "phase")).contains("Running");
+    }
+  }
+
+  @Test
   void aRestartAppliesOnlyWhatHasChanged() throws Exception {
     Path file = folder.resolve("app.yaml");
     String unchanged = configMap("edited", "a") + configMap("deleted", "a");

@@ -1,0 +1,163 @@
+package io.binnacle.controllers.simulation;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.util.Map;
+import java.nio.file.Path;
+import io.binnacle.kinds.volume.StorageClasses;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
+import io.binnacle.controllers.loadbalancer.LoadBalancers;
+import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.views.storage.v1.StorageClass;
+import io.binnacle.views.networking.v1.Ingress;
+import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.core.v1.Node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SimulationCleanupControllerTest {
+  private static final String CLEANUP = "simulation-cleanup-controller";
+  private static final GroupVersionResource SERVICES = Service.TYPE.resource();
+  private static final GroupVersionResource NODES = Node.TYPE.resource();
+  private static final GroupVersionResource VOLUMES = PersistentVolume.TYPE.resource();
+
+  @TempDir private Path directory;
+
+  private static void createService(TestCluster cluster, String name) {
+    var _ =
+        cluster.create(
+            SERVICES,
+            "{metadata: {name: %s}, spec: {type: LoadBalancer, ports: [{port: 80}]}}"
+                .formatted(name));
+  }
+
+  /// Writes what release 0.6.0 wrote, which a cloud also does.
+  private static void createBalancedService(
+      TestCluster cluster, String name, String manager, String ip) {
+    createService(cluster, name);
+    cluster.writeAs(
+        manager,
+        "PATCH",
+        "/api/v1/namespaces/default/services/" + name + "/status",
+        "{metadata: {finalizers: [%s]}, status: {loadBalancer: {ingress: [{ip: %s}]}}}"
+            .formatted(LoadBalancers.FINALIZER, ip));
+  }
+
+  private static void createIngress(TestCluster cluster, String name, String manager) {
+    var _ =
+        cluster.create(
+            Ingress.TYPE.resource(),
+            "{metadata: {name: %s}, spec: {defaultBackend: {service: {name: a, port: {number: 80}}}}}"
+                .formatted(name));
+    cluster.writeAs(
+        manager,
+        "PATCH",
+        "/apis/networking.k8s.io/v1/namespaces/default/ingresses/" + name + "/status",
+        "status: {loadBalancer: {ingress: [{ip: 198.51.100.1}]}}");
+  }
+
+  private static void createDefaultClass(TestCluster cluster, String name, String provisioner) {
+    var _ =
+        cluster.create(
+            StorageClass.TYPE.resource(),
+            """
+            metadata: {name: %s, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+            provisioner: %s
+            """
+                .formatted(name, provisioner));
+  }
+
+  private static boolean isDefault(TestCluster cluster, String name) {
+    return StorageClasses.isDefault(
+        StorageClass.of(cluster.get(StorageClass.TYPE.resource(), name)));
+  }
+
+  private static boolean hasAddress(
+      TestCluster cluster, GroupVersionResource resource, String name) {
+    return !cluster.get(resource, name).items("status", "loadBalancer", "ingress").isEmpty();
+  }
+
+  private static boolean isBalanced(TestCluster cluster, String name) {
+    return hasAddress(cluster, SERVICES, name)
+        && Service.of(cluster.get(SERVICES, name)).hasFinalizer(LoadBalancers.FINALIZER);
+  }
+
+  @Test
+  void simulationsEndWhenARealNodeJoins() throws Exception {
+    try (TestCluster cluster =
+        TestCluster.start(
+            directory,
+            Map.of(
+                CLEANUP,
+                TestCluster.parse("wait-for-real-node: true"),
+                "service-lb-controller",
+                ObjectValue.empty()))) {
+      createService(cluster, "web");
+      createIngress(cluster, "simulated", "hollow-ingress-controller");
+      createIngress(cluster, "served", "nginx-ingress-controller");
+      createDefaultClass(cluster, "standard", SimulatedVolumes.PROVISIONER);
+      createDefaultClass(cluster, "disk", "example.com/disk");
+      assertThat(hasAddress(cluster, SERVICES, "web")).isTrue();
+      assertThat(hasAddress(cluster, Ingress.TYPE.resource(), "simulated")).isTrue();
+      assertThat(isDefault(cluster, "standard")).isTrue();
+
+      cluster.registerKubelet("real");
+
+      assertThat(hasAddress(cluster, SERVICES, "web")).isFalse();
+      assertThat(hasAddress(cluster, Ingress.TYPE.resource(), "simulated")).isFalse();
+      assertThat(hasAddress(cluster, Ingress.TYPE.resource(), "served")).isTrue();
+      assertThat(isDefault(cluster, "standard")).isFalse();
+      assertThat(isDefault(cluster, "disk")).isTrue();
+    }
+  }
+
+  @Test
+  void releasesOnlyTheServicesThatAnEarlierReleaseSimulated() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, CLEANUP)) {
+      createBalancedService(cluster, "simulated", "cloud-controller-manager", "192.0.2.1");
+      createBalancedService(cluster, "cloud", "cloud-controller-manager", "203.0.113.7");
+      createBalancedService(cluster, "lab", "metallb", "192.0.2.2");
+      assertThat(hasAddress(cluster, SERVICES, "simulated")).isFalse();
+      assertThat(cluster.get(SERVICES, "simulated").texts("metadata", "finalizers")).isEmpty();
+      assertThat(isBalanced(cluster, "cloud")).isTrue();
+      assertThat(isBalanced(cluster, "lab")).isTrue();
+
+      var _ = cluster.create(NODES, "{metadata: {name: vm}, spec: {providerID: 'cloud://vm'}}");
+      createBalancedService(cluster, "ambiguous", "cloud-controller-manager", "192.0.2.3");
+
+      assertThat(isBalanced(cluster, "ambiguous")).isTrue();
+    }
+  }
+
+  @Test
+  void confinesAnEarlierVolumeOnlyIfNoNodeCanHaveItsData() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, CLEANUP)) {
+      var _ =
+          cluster.create(
+              NODES, "metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}");
+      createMountableVolume(cluster, "empty");
+      cluster.registerKubelet("real");
+      createMountableVolume(cluster, "used");
+
+      assertThat(SimulatedVolumes.isMountable(PersistentVolume.of(cluster.get(VOLUMES, "empty"))))
+          .isFalse();
+      assertThat(cluster.get(VOLUMES, "used").at("spec", "nodeAffinity")).isEmpty();
+    }
+  }
+
+  private static void createMountableVolume(TestCluster cluster, String name) {
+    var _ =
+        cluster.create(
+            VOLUMES,
+            """
+            metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: binnacle.io/simulated}}
+            spec:
+              capacity: {storage: 1Gi}
+              accessModes: [ReadWriteOnce]
+              hostPath: {path: /var/lib/simulated/pv, type: DirectoryOrCreate}
+            """
+                .formatted(name));
+  }
+}
