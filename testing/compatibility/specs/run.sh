@@ -92,7 +92,7 @@ case $server in
     ;;
   binnacle-kubemark)
     echo '{}' > binnacle.yaml
-    start_binnacle --controllers "$CONTROLLERS" --nodes 0
+    start_binnacle --controllers "$CONTROLLERS" --nodes 0 --kubelet-insecure-tls
     start_kubemark
     ;;
   kube-apiserver)

@@ -22,14 +22,20 @@ import (
 
 func main() {
 	authority := flag.String("client-ca", "", "who signs the certificates of those who may connect")
+	signer := flag.String("ca-key", "", "the key of that CA, which signs the serving certificate; self-signed without it")
+	address := flag.String("address", "127.0.0.1", "the IP address in the serving certificate")
 	websockets := flag.Bool("websockets", true, "whether WebSockets are understood, as from 1.36 on")
 	flag.Parse()
-	if err := serve(*authority, *websockets); err != nil {
+	secured, err := secure(*authority, *signer, *address)
+	if err != nil {
+		log.Fatal(err)
+	}
+	if err := serve(secured, *websockets); err != nil {
 		log.Fatal(err)
 	}
 }
 
-func serve(authority string, websockets bool) error {
+func serve(secured *tls.Config, websockets bool) error {
 	streams, err := newStreams()
 	if err != nil {
 		return err
@@ -41,10 +47,6 @@ func serve(authority string, websockets bool) error {
 	pages.HandleFunc("/portForward/{namespace}/{pod}", streams.portForward(websockets))
 	pages.HandleFunc("/open", open)
 	workload(pages)
-	secured, err := secure(authority)
-	if err != nil {
-		return err
-	}
 	kubelet, err := tls.Listen("tcp", ":0", secured)
 	if err != nil {
 		return err
@@ -66,9 +68,8 @@ func port(listener net.Listener) int {
 	return listener.Addr().(*net.TCPAddr).Port
 }
 
-// secure shows a certificate of the kubelet's own, as kubelets do that nobody gave one, and asks for
-// one of the cluster's.
-func secure(authority string) (*tls.Config, error) {
+// secure presents a serving certificate, and requires a client certificate from the cluster CA.
+func secure(authority, signer, address string) (*tls.Config, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -78,9 +79,15 @@ func secure(authority string) (*tls.Config, error) {
 		Subject:      pkix.Name{CommonName: "system:node:test", Organization: []string{"system:nodes"}},
 		NotBefore:    time.Now().Add(-time.Hour),
 		NotAfter:     time.Now().Add(time.Hour),
-		DNSNames:     []string{"test"},
+		IPAddresses:  []net.IP{net.ParseIP(address)},
 	}
-	certificate, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
+	issuer := tls.Certificate{Leaf: template, PrivateKey: key}
+	if signer != "" {
+		if issuer, err = tls.LoadX509KeyPair(authority, signer); err != nil {
+			return nil, err
+		}
+	}
+	certificate, err := x509.CreateCertificate(rand.Reader, template, issuer.Leaf, &key.PublicKey, issuer.PrivateKey)
 	if err != nil {
 		return nil, err
 	}

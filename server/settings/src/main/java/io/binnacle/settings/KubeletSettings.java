@@ -1,5 +1,6 @@
 package io.binnacle.settings;
 
+import static io.binnacle.settings.SettingType.OFF;
 import static io.binnacle.settings.Setting.flag;
 import static io.binnacle.settings.SettingType.FILE;
 import static io.binnacle.settings.SettingType.list;
@@ -20,9 +21,13 @@ public final class KubeletSettings {
           .help("Node address types for connecting to kubelets, in order of preference.");
   public final Setting<Path> certificateAuthority =
       flag(Topic.KUBELETS, "kubelet-certificate-authority", FILE)
+          .help("CA bundle for kubelet serving certificates. Defaults to the cluster CA.");
+  public final Setting<Boolean> insecureTls =
+      flag(Topic.KUBELETS, "kubelet-insecure-tls", OFF)
           .help(
-              "CA bundle for kubelet serving certificates. If unset, they are not verified, as in"
-                  + " kube-apiserver; with --real-nodes, the cluster CA verifies them.");
+              "Do not verify kubelet serving certificates, for kubelets that sign their own. Any"
+                  + " host on the path can then intercept logs and exec sessions. Has no effect"
+                  + " with --kubelet-certificate-authority.");
   public final Setting<Path> clientCertificate =
       flag(Topic.KUBELETS, "kubelet-client-certificate", FILE)
           .help(
@@ -36,12 +41,11 @@ public final class KubeletSettings {
   KubeletSettings() {}
 
   /// @throws ConfigurationException naming the setting that is missing
-  public KubeletOptions read(Configuration configuration, boolean trustsClusterAuthority)
-      throws ConfigurationException {
+  public KubeletOptions read(Configuration configuration) throws ConfigurationException {
     return new KubeletOptions(
         configuration.get(preferredAddressTypes),
         configuration.path(certificateAuthority),
-        trustsClusterAuthority,
+        configuration.isTrue(insecureTls) && configuration.path(certificateAuthority).isEmpty(),
         configuration.keyPair(clientCertificate, clientKey));
   }
 }

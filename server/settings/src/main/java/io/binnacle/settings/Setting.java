@@ -220,8 +220,8 @@ public final class Setting<T> implements Comparable<Setting<?>> {
           .help(
               "Prepare the cluster for nodes that join with kubeadm. Changes these defaults:"
                   + " listens on 0.0.0.0; enables bootstrap tokens, pod CIDR"
-                  + " allocation and the add-ons; connects to kubelets by InternalIP and verifies"
-                  + " them against the cluster CA; simulates no nodes. Explicit"
+                  + " allocation and the add-ons; connects to kubelets by InternalIP;"
+                  + " simulates no nodes. Explicit"
                   + " settings take precedence. Requires Kubernetes 1.36 or later.");
   public static final Setting<String> CLUSTER_CIDR =
       flag(Topic.REAL_NODES, "cluster-cidr", text("CIDR[,CIDR]").orElse("10.244.0.0/16"))

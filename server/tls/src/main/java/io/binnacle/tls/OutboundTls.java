@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// The TLS settings for the server's connections to kubelets, pods and Services, as in
-/// kube-apiserver. Kubelets get a client certificate; their own certificates are verified if a CA
-/// for them is configured, else any certificate is accepted. Programs in pods get no client
-/// certificate, and any certificate of theirs is accepted. Thread-safe.
+/// kube-apiserver. Kubelets get a client certificate; their own certificates are verified unless
+/// the settings have no CA. Programs in pods get no client certificate, and any certificate of
+/// theirs is accepted. Thread-safe.
 public final class OutboundTls {
   private final Settings settings;
   private final TlsClient workloads;

@@ -240,6 +240,18 @@ class KubectlNodeIT extends KubectlTest {
   }
 
   @Test
+  void aSelfSignedKubeletIsRejectedWithTheRemedy(ServerPool servers) throws Exception {
+    try (TestKubelet selfSigned = TestKubelet.startSelfSigned(servers.of(arrangement), folder)) {
+      reach(selfSigned);
+      assertThat(kubectl.fails("logs", "p", "-c", "a")).contains("x509", "--kubelet-insecure-tls");
+      assertThat(kubectl.fails("exec", "p", "-c", "a", "--", "ls"))
+          .contains("x509", "--kubelet-insecure-tls");
+      assertThat(kubectl.ok("logs", "p", "-c", "a", "--insecure-skip-tls-verify-backend"))
+          .contains("line 10 of a");
+    }
+  }
+
+  @Test
   void reportsWhyANodeIsUnreachable() throws Exception {
     kubelet.close();
     String refused =

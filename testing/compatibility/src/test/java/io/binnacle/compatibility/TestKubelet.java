@@ -29,10 +29,21 @@ record TestKubelet(Process process, String address, int port, int podPort)
 
   /// @param websockets whether it understands WebSockets itself, as from 1.36 on
   static TestKubelet start(Served server, Path folder, boolean websockets) throws Exception {
+    Path signer = server.authority().resolveSibling("ca.key");
+    return start(server, folder, "--websockets=" + websockets, "--ca-key=" + signer);
+  }
+
+  /// Starts one that signs its own certificate, as kubelets do by default.
+  static TestKubelet startSelfSigned(Served server, Path folder) throws Exception {
+    return start(server, folder);
+  }
+
+  private static TestKubelet start(Served server, Path folder, String... flags) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(GoProgram.KUBELET.path().toString());
     command.add("--client-ca=" + server.authority());
-    command.add("--websockets=" + websockets);
+    command.add("--address=" + ownAddress());
+    command.addAll(List.of(flags));
     Process process =
         new ProcessBuilder(command)
             .directory(folder.toFile())

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode;
 
+import java.nio.file.Path;
 import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.ReconcileLimiter;
@@ -75,6 +76,7 @@ final class HollowNodesController extends QueueingController
   private final NodeLeases leases;
   private final HollowPods pods;
   private final RequestHandler kubelet;
+  private final Optional<Path> serverKeys;
   private final Clock clock;
   private final ReconcileLimiter stops = new ReconcileLimiter(STOPPING_WORKERS, queue);
   private final ReconcileLimiter renewals = new ReconcileLimiter(RENEWING_WORKERS, queue);
@@ -89,6 +91,7 @@ final class HollowNodesController extends QueueingController
     this.nodes = TypedInformer.of(context, Node.TYPE);
     this.realNodes = new RealNodes(nodes);
     this.exportedNodes = new ExportedNodes(nodes);
+    this.serverKeys = context.serverKeys();
     this.clock = context.clock();
     TypedInformer<Pod> allPods = TypedInformer.of(context, Pod.TYPE);
     var configMaps = context.informer(ConfigMap.TYPE.resource());
@@ -125,7 +128,7 @@ final class HollowNodesController extends QueueingController
 
   @Override
   public void start() throws SpiException {
-    ports = Optional.of(KubeletPorts.open(settings, kubelet, clock));
+    ports = Optional.of(KubeletPorts.open(settings, kubelet, serverKeys, clock));
   }
 
   @Override

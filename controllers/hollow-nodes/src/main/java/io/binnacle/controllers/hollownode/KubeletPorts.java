@@ -1,5 +1,7 @@
 package io.binnacle.controllers.hollownode;
 
+import java.util.Optional;
+import java.nio.file.Path;
 import io.binnacle.controllers.hollownode.https.HttpsServer;
 import io.binnacle.controllers.hollownode.https.HttpsServer.TlsSource;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
@@ -31,11 +33,12 @@ final class KubeletPorts implements AutoCloseable {
   }
 
   /// Begins to listen.
-  static KubeletPorts open(HollowNodesSettings settings, RequestHandler kubelet, Clock clock)
+  static KubeletPorts open(
+      HollowNodesSettings settings, RequestHandler kubelet, Optional<Path> serverKeys, Clock clock)
       throws SpiException {
     // Not the time of the first connection, by which a test may have advanced the clock.
     Instant started = clock.instant();
-    TlsSource tls = () -> ServingTls.create(settings.address(), started);
+    TlsSource tls = () -> ServingTls.create(settings.address(), serverKeys, started);
     int count = settings.port() == 0 ? Math.clamp(settings.count(), 1, MAX_PORTS) : 1;
     List<Integer> ports = Collections.nCopies(count, settings.port());
     return new KubeletPorts(

@@ -64,7 +64,8 @@ public record ApiDependencies(
   }
 
   public KubeletLocator kubelets() {
-    return new KubeletLocator(connectSteps(), proxySettings.addressTypes());
+    return new KubeletLocator(
+        connectSteps(), proxySettings.addressTypes(), proxySettings.ownKubelets());
   }
 
   public ProxyBackends proxyBackends() {

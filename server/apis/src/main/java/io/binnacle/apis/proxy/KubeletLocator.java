@@ -1,5 +1,6 @@
 package io.binnacle.apis.proxy;
 
+import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.clients.http.Destination;
@@ -13,7 +14,10 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /// Finds the address and port of a node's kubelet. Thread-safe.
-public record KubeletLocator(ConnectSteps steps, List<String> addressTypes) {
+///
+/// @param ownKubelets the kubelets in this process, whose identity needs no certificate
+public record KubeletLocator(
+    ConnectSteps steps, List<String> addressTypes, KubeletHost ownKubelets) {
   private static final GroupVersionResource NODES = GroupVersionResource.core("nodes");
   private static final int DEFAULT_PORT = 10_250;
 
@@ -23,11 +27,15 @@ public record KubeletLocator(ConnectSteps steps, List<String> addressTypes) {
   public Destination locate(RequestTarget target, String node) {
     ObjectValue found = steps.readObject(target, NODES, new ObjectKey("", node));
     long port = found.integer("status", "daemonEndpoints", "kubeletEndpoint", "Port").orElse(0L);
-    return new Destination(
-        /* secure= */ true,
-        address(found),
-        port > 0 ? Math.toIntExact(port) : DEFAULT_PORT,
-        OutboundTls.Backend.KUBELET);
+    Destination kubelet =
+        new Destination(
+            /* secure= */ true,
+            address(found),
+            port > 0 ? Math.toIntExact(port) : DEFAULT_PORT,
+            OutboundTls.Backend.KUBELET);
+    return ownKubelets.servesKubeletAt(kubelet.host(), kubelet.port())
+        ? kubelet.unverified()
+        : kubelet;
   }
 
   private String address(ObjectValue node) {

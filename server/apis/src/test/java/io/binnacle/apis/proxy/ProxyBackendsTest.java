@@ -86,7 +86,7 @@ class ProxyBackendsTest {
             List.of());
     return new ProxyBackends(
             steps,
-            new KubeletLocator(steps, List.of()),
+            new KubeletLocator(steps, List.of(), (_, _) -> false),
             (_, _) -> false,
             engine.hollowPods(),
             primary,

@@ -25,6 +25,11 @@ public record Destination(
     return new Destination(secure, host, port, type, replacements);
   }
 
+  /// Returns this kubelet as one whose certificate is not verified.
+  public Destination unverified() {
+    return new Destination(secure, host, port, OutboundTls.Backend.KUBELET_UNVERIFIED, headers);
+  }
+
   public String scheme() {
     return secure ? "https" : "http";
   }

@@ -1,5 +1,7 @@
 package io.binnacle.clients.http;
 
+import java.security.cert.CertificateException;
+import java.io.IOException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 
@@ -28,6 +30,12 @@ public final class OutboundException extends SpiException {
   /// Whether no connection could be opened, so that no request was sent.
   public boolean failedToConnect() {
     return failedToConnect;
+  }
+
+  /// Whether the backend's certificate failed verification.
+  boolean isCertificateRejection() {
+    return getCause() instanceof IOException handshake
+        && handshake.getCause() instanceof CertificateException;
   }
 
   /// The message, never null.

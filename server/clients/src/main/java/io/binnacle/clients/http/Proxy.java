@@ -188,14 +188,25 @@ public final class Proxy {
         destination.secure()
             ? Optional.of(new TlsParameters(tls.client(destination.type()), destination.host()))
             : Optional.empty();
-    return OutboundConnection.open(
-        address,
-        dialer,
-        HttpProxies.OF_PROCESS
-            .route(destination.secure(), address)
-            .filter(_ -> !request.isUpgrade()),
-        parameters,
-        OutboundConnection.DIAL_TIMEOUT,
-        client::onDisconnect);
+    try {
+      return OutboundConnection.open(
+          address,
+          dialer,
+          HttpProxies.OF_PROCESS
+              .route(destination.secure(), address)
+              .filter(_ -> !request.isUpgrade()),
+          parameters,
+          OutboundConnection.DIAL_TIMEOUT,
+          client::onDisconnect);
+    } catch (OutboundException e) {
+      if (destination.type() != OutboundTls.Backend.KUBELET || !e.isCertificateRejection()) {
+        throw e;
+      }
+      throw OutboundException.whileConnecting(
+          e.message()
+              + "; give the kubelet a certificate from the cluster CA (serverTLSBootstrap: true), or"
+              + " start the server with --kubelet-certificate-authority or --kubelet-insecure-tls",
+          e);
+    }
   }
 }

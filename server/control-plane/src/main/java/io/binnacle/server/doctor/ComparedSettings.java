@@ -100,9 +100,7 @@ final class ComparedSettings {
     putEnabled("--client-ca-file", options.certificates().clientAuthorities().isPresent());
     putEnabled("--enable-priority-and-fairness", options.flowControl().isFair());
     putEnabled("audit logging", options.audit().policy().isPresent());
-    putEnabled(
-        "kubelet certificate verification",
-        options.kubelets().authority().isPresent() || options.kubelets().trustsClusterAuthority());
+    putEnabled("kubelet certificate verification", !options.kubelets().isInsecure());
   }
 
   private void addSections(ExtensionPoint<?> point, List<ExtensionChoice> choices) {

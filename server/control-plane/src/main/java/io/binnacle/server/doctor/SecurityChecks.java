@@ -41,6 +41,15 @@ final class SecurityChecks {
         .authorizers()
         .flatMap(authorizers -> authorization(authorizers, options))
         .ifPresent(finding -> findings.add(finding.about("authorization")));
+    if (options.kubelets().isInsecure()) {
+      findings.add(
+          CHECK
+              .info(
+                  "the certificates of kubelets are not verified",
+                  "set serverTLSBootstrap: true on the kubelets, approve their CSRs, and remove"
+                      + " --kubelet-insecure-tls")
+              .about("kubelet-insecure-tls"));
+    }
     if (authenticators.contains("token-file") || authenticators.contains("password-file")) {
       findings.add(
           CHECK

@@ -13,27 +13,25 @@ import java.util.stream.Stream;
 /// The options for connections to kubelets.
 ///
 /// @param addressTypes the address types of nodes, the preferred one first
-/// @param authority the CA of kubelets' serving certificates; without it they are not verified,
-///   unless `trustsClusterAuthority` is set
-/// @param trustsClusterAuthority whether the cluster CA verifies kubelets if `authority` is empty
+/// @param authority the CA of kubelets' serving certificates; empty for the cluster CA
+/// @param isInsecure whether any serving certificate is accepted
 /// @param client the certificate that this server presents to kubelets; when empty, one issued by
 ///   the cluster CA
 public record KubeletOptions(
     List<String> addressTypes,
     Optional<Path> authority,
-    boolean trustsClusterAuthority,
+    boolean isInsecure,
     Optional<KeyPairPaths> client) {
 
   public KubeletOptions {
     addressTypes = List.copyOf(addressTypes);
   }
 
-  /// The defaults of kube-apiserver.
   public static KubeletOptions defaults() {
     return new KubeletOptions(
         ProxySettings.USUAL_ADDRESS_TYPES,
         Optional.empty(),
-        /* trustsClusterAuthority= */ false,
+        /* isInsecure= */ false,
         Optional.empty());
   }
 
@@ -58,7 +56,7 @@ public record KubeletOptions(
   /// @param clusterAuthority the file of the cluster CA, which holds both CAs during a rotation
   public OutboundTls.Settings tlsSettings(Pki pki, Path clusterAuthority) {
     Optional<Path> trusted =
-        authority.isEmpty() && trustsClusterAuthority ? Optional.of(clusterAuthority) : authority;
+        isInsecure ? Optional.empty() : Optional.of(authority.orElse(clusterAuthority));
     return client
         .map(own -> new OutboundTls.Settings(trusted, own.certificate(), own.key()))
         .orElseGet(() -> pki.kubeletClientSettings(trusted));

@@ -61,6 +61,7 @@ final class RealNodeSettings {
               + " permissions from it");
     }
     ClusterCidrCheck.run(configuration);
+    checkKubeletCertificates(configuration);
     // These throw if their setting is invalid.
     var _ = endpoint(configuration);
     var _ = addons(configuration);
@@ -96,14 +97,20 @@ final class RealNodeSettings {
     return List.copyOf(names);
   }
 
-  /// Whether kubelets request their serving certificates from the cluster CA. Otherwise they sign
-  /// their own, which cannot be verified.
-  static boolean kubeletsHaveClusterCertificates(Configuration configuration) {
-    return configuration.isTrue(Setting.REAL_NODES)
-        && !configuration
+  /// Without `serverTLSBootstrap`, kubelets sign their own certificates.
+  private static void checkKubeletCertificates(Configuration configuration)
+      throws ConfigurationException {
+    if (configuration
             .sections(ExtensionPoint.CONTROLLERS)
             .at(KUBEADM, "kubelet", "serverTLSBootstrap")
-            .equals(Optional.of(Value.of(false)));
+            .equals(Optional.of(Value.of(false)))
+        && !configuration.isTrue(Setting.KUBELETS.insecureTls)
+        && !configuration.isSet(Setting.KUBELETS.certificateAuthority)) {
+      throw configuration.error(
+          Setting.REAL_NODES,
+          "with serverTLSBootstrap: false, the cluster CA cannot verify kubelets; remove that key,"
+              + " or set --kubelet-certificate-authority or --kubelet-insecure-tls");
+    }
   }
 
   /// Returns the defaults that `--real-nodes` sets in the section of a controller.

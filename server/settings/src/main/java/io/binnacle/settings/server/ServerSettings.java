@@ -66,8 +66,7 @@ public final class ServerSettings {
         configuration.text(Setting.SERVICE_CLUSTER_IP_RANGE),
         Setting.SERVICE_ACCOUNTS.read(configuration),
         Setting.TLS.certificates(configuration),
-        Setting.KUBELETS.read(
-            configuration, RealNodeSettings.kubeletsHaveClusterCertificates(configuration)),
+        Setting.KUBELETS.read(configuration),
         extensions.storage(),
         extensions.authenticators(),
         extensions.authorizers(),

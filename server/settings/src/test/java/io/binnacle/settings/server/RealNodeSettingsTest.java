@@ -61,7 +61,7 @@ class RealNodeSettingsTest {
     assertThat(names(options.admission())).contains("node-restriction", "service-account");
     assertThat(names(options.authenticators())).contains("bootstrap-token");
     assertThat(options.kubelets().addressTypes()).startsWith("InternalIP");
-    assertThat(options.kubelets().trustsClusterAuthority()).isTrue();
+    assertThat(options.kubelets().isInsecure()).isFalse();
     assertThat(options.controllers().impliedFlags()).isEmpty();
     assertThat(names(options.controllers().enabled()))
         .contains(
@@ -93,15 +93,26 @@ class RealNodeSettingsTest {
     ServerOptions options =
         options(
             "bind-address: 10.0.0.1, nodes: 2, kubelet-preferred-address-types: Hostname,"
+                + " kubelet-insecure-tls: true,"
                 + " enabled-controllers: ['*', service, -token-cleaner-controller],"
                 + " controllers: {kubeadm-controller: {kubelet: {serverTLSBootstrap: false}}}");
 
     assertThat(options.bindAddress()).isEqualTo("10.0.0.1");
     assertThat(options.kubelets().addressTypes()).containsExactly("Hostname");
-    assertThat(options.kubelets().trustsClusterAuthority()).isFalse();
+    assertThat(options.kubelets().isInsecure()).isTrue();
     assertThat(names(options.controllers().enabled()))
         .contains("hollow-nodes", "service-lb-controller", "bootstrap-signer-controller")
         .doesNotContain("token-cleaner-controller");
+  }
+
+  @Test
+  void selfSignedKubeletsNeedTheExplicitSetting() throws Exception {
+    Configuration configuration =
+        configuration(
+            "real-nodes: true, controllers: {kubeadm-controller: {kubelet: {serverTLSBootstrap: false}}}");
+
+    assertThatThrownBy(() -> RealNodeSettings.check(configuration))
+        .hasMessageContaining("--kubelet-insecure-tls");
   }
 
   @Test

@@ -214,6 +214,9 @@ public final class SettingsTranslation {
     if (!settings.containsKey(Setting.AUTHORIZATION.configFile)) {
       addDefault(Setting.AUTHORIZATION.mode, "AlwaysAllow");
     }
+    if (!settings.containsKey(Setting.KUBELETS.certificateAuthority)) {
+      addDefault(Setting.KUBELETS.insecureTls, "true");
+    }
     list(Setting.ADVERTISE_ADDRESS).removeIf(AdvertisedAddress::isWildcard);
     IpFamily family = IpFamily.ofFirstRange(list(Setting.SERVICE_CLUSTER_IP_RANGE).getFirst());
     addDefault(

@@ -1,5 +1,20 @@
 package io.binnacle.controllers.hollownode.tls;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import org.jspecify.annotations.Nullable;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.KeyManager;
+import java.util.Optional;
+import java.security.PrivateKey;
+import java.security.Principal;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.net.Socket;
+import io.binnacle.x509.Signatures;
+import io.binnacle.files.PemFile;
 import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
@@ -9,16 +24,13 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
 import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -33,35 +45,48 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// Creates the TLS context of the kubelet's server, with a self-signed certificate as kubelets have
-/// by default.
-public final class ServingTls {
-  private static final char[] NO_PASSWORD = new char[0];
+/// The key of the kubelet's server, and a certificate that the other servers of the cluster can
+/// verify. The certificate follows the files of the cluster CA through a rotation. Without the CA's
+/// key it is self-signed, and only this server accepts it. Thread-safe.
+public final class ServingTls extends X509ExtendedKeyManager {
+  private static final Logger LOG = LoggerFactory.getLogger(ServingTls.class);
+  private static final String ALIAS = "kubelet";
+  private static final X500Name NAME = new X500Name("CN=hollow-nodes");
   private static final Duration VALIDITY = Duration.ofDays(365);
   private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
 
-  private ServingTls() {}
+  private final String address;
+  private final Optional<Path> serverKeys;
+  private final KeyPair pair;
 
-  /// Creates a key, a certificate for an address, and the context to serve with them. Accepts any
-  /// client certificate, which [ClientCertificateAuthenticator] verifies for each request.
-  public static SSLContext create(String address, Instant now) throws SpiException {
+  /// Guarded by this, as is [#issuer].
+  private X509Certificate certificate;
+
+  private Optional<X509Certificate> issuer = Optional.empty();
+
+  ServingTls(String address, Optional<Path> serverKeys, Instant now)
+      throws GeneralSecurityException, OperatorCreationException, IOException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(new ECGenParameterSpec("secp256r1"));
+    this.address = address;
+    this.serverKeys = serverKeys;
+    this.pair = generator.generateKeyPair();
+    this.certificate =
+        issue(NAME, pair.getPrivate(), now.minus(CLOCK_TOLERANCE), now.plus(VALIDITY));
+  }
+
+  /// Returns the context to serve at an address. It accepts any client certificate, which
+  /// [ClientCertificateAuthenticator] verifies for each request.
+  ///
+  /// @param serverKeys the directory with `ca.crt` and `ca.key`
+  public static SSLContext create(String address, Optional<Path> serverKeys, Instant now)
+      throws SpiException {
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec("secp256r1"));
-      KeyPair pair = generator.generateKeyPair();
-      // PKCS12 would hash 10,000 times to encrypt the key, although the store never leaves memory.
-      KeyStore store = KeyStore.getInstance("JKS");
-      store.load(null, NO_PASSWORD);
-      store.setKeyEntry(
-          "kubelet",
-          pair.getPrivate(),
-          NO_PASSWORD,
-          new Certificate[] {certificate(address, pair, now)});
-      KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-      keys.init(store, NO_PASSWORD);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
-          keys.getKeyManagers(), new TrustManager[] {new AnyClientTrustManager(List::of)}, null);
+          new KeyManager[] {new ServingTls(address, serverKeys, now)},
+          new TrustManager[] {new AnyClientTrustManager(List::of)},
+          null);
       return context;
     } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
       throw new SpiException(
@@ -69,30 +94,93 @@ public final class ServingTls {
     }
   }
 
-  private static X509Certificate certificate(String address, KeyPair pair, Instant now)
+  @Override
+  public synchronized X509Certificate[] getCertificateChain(String alias) {
+    try {
+      if (serverKeys.isPresent() && Files.exists(serverKeys.get().resolve("ca.key"))) {
+        followCa(serverKeys.get());
+      }
+    } catch (SpiException | GeneralSecurityException | OperatorCreationException | IOException e) {
+      LOG.atWarn()
+          .setCause(e)
+          .log(
+              "hollow kubelet: cannot sign a certificate with the cluster CA; keeping the last one");
+    }
+    return new X509Certificate[] {certificate};
+  }
+
+  private void followCa(Path keys)
+      throws SpiException, GeneralSecurityException, OperatorCreationException, IOException {
+    // During a rotation, the first of the two CAs signs.
+    X509Certificate ca = PemFile.read(keys.resolve("ca.crt")).certificates().getFirst();
+    if (!issuer.equals(Optional.of(ca))) {
+      X509Certificate issued =
+          issue(
+              new JcaX509CertificateHolder(ca).getSubject(),
+              PemFile.read(keys.resolve("ca.key")).privateKey(),
+              ca.getNotBefore().toInstant(),
+              ca.getNotAfter().toInstant());
+      // A rotation may have replaced only one of the two files so far.
+      issued.verify(ca.getPublicKey());
+      certificate = issued;
+      issuer = Optional.of(ca);
+    }
+  }
+
+  private X509Certificate issue(X500Name signer, PrivateKey key, Instant begin, Instant end)
       throws GeneralSecurityException, OperatorCreationException, IOException {
-    X500Name name = new X500Name("CN=hollow-nodes");
-    boolean isAddress = HostName.isNumeric(address);
+    int kind = HostName.isNumeric(address) ? GeneralName.iPAddress : GeneralName.dNSName;
     X509v3CertificateBuilder builder =
         new JcaX509v3CertificateBuilder(
-                name,
+                signer,
                 new BigInteger(127, new SecureRandom()),
-                Date.from(now.minus(CLOCK_TOLERANCE)),
-                Date.from(now.plus(VALIDITY)),
-                name,
+                Date.from(begin),
+                Date.from(end),
+                NAME,
                 pair.getPublic())
             .addExtension(
                 Extension.subjectAlternativeName,
                 false,
-                new GeneralNames(
-                    new GeneralName(
-                        isAddress ? GeneralName.iPAddress : GeneralName.dNSName, address)))
+                new GeneralNames(new GeneralName(kind, address)))
             .addExtension(
                 Extension.extendedKeyUsage,
                 false,
                 new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
     return new JcaX509CertificateConverter()
         .getCertificate(
-            builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate())));
+            builder.build(new JcaContentSignerBuilder(Signatures.algorithmFor(key)).build(key)));
+  }
+
+  @Override
+  public PrivateKey getPrivateKey(String alias) {
+    return pair.getPrivate();
+  }
+
+  @Override
+  public @Nullable String chooseEngineServerAlias(
+      String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+    return keyType.equals("EC") ? ALIAS : null;
+  }
+
+  @Override
+  public @Nullable String chooseServerAlias(
+      String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+    return chooseEngineServerAlias(keyType, issuers, null);
+  }
+
+  @Override
+  public String[] getServerAliases(String keyType, Principal @Nullable [] issuers) {
+    return new String[] {ALIAS};
+  }
+
+  @Override
+  public @Nullable String chooseClientAlias(
+      String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
+    return null;
+  }
+
+  @Override
+  public String[] getClientAliases(String keyType, Principal @Nullable [] issuers) {
+    return new String[0];
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.hollownode.https;
 
+import java.util.Optional;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,7 +37,7 @@ class HttpsServerTest {
   }
 
   private static SSLContext tls() throws SpiException {
-    return ServingTls.create(ADDRESS, Clock.systemUTC().instant());
+    return ServingTls.create(ADDRESS, Optional.empty(), Clock.systemUTC().instant());
   }
 
   private static Set<Thread> threadsExcept(Set<Thread> others) {

@@ -16,7 +16,6 @@ import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.tls.OutboundTls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -52,12 +51,7 @@ final class PodLogOperation implements Operation {
     }
     Destination kubelet = kubelets.locate(target, node);
     if (options.skipsTlsVerification()) {
-      kubelet =
-          new Destination(
-              kubelet.secure(),
-              kubelet.host(),
-              kubelet.port(),
-              OutboundTls.Backend.KUBELET_UNVERIFIED);
+      kubelet = kubelet.unverified();
     }
     String path =
         "/containerLogs/"

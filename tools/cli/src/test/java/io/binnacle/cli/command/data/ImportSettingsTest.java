@@ -119,6 +119,7 @@ class ImportSettingsTest {
                 bind-address: 0.0.0.0
                 advertise-address: 127.0.0.7
                 authorization-mode: [RBAC]
+                kubelet-insecure-tls: true
                 disable-admission-plugins: [NodeRestriction]
                 encryption-provider-config: %1$s/encryption.yaml
                 event-ttl: 2h

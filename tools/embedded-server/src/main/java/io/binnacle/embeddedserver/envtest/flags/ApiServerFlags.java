@@ -26,7 +26,13 @@ import java.util.stream.Stream;
 public final class ApiServerFlags {
   /// The default values of kube-apiserver's flags that differ from Binnacle's.
   private static final Map<String, String> DEFAULTS =
-      Map.of("service-cluster-ip-range", "10.0.0.0/24", "authorization-mode", "AlwaysAllow");
+      Map.of(
+          "service-cluster-ip-range",
+          "10.0.0.0/24",
+          "authorization-mode",
+          "AlwaysAllow",
+          "kubelet-insecure-tls",
+          "true");
 
   /// The settings whose environment variables are ignored: they are meant for other servers of the
   /// user.

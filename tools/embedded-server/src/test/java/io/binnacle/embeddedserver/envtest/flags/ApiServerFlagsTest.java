@@ -218,6 +218,7 @@ class ApiServerFlagsTest {
     assertThat(translate().arguments())
         .containsExactlyInAnyOrder(
             "--authorization-mode=AlwaysAllow",
+            "--kubelet-insecure-tls=true",
             "--enable-admission-plugins=ServiceAccount",
             "--disable-admission-plugins=NodeRestriction",
             "--log-level=warn",
@@ -237,6 +238,7 @@ class ApiServerFlagsTest {
             "--anonymous-auth=true",
             "--controllers=garbage-collector-controller",
             "--authorization-mode=RBAC",
+            "--kubelet-insecure-tls=true",
             "--enable-admission-plugins=ServiceAccount",
             "--disable-admission-plugins=NodeRestriction",
             "--log-level=warn",
