@@ -23,16 +23,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Reads a file with lines of `token,user,uid,"group1,group2"`, written by hand or by a
-/// spreadsheet; the first column may also have passwords. Accepts what kube-apiserver accepts,
-/// except empty and duplicate entries. Warns of each line that probably does not mean what its
-/// author intended.
+/// spreadsheet; the first column may also have passwords. As in kube-apiserver, the position of a
+/// column decides its meaning. A line that could grant access that its author did not intend is an
+/// error, and one that could grant less gets a warning.
 final class UserFile {
   private static final Pattern EDGES =
       Pattern.compile("^%1$s++|(?<!%1$s)%1$s++$".formatted("[\\s\\p{Z}\\p{Cf}]"));
   private static final int MIN_COLUMNS = 3;
   private static final int GROUPS_COLUMN = 3;
-  private static final Set<String> USER_TITLES = Set.of("user", "username", "user name", "name");
-  private static final Set<String> UID_TITLES = Set.of("uid", "userid", "user id", "user uid");
   private static final String TYPOGRAPHIC_QUOTES = "\u201C\u201D\u201E\u00AB\u00BB";
 
   private final Path file;
@@ -79,35 +77,23 @@ final class UserFile {
   List<Entry> read() throws SpiException {
     List<Entry> entries = new ArrayList<>();
     Set<String> seen = new HashSet<>();
-    boolean mayBeHeader = true;
     int lineNumber = 0;
     for (String line : readText().split("\\r\\n|\\r|\\n", -1)) {
       lineNumber++;
       if (line.stripLeading().startsWith("#")) {
-        if (line.chars().filter(letter -> letter == ',').count() >= MIN_COLUMNS - 1) {
-          warn(
-              lineNumber,
-              "is a comment; to begin a " + secret + " with #, put it in quotation marks");
-        }
+        checkComment(line.stripLeading().substring(1), lineNumber);
         continue;
       }
       List<String> columns = splitColumns(line, lineNumber);
-      if (columns.stream().allMatch(String::isEmpty)) {
+      if (columns.stream().allMatch(String::isEmpty) || isHeader(columns, lineNumber)) {
         continue;
       }
-      if (mayBeHeader && isHeader(columns)) {
-        warn(
-            lineNumber,
-            "is treated as a header line; the " + secret + " \"" + secret + "\" is not accepted");
-      } else {
-        check(columns, line, lineNumber);
-        boolean isNew = seen.add(columns.get(secret == Secret.TOKEN ? 0 : 1));
-        if (!isNew) {
-          throw invalid(lineNumber, "duplicate " + (secret == Secret.TOKEN ? "token" : "user"));
-        }
-        entries.add(new Entry(columns.getFirst(), user(columns)));
+      check(columns, line, lineNumber);
+      boolean isNew = seen.add(columns.get(secret == Secret.TOKEN ? 0 : 1));
+      if (!isNew) {
+        throw invalid(lineNumber, "duplicate " + (secret == Secret.TOKEN ? "token" : "user"));
       }
-      mayBeHeader = false;
+      entries.add(new Entry(columns.getFirst(), user(columns)));
     }
     if (entries.isEmpty()) {
       warnings.accept(file + ": contains no " + secret + "s");
@@ -160,13 +146,29 @@ final class UserFile {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  /// Whether a line is a header. It must not define a user, because anyone who knows the file's
-  /// format could guess the token `token`.
-  private boolean isHeader(List<String> columns) {
-    return columns.size() >= MIN_COLUMNS
-        && columns.get(0).toLowerCase(Locale.ROOT).equals(secret.toString())
-        && USER_TITLES.contains(columns.get(1).toLowerCase(Locale.ROOT))
-        && UID_TITLES.contains(columns.get(2).toLowerCase(Locale.ROOT));
+  /// Authors trust a header in a comment as much as any other.
+  private void checkComment(String comment, int lineNumber) throws SpiException {
+    List<String> columns = List.of(comment.split(",", -1));
+    boolean isHeader = ColumnTitles.areOnlyTitles(columns) && isHeader(columns, lineNumber);
+    if (columns.size() >= MIN_COLUMNS && !isHeader) {
+      warn(lineNumber, "is a comment; to begin a " + secret + " with #, put it in quotation marks");
+    }
+  }
+
+  /// A header must not define a user, because anyone could guess its words.
+  ///
+  /// @throws SpiException if the lines below it may have their columns in another order
+  private boolean isHeader(List<String> columns, int lineNumber) throws SpiException {
+    if (columns.size() < MIN_COLUMNS || !ColumnTitles.looksLikeHeader(columns)) {
+      return false;
+    }
+    if (!ColumnTitles.areInOrder(columns)) {
+      throw invalid(
+          lineNumber,
+          "looks like a header, but the columns must be %s,user,uid,groups; put them in that order, and use these titles or none"
+              .formatted(secret));
+    }
+    return true;
   }
 
   private void check(List<String> columns, String line, int lineNumber) throws SpiException {
@@ -177,16 +179,14 @@ final class UserFile {
     if (columns.getFirst().isEmpty()) {
       throw invalid(lineNumber, "the " + secret + " is empty");
     }
-    if (columns.get(1).isEmpty() && secret == Secret.PASSWORD) {
+    if (columns.get(1).isEmpty()) {
       throw invalid(lineNumber, "the user is empty");
     }
-    if (columns.get(1).isEmpty()) {
-      warn(lineNumber, "has a token without a user name");
+    if (secret == Secret.TOKEN && columns.getFirst().matches(".*(;.*;|\\t).*")) {
+      throw invalid(lineNumber, "the columns must be separated by commas");
     }
     if (columns.getFirst().chars().filter(letter -> letter == ';').count() >= 2) {
-      warn(
-          lineNumber,
-          "has a " + secret + " with semicolons in it; the columns are separated by commas");
+      warn(lineNumber, "has a password with semicolons in it; the columns are separated by commas");
     }
     if (columns.stream().skip(GROUPS_COLUMN + 1).anyMatch(column -> !column.isEmpty())) {
       warn(

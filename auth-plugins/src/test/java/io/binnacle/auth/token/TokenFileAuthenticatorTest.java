@@ -96,6 +96,8 @@ class TokenFileAuthenticatorTest {
         "no comment|a line needs at least token, user and uid",
         ",alice,1|the token is empty",
         "t0,alice,1|duplicate token",
+        "Total,,3006|the user is empty",
+        "t1;alice;1;a,b,c|the columns must be separated by commas",
         "t1,alice,\"1|a quotation mark is not closed",
         "t1;alice;1;\"a,b\"|a line needs at least token, user and uid, separated by commas and not"
             + " by semicolons",
@@ -113,10 +115,7 @@ class TokenFileAuthenticatorTest {
       delimiter = '|',
       value = {
         "t1,alice,1,devs,ops|has more than four columns, and the extra ones are ignored",
-        "t1;alice;1;a,b,c|has a token with semicolons in it",
         "t1,alice,1,\u201Cdevs\u201D|has typographic quotation marks",
-        "Total,,3006|has a token without a user name",
-        "Token,User,UID|is treated as a header line",
         "#t1,alice,1|is a comment",
       })
   void acceptsMisleadingLineWithWarning(String line, String warning) throws Exception {
@@ -129,12 +128,48 @@ class TokenFileAuthenticatorTest {
     assertThat(warnings).singleElement().asString().startsWith(file() + ":1: " + warning);
   }
 
-  @Test
-  void headerRowDefinesNoUser() throws Exception {
-    TokenFileAuthenticator authenticator = reading("Token,User Name,UID,Groups", "t1,alice,1,devs");
-    assertThat(authenticate(authenticator, Optional.of("Token")))
-        .isEqualTo(AuthenticationResult.noOpinion());
-    assertThat(user(authenticator, "t1").name()).isEqualTo("alice");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Token,User Name,UID,Groups",
+        "bearer_token,name,id",
+        "\"Password\", login, user-id, group, comment",
+        "# token,user,uid,groups"
+      })
+  void aHeaderDefinesNoUserWhereverItIs(String header) throws Exception {
+    Files.writeString(file(), String.join("\n", header, "t1,alice,1", header, "t2,bob,2"));
+    for (UserFile.Secret secret : UserFile.Secret.values()) {
+      List<String> warnings = new ArrayList<>();
+      assertThat(new UserFile(file(), secret, warnings::add).read())
+          .extracting(UserFile.Entry::secret)
+          .containsExactly("t1", "t2");
+      assertThat(warnings).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "user,token,uid,groups",
+        "token,uid,user",
+        "token,user,groups,uid",
+        "Name,Password,ID",
+        "No.,token,user,uid",
+        ",token,user,uid",
+        "Benutzer,Token,Nummer",
+        "Jeton,Utilisateur,UID",
+        "# user, token, uid"
+      })
+  void anyOtherHeaderIsRejected(String header) {
+    assertThat(catchThrowableOfType(SpiException.class, () -> reading("t0,first,0", header)))
+        .hasMessageStartingWith(file() + ":2: looks like a header");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a1b2,user,uid,group", "password,admin,admin", "secret,user,1000"})
+  void aUserMayHaveAWordOfAHeader(String line) throws Exception {
+    String[] columns = line.split(",", -1);
+    assertThat(user(reading(line), columns[0]).name()).isEqualTo(columns[1]);
   }
 
   @ParameterizedTest
