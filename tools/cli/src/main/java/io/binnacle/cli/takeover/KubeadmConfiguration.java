@@ -52,7 +52,8 @@ public final class KubeadmConfiguration {
                         + " manifests"
                     : "the snapshot has no settings, so the service account issuer and all others"
                         + " are guesses")
-                + "; specify --static-pods or --flags-file to carry them over"));
+                + "; specify --static-pods or --flags-file to carry them over"),
+        /* isExact= */ false);
   }
 
   private List<GivenFlag> apiServerFlags(List<String> serviceRanges) {

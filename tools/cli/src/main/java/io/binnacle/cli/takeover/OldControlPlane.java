@@ -14,8 +14,13 @@ import java.util.regex.Pattern;
 /// @param source where they were found, for messages
 /// @param version such as `1.36`
 /// @param notes what the source cannot tell
+/// @param isExact whether a flag that the source lacks was certainly not set
 public record OldControlPlane(
-    String source, List<OldProgram> programs, Optional<String> version, List<String> notes) {
+    String source,
+    List<OldProgram> programs,
+    Optional<String> version,
+    List<String> notes,
+    boolean isExact) {
   private static final Pattern MINOR_VERSION = Pattern.compile("(?:^|[:-])v?(1\\.\\d{1,3})\\b");
 
   public OldControlPlane {
@@ -24,7 +29,8 @@ public record OldControlPlane(
   }
 
   /// @throws SpiException unless there is a kube-apiserver, and no program twice
-  static OldControlPlane of(String source, List<OldProgram> programs, Optional<String> version)
+  static OldControlPlane of(
+      String source, List<OldProgram> programs, Optional<String> version, boolean isExact)
       throws SpiException {
     List<String> notes = new ArrayList<>();
     for (Program program : Program.values()) {
@@ -37,7 +43,7 @@ public record OldControlPlane(
         notes.add(source + " has no " + program + ", so its settings are not carried over");
       }
     }
-    return new OldControlPlane(source, programs, version, notes);
+    return new OldControlPlane(source, programs, version, notes, isExact);
   }
 
   /// Returns the minor version in a text such as `v1.36.3`, or in the tag of an image.

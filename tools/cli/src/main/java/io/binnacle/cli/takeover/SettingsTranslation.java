@@ -1,5 +1,9 @@
 package io.binnacle.cli.takeover;
 
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import io.binnacle.server.options.ObjectFile;
+import io.binnacle.spi.SpiException;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.cli.takeover.ImportedSettings.Remark;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -52,12 +56,14 @@ public final class SettingsTranslation {
   }
 
   /// @param own the settings of the command `import`, which take precedence
+  /// @throws SpiException if nothing tells how requests are authorized
   public static ImportedSettings translate(
-      OldControlPlane old, OldFiles files, Optional<ImportedPki> pki, Map<Setting<?>, String> own) {
+      OldControlPlane old, OldFiles files, Optional<ImportedPki> pki, Map<Setting<?>, String> own)
+      throws SpiException {
     return new SettingsTranslation(old, files, pki).translate(own);
   }
 
-  private ImportedSettings translate(Map<Setting<?>, String> own) {
+  private ImportedSettings translate(Map<Setting<?>, String> own) throws SpiException {
     notes.addAll(old.notes());
     for (Program name : Program.values()) {
       old.find(name).ifPresent(this::addProgram);
@@ -68,6 +74,8 @@ public final class SettingsTranslation {
         (setting, value) ->
             settings.put(setting, setting.isRepeatable() ? setting.split(value) : List.of(value)));
     settings.values().removeIf(List::isEmpty);
+    requireAuthorization();
+    decideAnonymousAccess();
     ObjectValue.Builder content = ObjectValue.builder();
     settings.forEach((setting, values) -> content.put(setting.key(), valueOf(setting, values)));
     if (!sections.isEmpty()) {
@@ -211,9 +219,6 @@ public final class SettingsTranslation {
     addDefault(Setting.NAME, "server-1");
     addDefault(Setting.BIND_ADDRESS, "0.0.0.0");
     addDefault(Setting.SERVICE_CLUSTER_IP_RANGE, "10.0.0.0/24");
-    if (!settings.containsKey(Setting.AUTHORIZATION.configFile)) {
-      addDefault(Setting.AUTHORIZATION.mode, "AlwaysAllow");
-    }
     if (!settings.containsKey(Setting.KUBELETS.certificateAuthority)) {
       addDefault(Setting.KUBELETS.insecureTls, "true");
     }
@@ -227,6 +232,40 @@ public final class SettingsTranslation {
     }
     if (!settings.containsKey(Setting.TLS.certFile)) {
       pki.ifPresent(keys -> list(Setting.TLS_SAN).addAll(keys.servingNames()));
+    }
+  }
+
+  private void requireAuthorization() throws SpiException {
+    if (!settings.containsKey(Setting.AUTHORIZATION.mode)
+        && !settings.containsKey(Setting.AUTHORIZATION.configFile)) {
+      throw SpiException.misconfigured(
+          old.source()
+              + ": kube-apiserver has neither --authorization-mode nor --authorization-config, so"
+              + " it allows every request, or flags are missing here; pass --authorization-mode to"
+              + " the import, such as Node,RBAC or AlwaysAllow");
+    }
+  }
+
+  /// kube-apiserver accepts anonymous requests by default, but a flag can also be missing from a
+  /// copy of its command line.
+  private void decideAnonymousAccess() {
+    Setting<Boolean> anonymous = Setting.AUTHENTICATION.anonymousAuth;
+    if (!old.isExact() && !settings.containsKey(anonymous) && !configuresAnonymousAccess()) {
+      addDefault(anonymous, "false");
+      notes.add(
+          "%s has no --anonymous-auth, so it is false; pass --anonymous-auth=true to the import if you use kubeadm join, or health checks without credentials"
+              .formatted(old.source()));
+    }
+  }
+
+  /// The flag cannot be combined with that section. [SettingsCheck] reports an unusable file.
+  private boolean configuresAnonymousAccess() {
+    List<String> file = settings.getOrDefault(Setting.AUTHENTICATION.configFile, List.of());
+    try {
+      return !file.isEmpty()
+          && ObjectFile.read(Path.of(file.getLast())).object("anonymous").isPresent();
+    } catch (SpiException | InvalidPathException unusable) {
+      return false;
     }
   }
 

@@ -32,7 +32,8 @@ public final class StaticPods {
     for (Path file : manifestsIn(directory)) {
       var _ = ObjectFile.read(file, found::addPod);
     }
-    return OldControlPlane.of(directory.toString(), found.programs, found.version);
+    return OldControlPlane.of(
+        directory.toString(), found.programs, found.version, /* isExact= */ true);
   }
 
   /// As the kubelet, takes every file that is not hidden.

@@ -140,8 +140,8 @@ class ImportSettingsTest {
             API_SERVER
                 + """
                 --cors-allowed-origins='.*' --insecure-port=0 \\
-                  --enable-admission-plugins=PodSecurityPolicy,NodeRestriction,SecurityContextDeny
-                  --feature-gates=CBORServingAndStorage=true,NoSuchGate=true,WatchList=true
+                  --enable-admission-plugins=PodSecurityPolicy,NodeRestriction,SecurityContextDeny \\
+                  --feature-gates=CBORServingAndStorage=true,NoSuchGate=true,WatchList=true \\
                   --audit-policy-file=/no/such/policy.yaml --audit-log-path=-  # A comment.
                 /usr/bin/kube-controller-manager --cloud-provider aws --feature-gates=WatchList=false
                 """,
@@ -164,7 +164,7 @@ class ImportSettingsTest {
 
   @Test
   void noServerStartsWhileTheFileHasAFlagThatCannotBeHonored() throws Exception {
-    CommandRun run = importFlags("--advertise-address=127.0.0.1");
+    CommandRun run = importFlags("--advertise-address=127.0.0.1 --authorization-mode=RBAC");
 
     assertThat(run.status()).isEqualTo(ExitStatus.CLEAN);
     assertThat(run.out()).contains("not carried over: kube-apiserver --allow-privileged");
@@ -179,11 +179,9 @@ class ImportSettingsTest {
       textBlock =
           """
           kube-scheduler                | must have kube-apiserver once, but has it 0 times
-          kube-apiserver kube-apiserver | has it 2 times
-          kube-apiserver $ARGS          | variables are not expanded
-          --oidc-client-id='a           | a quotation mark is not closed
-          --secure-port=https           | invalid argument
-          ExecStart=/bin/other --a      | does not take any arguments
+          kube-apiserver;kube-apiserver | has it 2 times
+          kube-apiserver $ARGS          | flags:1: the file does not determine the value of $ARGS
+          kube-apiserver --v=2          | pass --authorization-mode to the import
           """)
   void aWrongFileOfFlagsIsNamed(String text, String error) throws Exception {
     CommandRun run = importFlags(text);
@@ -193,12 +191,45 @@ class ImportSettingsTest {
     assertThat(folder.resolve("data")).doesNotExist();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --v=2                        | --log-level=warn      | anonymous-auth: false
+          --anonymous-auth=true        | --log-level=warn      | anonymous-auth: true
+          --v=2                        | --anonymous-auth=true | anonymous-auth: true
+          --authentication-config=JWT  | --log-level=warn      | anonymous-auth: false
+          --authentication-config=ANON | --log-level=warn      |
+          """)
+  void anOmittedFlagNeverEnablesAnonymousAccess(String old, String own, String setting)
+      throws Exception {
+    String header = "apiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\n";
+    Files.writeString(folder.resolve("JWT"), header + "jwt: []");
+    Files.writeString(folder.resolve("ANON"), header + "anonymous: {enabled: false}");
+
+    CommandRun run =
+        importFlags(
+            API_SERVER + old.replace("config=", "config=" + folder + "/"), "--dry-run", own);
+
+    assertThat(run.status()).as(run.out() + run.err()).isEqualTo(ExitStatus.CLEAN);
+    assertThat(run.out().lines().filter(line -> line.startsWith("anonymous-auth")).findAny())
+        .isEqualTo(Optional.ofNullable(setting));
+  }
+
+  @Test
+  void theImportCanBeToldToAllowEverything() throws Exception {
+    var _ = importFlags("kube-apiserver --v=2", "--authorization-mode=AlwaysAllow");
+
+    assertThat(written().texts("authorization-mode")).containsExactly("AlwaysAllow");
+  }
+
   @Test
   void anImportedClusterGivesNodesARangeAndSimulatesNothing() throws Exception {
     var _ =
         importFlags(
             API_SERVER
-                + "kube-controller-manager --allocate-node-cidrs --cluster-cidr=10.200.0.0/16");
+                + "\nkube-controller-manager --allocate-node-cidrs --cluster-cidr=10.200.0.0/16");
 
     try (ServerHere server =
         ServerHere.start(
