@@ -1,5 +1,9 @@
 package io.binnacle.backend.postgres;
 
+import java.net.UnknownHostException;
+import java.io.InterruptedIOException;
+import java.net.SocketException;
+import org.postgresql.ssl.DefaultJavaSSLFactory;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +11,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -21,6 +24,8 @@ final class ConnectionSource extends PGSimpleDataSource {
 
   /// The `application_name` of the sessions of all servers, in all releases.
   static final String APPLICATION = "binnacle";
+
+  private static final String VERIFY_FULL = "verify-full";
 
   /// - A commit is on the disk before it is acknowledged, whatever the database's default is.
   /// - A server that freezes within a transaction loses its locks before the others' rows expire.
@@ -41,6 +46,7 @@ final class ConnectionSource extends PGSimpleDataSource {
 
   private final transient Optional<Path> passwordFile;
   private final transient Optional<String> searchPath;
+  private final transient boolean isVerifiedByDefault;
   private final transient AtomicLong opened = new AtomicLong();
 
   /// A connection could not be opened. The message, the state and the cause are the driver's.
@@ -57,6 +63,14 @@ final class ConnectionSource extends PGSimpleDataSource {
   ConnectionSource(PostgresPlugin.Config config) {
     passwordFile = config.passwordFile();
     setUrl(config.url());
+    // The driver's default accepts any certificate, and also no TLS at all.
+    isVerifiedByDefault = !isLocal() && getSslMode() == null;
+    if (isVerifiedByDefault) {
+      setSslMode(VERIFY_FULL);
+    }
+    if (VERIFY_FULL.equals(getSslMode()) && !hasTlsFiles(config.url())) {
+      setSslfactory(DefaultJavaSSLFactory.class.getName());
+    }
     // The driver would send it as a startup parameter.
     searchPath = Optional.ofNullable(getCurrentSchema());
     setCurrentSchema(null);
@@ -159,12 +173,32 @@ final class ConnectionSource extends PGSimpleDataSource {
 
   /// Whether connections leave this machine without verifying whom they reach.
   boolean isUnverified() {
-    boolean isLocal =
-        Stream.of(getServerNames())
-            .allMatch(host -> host.matches("localhost|127(\\.\\d+){3}|\\[::1]"));
-    // Without a mode, `ssl=true` means `verify-full`.
-    String mode = Objects.requireNonNullElse(getSslMode(), getSsl() ? "verify-full" : "prefer");
-    return !isLocal && !mode.startsWith("verify-");
+    return !isLocal() && !String.valueOf(getSslMode()).startsWith("verify-");
+  }
+
+  private boolean isLocal() {
+    return Stream.of(getServerNames())
+        .allMatch(host -> host.matches("localhost|127(\\.\\d+){3}|\\[::1]"));
+  }
+
+  /// Whether the driver has a CA or a client certificate. Otherwise it would not use Java's CAs.
+  private static boolean hasTlsFiles(String url) {
+    return url.matches(".*[?&]ssl(rootcert|cert|key|factory)=.*")
+        || Files.exists(Path.of(System.getProperty("user.home", ""), ".postgresql", "root.crt"));
+  }
+
+  /// Returns what to do about a failure to connect that the default `sslmode` may have caused.
+  String adviceFor(SQLException failure) {
+    boolean isOfNetwork =
+        failure.getCause() instanceof SocketException
+            || failure.getCause() instanceof InterruptedIOException
+            || failure.getCause() instanceof UnknownHostException;
+    return isVerifiedByDefault
+            && !isOfNetwork
+            && String.valueOf(failure.getSQLState()).startsWith("08")
+        ? "; the database needs a certificate for its host name: add sslrootcert=FILE with its CA"
+            + " to the URL, or sslmode=require or sslmode=disable to connect without verification"
+        : "";
   }
 
   private static String password(Path file) throws SpiException {

@@ -97,7 +97,7 @@ final class Database implements AutoCloseable {
       throw new SpiException(
           ErrorKind.UNAVAILABLE,
           "DATABASE",
-          "storage.postgres.url: cannot use the database: " + messageOf(e),
+          "storage.postgres.url: cannot use the database: " + messageOf(e) + source.adviceFor(e),
           e);
     }
     pools = new Pools(pool("postgres", connections), pool("postgres-heartbeats", 1));

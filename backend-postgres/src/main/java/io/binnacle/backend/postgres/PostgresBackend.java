@@ -77,8 +77,8 @@ final class PostgresBackend implements StorageBackend, Checkable {
     if (source.isUnverified()) {
       LOG.atWarn()
           .log(
-              "the connection to PostgreSQL does not verify the database's certificate; add"
-                  + " sslmode=verify-full to storage.postgres.url");
+              "the connection to PostgreSQL does not verify the database's certificate; remove"
+                  + " sslmode from storage.postgres.url");
     }
     String storeId =
         database.open(

@@ -88,13 +88,29 @@ class ConfigTest {
           localhost,[::1]/b        | false
           db/b?sslmode=verify-full | false
           db/b?ssl=true            | false
-          db/b                     | true
+          db/b                     | false
           db/b?sslmode=require     | true
-          localhost,db/b           | true
-          127.example.com/b        | true
+          localhost,db/b           | false
+          127.example.com/b        | false
           """)
-  void remoteDatabasesShouldBeVerified(String address, boolean isUnverified) {
+  void onlyAnExplicitModeLeavesARemoteDatabaseUnverified(String address, boolean isUnverified) {
     PostgresPlugin.Config config = config("jdbc:postgresql://" + address, Optional.empty());
     assertThat(new ConnectionSource(config).isUnverified()).isEqualTo(isUnverified);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost/b, , LibPQFactory",
+    "db/b, verify-full, DefaultJavaSSLFactory",
+    "'localhost,127.example.com/b', verify-full, DefaultJavaSSLFactory",
+    "db/b?sslrootcert=ca.crt, verify-full, LibPQFactory",
+    "db/b?sslmode=verify-ca, verify-ca, LibPQFactory"
+  })
+  void withoutACaOfItsOwnADatabaseIsVerifiedWithThoseOfJava(
+      String address, String mode, String factory) {
+    ConnectionSource source =
+        new ConnectionSource(config("jdbc:postgresql://" + address, Optional.empty()));
+    assertThat(source.getSslMode()).isEqualTo(mode);
+    assertThat(source.getSslfactory()).endsWith(factory);
   }
 }
