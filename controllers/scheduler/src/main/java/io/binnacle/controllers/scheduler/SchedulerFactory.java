@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import java.util.List;
 import io.binnacle.controllers.scheduler.configuration.Profiles;
 import io.binnacle.controllers.scheduler.configuration.SchedulerConfigurationFile;
 import io.binnacle.controllers.scheduler.configuration.SchedulerExtensionServices;
@@ -56,7 +57,7 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
             settings.config().get(), SchedulerExtensionServices.of(context));
     checkedFiles.put(
         new Check(settings.config().get(), context.kubernetesFeatures()), file.content());
-    return file.report();
+    return new ConfigurationReport(List.of(), file.notes());
   }
 
   private ObjectValue contentOf(Path file, PluginContext context) throws SpiException {

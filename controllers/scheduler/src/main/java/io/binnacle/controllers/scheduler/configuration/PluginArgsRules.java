@@ -17,7 +17,6 @@ import java.util.Set;
 /// Validates the well-typed `args` of plugins as kube-scheduler does, and notes those that have no
 /// effect here.
 record PluginArgsRules(IgnoredFields ignored) {
-  private static final String FIXED = "the scheduler does not implement this argument";
   private static final String BY_SHAPE = "RequestedToCapacityRatio";
 
   void check(String plugin, ValidatedField args) {
@@ -51,15 +50,14 @@ record PluginArgsRules(IgnoredFields ignored) {
   }
 
   private void checkPreemption(ValidatedField args) {
-    ValidatedField percentage = args.field("minCandidateNodesPercentage");
-    ValidatedField absolute = args.field("minCandidateNodesAbsolute");
-    requireRange(percentage, 0, 100);
-    requireAtLeast(absolute, 0);
-    if (percentage.integer().orElse(10) == 0 && absolute.integer().orElse(100) == 0) {
-      percentage.reportInvalid("cannot be zero at the same time as minCandidateNodesAbsolute");
+    requireDefault(args.field("minCandidateNodesPercentage"), 10);
+    requireDefault(args.field("minCandidateNodesAbsolute"), 100);
+  }
+
+  private static void requireDefault(ValidatedField field, long value) {
+    if (field.integer().orElse(value) != value) {
+      field.reportInvalid("only the default, " + value + ", is supported");
     }
-    ignored.add(percentage, FIXED);
-    ignored.add(absolute, FIXED);
   }
 
   private void checkTimeout(ValidatedField timeout, Duration min) {

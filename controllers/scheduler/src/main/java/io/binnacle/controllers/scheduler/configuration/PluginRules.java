@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.configuration;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requireUnique;
 
 import io.binnacle.apimachinery.error.FieldError;
@@ -17,7 +18,7 @@ record PluginRules(
     OutOfTreePluginRules outOfTree,
     IgnoredFields ignored) {
   /// The extension points whose plugins can be chosen. A plugin's other steps run with these.
-  static final Set<String> CONFIGURABLE_POINTS =
+  private static final Set<String> CONFIGURABLE_POINTS =
       Set.of(UpstreamPlugins.MULTI_POINT, "filter", "postFilter", "score");
 
   private static final Set<String> REMOVED =
@@ -25,7 +26,8 @@ record PluginRules(
 
   private static final String GANG_SCHEDULING = "GangScheduling";
   private static final String GATE_DECIDES =
-      "only the feature gate GenericWorkload enables and disables gang scheduling";
+      "is not supported: only the feature gate GenericWorkload enables and disables gang"
+          + " scheduling";
 
   static PluginSet setOf(ValidatedField plugins, String point) {
     return PluginSet.of(plugins.object(), point);
@@ -39,12 +41,42 @@ record PluginRules(
       enabled.forEach(plugin -> checkEnabled(plugin, point));
       if (CONFIGURABLE_POINTS.contains(point)) {
         set.field("disabled").items().forEach(this::checkDisabled);
-      } else if (!setOf(plugins, point).isEmpty()) {
-        ignored.add(set, "only multiPoint, filter, postFilter and score select plugins");
+      } else {
+        checkDependentPoint(set, point);
       }
     }
     requireAt("queueSort", "PrioritySort");
     requireAt("bind", "DefaultBinder");
+  }
+
+  /// Rejects a set that separates a plugin's step from the one with which it runs here.
+  private void checkDependentPoint(ValidatedField set, String point) {
+    PluginSet selected = setOf(plugins, point);
+    for (String name : PluginCatalog.defaults().keySet()) {
+      String leading =
+          point.equals("preScore")
+              ? "score"
+              : name.equals(PluginCatalog.PREEMPTION) ? "postFilter" : "filter";
+      boolean runs = setOf(plugins, leading).combinedWith(multiPoint()).containsKey(name);
+      boolean isEnabled = selected.enabled().containsKey(name);
+      boolean differs =
+          runs ? selected.disables(name) && !isEnabled : isEnabled && !point.equals("preScore");
+      if (differs
+          && upstream.implementsPoint(name, point)
+          && !PluginCatalog.ALWAYS_ENABLED.contains(name)) {
+        set.report(
+            "is not supported: %s runs at %s only if it runs at %s; configure both alike, or use multiPoint"
+                .formatted(name, point, leading));
+        return;
+      }
+    }
+    if (selected.disabled().contains(GANG_SCHEDULING) && hasGangScheduling()) {
+      set.report(GATE_DECIDES);
+    }
+  }
+
+  private boolean hasGangScheduling() {
+    return plugins.isEnabled(FeatureGate.GENERIC_WORKLOAD);
   }
 
   private void checkEnabled(ValidatedField plugin, String point) {
@@ -56,11 +88,13 @@ record PluginRules(
     } else if (!upstream.implementsPoint(name, point)) {
       plugin.report("plugin " + FieldError.quote(name) + " does not extend " + point);
     } else if (name.equals(GANG_SCHEDULING)) {
-      ignored.add(plugin, GATE_DECIDES);
+      if (!hasGangScheduling()) {
+        plugin.report(GATE_DECIDES);
+      }
     } else if (!PluginCatalog.defaults().containsKey(name)) {
-      ignored.add(plugin, "the plugin " + name + " is not implemented");
+      plugin.report("is not supported: the plugin " + name + " is not implemented; remove it");
     } else if (plugin.field("weight").integer().orElse(0) < 0) {
-      ignored.add(plugin.field("weight"), "a negative weight counts as 1");
+      plugin.field("weight").reportInvalid("a negative weight is not supported");
     }
   }
 
@@ -69,7 +103,9 @@ record PluginRules(
     if (PluginCatalog.ALWAYS_ENABLED.contains(name)) {
       ignored.add(plugin, "the plugin " + name + " cannot be disabled");
     } else if (name.equals(GANG_SCHEDULING)) {
-      ignored.add(plugin, GATE_DECIDES);
+      if (hasGangScheduling()) {
+        plugin.report(GATE_DECIDES);
+      }
     } else if (!name.equals(PluginSet.ALL)
         && !upstream.exists(name)
         && !outOfTree.isInstalled(name)) {

@@ -30,11 +30,7 @@ record PluginSet(Map<String, Integer> enabled, Set<String> disabled) {
         .collect(Collectors.toSet());
   }
 
-  boolean isEmpty() {
-    return enabled.isEmpty() && disabled.isEmpty();
-  }
-
-  private boolean disables(String plugin) {
+  boolean disables(String plugin) {
     return disabled.contains(ALL) || disabled.contains(plugin);
   }
 

@@ -9,7 +9,6 @@ import io.binnacle.apimachinery.schema.NumberNormalizer;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,8 +20,8 @@ import java.util.stream.Stream;
 
 /// A `KubeSchedulerConfiguration` file with which the scheduler can run.
 ///
-/// @param report the mistakes and notes, each with its file and line
-public record SchedulerConfigurationFile(ObjectValue content, ConfigurationReport report) {
+/// @param notes the settings that have no effect, each with its file and line
+public record SchedulerConfigurationFile(ObjectValue content, List<String> notes) {
 
   /// @throws SpiException with the file and line, if the scheduler cannot run with the file
   public static SchedulerConfigurationFile read(Path file, SchedulerExtensionServices services)
@@ -56,9 +55,8 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
   }
 
   private SchedulerConfigurationFile withNote(String note) {
-    List<String> notes = Stream.concat(report.notes().stream(), Stream.of(note)).toList();
     return new SchedulerConfigurationFile(
-        content, new ConfigurationReport(report.mistakes(), notes));
+        content, Stream.concat(notes.stream(), Stream.of(note)).toList());
   }
 
   private static SchedulerConfigurationFile validate(
@@ -77,12 +75,10 @@ public record SchedulerConfigurationFile(ObjectValue content, ConfigurationRepor
       new ConfigurationRules(services, ignored).check(root);
     }
     List<String> errors = describe(found, name, lines);
-    if (!errors.isEmpty()
-        && !(parsed.duplicates().isEmpty() && LegacyConfigurationCheck.accepts(content))) {
+    if (!errors.isEmpty()) {
       throw SpiException.misconfigured(String.join("; ", errors));
     }
-    return new SchedulerConfigurationFile(
-        content, new ConfigurationReport(errors, describe(ignored.notes(), name, lines)));
+    return new SchedulerConfigurationFile(content, describe(ignored.notes(), name, lines));
   }
 
   private static List<String> describe(List<FieldError> findings, String name, YamlLines lines) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.scheduler.FilterPlugin;
 import io.binnacle.spi.scheduler.SchedulerPlugin;
@@ -50,8 +49,8 @@ class SchedulerConfigurationFileTest {
     }
   }
 
-  private static ConfigurationReport report(String fields) throws SpiException {
-    return SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, SERVICES).report();
+  private static List<String> notes(String fields) throws SpiException {
+    return SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, SERVICES).notes();
   }
 
   private static String withArguments(String plugin, String args) {
@@ -60,19 +59,15 @@ class SchedulerConfigurationFileTest {
 
   @Test
   void readsOnlyTheFirstDocumentAndNotesThat() throws Exception {
-    assertThat(report("---\nkind: ConfigMap"))
-        .isEqualTo(
-            new ConfigurationReport(
-                List.of(),
-                List.of(
-                    "s.yaml: everything after the first YAML document is ignored, as by"
-                        + " kube-scheduler")));
+    assertThat(notes("---\nkind: ConfigMap"))
+        .containsExactly(
+            "s.yaml: everything after the first YAML document is ignored, as by kube-scheduler");
   }
 
   @Test
   void settingsThatTakeEffectNeedNoNote() throws Exception {
     assertThat(
-            report(
+            notes(
                 """
                 percentageOfNodesToScore: 50.0
                 podMaxBackoffSeconds: 5
@@ -85,14 +80,16 @@ class SchedulerConfigurationFileTest {
                       enabled: [{name: PrioritySort}, {name: DefaultBinder}, {name: NodeResourcesFit}]
                     filter: {enabled: [{name: own-filter}]}
                     reserve: {}
-                    score:
+                    preScore: {disabled: [{name: "*"}]}
+                    score: {disabled: [{name: "*"}]}
                   pluginConfig:
                   - {name: NodeResourcesBalancedAllocation, args: {resources: [{name: cpu}]}}
+                  - {name: DefaultPreemption, args: {minCandidateNodesAbsolute: 100}}
                   - {name: InterPodAffinity, args: {ignorePreferredTermsOfExistingPods: true}}
                   - name: NodeResourcesFit
                     args: {kind: NodeResourcesFitArgs, ignoredResources: [example.com/a]}
                 """))
-        .isEqualTo(ConfigurationReport.EMPTY);
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -104,16 +101,11 @@ class SchedulerConfigurationFileTest {
           leaderElection: {leaderElect: false, resourceLock: endpoints}           | leaderElection
           parallelism: 32                                                         | parallelism
           profiles: [{pluginConfig: [{name: own-filter}]}] | profiles[0].pluginConfig[0]
-          profiles: [{plugins: {preScore: {disabled: [{name: "*"}]}}}]            | profiles[0].plugins.preScore
           profiles: [{plugins: {filter: {disabled: [{name: EBSLimits}]}}}]        | profiles[0].plugins.filter.disabled[0]
-          profiles: [{plugins: {multiPoint: {enabled: [{name: GangScheduling}]}}}] | profiles[0].plugins.multiPoint.enabled[0]
           profiles: [{pluginConfig: [{name: Own, args: {a: 1}}]}]                 | profiles[0].pluginConfig[0]
-          profiles: [{pluginConfig: [{name: DefaultPreemption, args: {minCandidateNodesAbsolute: 5}}]}] | profiles[0].pluginConfig[0].args.minCandidateNodesAbsolute
           """)
   void settingsWithoutEffectGetANote(String fields, String path) throws Exception {
-    ConfigurationReport report = report(fields);
-    assertThat(report.mistakes()).isEmpty();
-    assertThat(report.notes())
+    assertThat(notes(fields))
         .singleElement()
         .asString()
         .startsWith("s.yaml:3: " + path + ": ignored");
@@ -133,13 +125,17 @@ class SchedulerConfigurationFileTest {
           profiles: [{plugins: {filter: {enabled: [{name: NodeName}, {name: NodeName}]}}}] | enabled[1]: Duplicate value
           profiles: [{plugins: {multiPoint: {disabled: [{name: "*"}]}}}]     | a queueSort plugin is required
           profiles: [{schedulerName: a}, {}]                                 | profiles[1].schedulerName: Required value
+          profiles: [{plugins: {preScore: {disabled: [{name: "*"}]}}}]       | preScore: is not supported
+          profiles: [{plugins: {preBind: {disabled: [{name: VolumeBinding}]}}}] | VolumeBinding runs at preBind only if it runs at filter
+          profiles: [{plugins: {multiPoint: {enabled: [{name: GangScheduling}]}}}] | only the feature gate GenericWorkload
+          profiles: [{plugins: {multiPoint: {enabled: [{name: PodGroupPodsCount}]}}}] | is not implemented
+          profiles: [{plugins: {score: {enabled: [{name: ImageLocality, weight: -1}]}}}] | a negative weight is not supported
+          profiles: [{pluginConfig: [{name: DefaultPreemption, args: {minCandidateNodesAbsolute: 5}}]}] | only the default, 100, is supported
           """)
-  void mistakesThatTheSchedulerCanRunWithAreReported(String fields, String error) throws Exception {
-    assertThat(report(fields).mistakes())
-        .first()
-        .asString()
-        .startsWith("s.yaml:3: ")
-        .contains(error);
+  void mistakesAndUnsupportedPlacementSettingsPreventStartup(String fields, String error) {
+    assertThatThrownBy(() -> notes(fields))
+        .hasMessageStartingWith("s.yaml:3: ")
+        .hasMessageContaining(error);
   }
 
   @ParameterizedTest
@@ -158,23 +154,19 @@ class SchedulerConfigurationFileTest {
           PodTopologySpread | {defaultConstraints: [{maxSkew: 1, topologyKey: a, whenUnsatisfiable: ScheduleAnyway}]} | must be List
           NodeAffinity      | {addedAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: a, operator: In}]}]}}} | must not be empty
           """)
-  void mistakesInArgumentsAreReported(String plugin, String args, String error) throws Exception {
-    assertThat(report(withArguments(plugin, args)).mistakes())
-        .singleElement()
-        .asString()
-        .startsWith("s.yaml:6: profiles[0].pluginConfig[0].args.")
-        .contains(error);
+  void mistakesInArgumentsPreventStartup(String plugin, String args, String error) {
+    assertThatThrownBy(() -> notes(withArguments(plugin, args)))
+        .hasMessageStartingWith("s.yaml:6: profiles[0].pluginConfig[0].args.")
+        .hasMessageContaining(error);
   }
 
   @Test
-  void anOldVersionIsAMistake() throws Exception {
-    assertThat(
-            SchedulerConfigurationFile.parse("s.yaml", HEADER.replace("v1", "v1beta1"), SERVICES)
-                .report()
-                .mistakes())
-        .singleElement()
-        .asString()
-        .startsWith("s.yaml:1: apiVersion: Unsupported value");
+  void anOldVersionPreventsStartup() {
+    assertThatThrownBy(
+            () ->
+                SchedulerConfigurationFile.parse(
+                    "s.yaml", HEADER.replace("v1", "v1beta1"), SERVICES))
+        .hasMessageStartingWith("s.yaml:1: apiVersion: Unsupported value");
   }
 
   @ParameterizedTest
@@ -205,7 +197,7 @@ class SchedulerConfigurationFileTest {
           profiles: [{plugins: {bind: {disabled: [{name: "*"}]}}}]      | a bind plugin is required
           """)
   void otherMistakesPreventStartup(String fields, String error) {
-    assertThatThrownBy(() -> report(fields))
+    assertThatThrownBy(() -> notes(fields))
         .isInstanceOf(SpiException.class)
         .hasMessageStartingWith("s.yaml:3: ")
         .hasMessageContaining(error);
@@ -219,7 +211,6 @@ class SchedulerConfigurationFileTest {
           pluginConfig: [{name: VolumeBinding, args: {shape: [{score: 1}]}}] | requires the feature gate
           plugins: {preFilter: {enabled: [{name: NodeName}]}}                | does not extend preFilter
           plugins: {podGroupPostFilter: {}}                                  | unknown field
-          plugins: {filter: {enabled: [{name: DeferredPodScheduling}]}}      | does not exist
           """)
   void someSettingsAreValidOnlySince137(String profile, String error) {
     String fields = "profiles: [{%s}]".formatted(profile);
@@ -243,6 +234,13 @@ class SchedulerConfigurationFileTest {
   }
 
   @Test
+  void aPluginOfAnAlphaFeatureIsKnownOnlyInItsVersions() {
+    String fields = "profiles: [{plugins: {filter: {enabled: [{name: DeferredPodScheduling}]}}}]";
+    assertThat(errors(fields, KubernetesRelease.of("1.36").defaults())).contains("does not exist");
+    assertThat(errors(fields, KubernetesRelease.of("1.37").defaults())).contains("not implemented");
+  }
+
+  @Test
   void theShapeOfVolumeBindingIsValidated() {
     String fields = withArguments("VolumeBinding", "{shape: [{score: 11}]}");
     assertThat(errors(fields, KubernetesRelease.of("1.37").defaults()))
@@ -251,11 +249,8 @@ class SchedulerConfigurationFileTest {
 
   private static String errors(String fields, KubernetesFeatures features) {
     try {
-      return String.join(
-          "; ",
-          SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, services(features))
-              .report()
-              .mistakes());
+      var _ = SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, services(features));
+      return "";
     } catch (SpiException e) {
       return String.valueOf(e.getMessage());
     }
