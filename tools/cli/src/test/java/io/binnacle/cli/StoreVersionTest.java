@@ -1,5 +1,8 @@
 package io.binnacle.cli;
 
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.testing.Polling;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,10 +52,34 @@ class StoreVersionTest {
     ServerHere.start(scratch, "--store", "h2").close();
     Files.writeString(hint, "1.37\n");
 
-    try (ServerHere server = ServerHere.start(scratch, "--kubernetes-version", "1.37")) {
+    assertThatThrownBy(() -> ServerHere.start(scratch, "--kubernetes-version", "1.37").close())
+        .hasMessageContaining("--kubernetes-version: is 1.37, but the cluster has Kubernetes 1.36");
+    assertThat(hint).doesNotExist();
+  }
+
+  @Test
+  void theFlagMayNameAVersionFromBeforeAnUpgrade() throws Exception {
+    for (String target : List.of("1.35", "1.36")) {
+      try (ServerHere _ = ServerHere.start(scratch, "--store=h2", "--kubernetes-version=1.34")) {
+        Polling.eventually(
+            () ->
+                CommandRun.of(
+                            scratch,
+                            "kubernetes",
+                            "upgrade",
+                            target,
+                            "--yes",
+                            "--data-dir=" + scratch)
+                        .status()
+                    == 0);
+      }
+    }
+
+    try (ServerHere server = ServerHere.start(scratch, "--kubernetes-version=1.34")) {
       assertThat(minorVersion(server)).isEqualTo("36");
     }
-    assertThat(hint).doesNotExist();
+    assertThatThrownBy(() -> ServerHere.start(scratch, "--kubernetes-version=1.37").close())
+        .hasMessageContaining("but the cluster has Kubernetes 1.36");
   }
 
   @Test

@@ -41,6 +41,18 @@ public record ClusterVersion(KubernetesRelease release, long changedAt, boolean 
         store.read(AWAITS_DEFAULTS, ReadOptions.latest()).entry().isPresent());
   }
 
+  /// Whether the cluster can have had a version before its last change. Needs a quorum.
+  ///
+  /// The store has only the last step and the number of steps. Each step is one minor version, so
+  /// that rules out every version that is too far away.
+  public static boolean mayHaveHad(KubernetesRelease version, Store store) throws StorageException {
+    Optional<Entry> change = store.read(KEY, ReadOptions.latest()).entry();
+    return change.isPresent()
+        && KubernetesRelease.find(change.get().value().utf8().split(" ", 2)[0])
+            .filter(before -> Math.abs(version.minorsAfter(before)) < change.get().version())
+            .isPresent();
+  }
+
   /// Returns a number that grows with each change, as far as this member knows. Needs no quorum.
   public static long lastChange(Store store) throws StorageException {
     return InternalKeys.localRevision(store, KEY);

@@ -1,5 +1,6 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.cluster.release.ClusterVersion;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.NonDefaultFeatures;
 import io.binnacle.cluster.maintenance.StoreRetries;
@@ -51,11 +52,12 @@ final class VersionCheck {
   /// @throws VersionMismatchException if the server is wired for another version than the store's
   void requireRecorded(VersionServices versions) throws SpiException, InterruptedException {
     requireWired();
+    requireSpecified();
     if (versions.register()) {
       // An upgrade that did not see the registration may have ignored this server.
       requireWired();
     }
-    log(options.release());
+    log();
   }
 
   private void requireWired() throws SpiException, InterruptedException {
@@ -69,14 +71,20 @@ final class VersionCheck {
     }
   }
 
-  private void log(KubernetesRelease recorded) {
+  /// A flag from before an upgrade or a rollback is no mistake.
+  private void requireSpecified() throws SpiException, InterruptedException {
     Optional<KubernetesRelease> specified = options.selection().release();
-    if (specified.isPresent() && !specified.get().equals(recorded)) {
-      LOG.atWarn()
-          .addKeyValue("specified", specified.get())
-          .addKeyValue("served", recorded)
-          .log("--kubernetes-version is ignored: it only sets the version of a new cluster");
+    if (specified.isPresent()
+        && !specified.get().equals(options.release())
+        && !StoreRetries.whileUnavailable(
+            () -> ClusterVersion.mayHaveHad(specified.get(), store))) {
+      throw SpiException.misconfigured(
+          "--kubernetes-version: is %s, but the cluster has Kubernetes %s; remove the setting, and change the version with \"binnacle kubernetes upgrade\" or \"rollback\", or use a new data directory"
+              .formatted(specified.get(), options.release()));
     }
+  }
+
+  private void log() {
     KubernetesFeatures features = options.features();
     LOG.atInfo()
         .addKeyValue("version", features.version().gitVersion())
