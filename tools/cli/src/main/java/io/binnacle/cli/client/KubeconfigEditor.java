@@ -1,5 +1,8 @@
 package io.binnacle.cli.client;
 
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashSet;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.files.DurableDirectory;
@@ -47,6 +50,15 @@ public final class KubeconfigEditor {
   /// Applies a change, and writes the file only if its content differs. Follows symlinks, and
   /// creates a missing file with mode 600.
   public void edit(Path file, Change change) throws SpiException {
+    edit(file, change, /* isPrivate= */ false);
+  }
+
+  /// As [#edit], for a change that adds credentials. Only the owner can read the file afterward.
+  public void addCredentials(Path file, Change change) throws SpiException {
+    edit(file, change, /* isPrivate= */ true);
+  }
+
+  private void edit(Path file, Change change, boolean isPrivate) throws SpiException {
     try {
       DurableDirectory.make(
           Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file), ReadAccess.OWNER);
@@ -65,6 +77,9 @@ public final class KubeconfigEditor {
         }
         ObjectValue before = KubeconfigFiles.readForUpdate(file);
         ObjectValue after = change.apply(before);
+        if (isPrivate && Files.exists(path.target())) {
+          restrictToOwner(path.target());
+        }
         if (!after.equals(before)) {
           write(path.target(), after);
         }
@@ -126,6 +141,17 @@ public final class KubeconfigEditor {
       }
       // A mount point, as in many development containers, cannot be replaced.
       Files.write(file, yaml, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+    }
+  }
+
+  private static void restrictToOwner(Path file) throws IOException {
+    PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+    if (view == null) {
+      return;
+    }
+    Set<PosixFilePermission> permissions = new HashSet<>(view.readAttributes().permissions());
+    if (permissions.retainAll(PosixFilePermissions.fromString("rwx------"))) {
+      view.setPermissions(permissions);
     }
   }
 

@@ -213,6 +213,15 @@ public final class DataDirectory implements AutoCloseable {
     return path;
   }
 
+  /// Keeps the keys out of a repository: the default directory is in the working directory. A file
+  /// that the user has written stays.
+  static void ignoreInGit(Path path) throws IOException {
+    Path file = path.resolve(".gitignore");
+    if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+      DurableFile.write(file, ReadAccess.EVERYBODY, "*\n");
+    }
+  }
+
   /// Records the name of the store that uses the directory. Rejects any other store, which would
   /// find no data and start empty next to the existing files.
   ///
@@ -222,6 +231,7 @@ public final class DataDirectory implements AutoCloseable {
     requireStore(store, source);
     Path name = path.resolve(STORE_NAME);
     try {
+      ignoreInGit(path);
       if (!hasStore(path)) {
         new BackupIdentity(path).reset();
       }

@@ -80,6 +80,7 @@ public final class StagedRestore {
         staging.resolve(DataDirectory.STORE_NAME), ReadAccess.EVERYBODY, store + "\n");
     new BackupIdentity(staging).markRestored();
     contents.writeTo(staging);
+    DataDirectory.ignoreInGit(data);
     // These files describe a store that the directory had before.
     OfflineStore.deleteMarkers(data);
     new BackupIdentity(data).reset();

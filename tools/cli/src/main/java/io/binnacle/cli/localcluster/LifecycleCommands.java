@@ -50,7 +50,7 @@ public final class LifecycleCommands {
     try {
       startServer(request, cluster, definition);
       if (kubeconfig.isPresent()) {
-        UserKubeconfigs.add(cluster, kubeconfig.get(), /* select= */ true, request.environment());
+        UserKubeconfigs.add(cluster, kubeconfig.get(), /* select= */ true);
       }
     } catch (IOException | SpiException e) {
       boolean _ = server.stop();
@@ -210,8 +210,7 @@ public final class LifecycleCommands {
       ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition) {
     try {
       if (definition.kubeconfig().isPresent()) {
-        UserKubeconfigs.add(
-            cluster, definition.kubeconfig().get(), /* select= */ false, request.environment());
+        UserKubeconfigs.add(cluster, definition.kubeconfig().get(), /* select= */ false);
       }
     } catch (SpiException e) {
       request.warn("the context was not updated: " + e.getMessage());

@@ -4,23 +4,19 @@ import io.binnacle.cli.client.KubeconfigEditor;
 import io.binnacle.cli.client.ManagedKubeconfigContext;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.TargetServer;
-import io.binnacle.files.FileErrors;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// The kubeconfig files that kubectl would read: that of `--kubeconfig`, else those in
@@ -65,31 +61,15 @@ record UserKubeconfigs(List<Path> files) {
   /// Adds a cluster's context to a file, or updates it.
   ///
   /// @param select whether it becomes the current context
-  static void add(LocalCluster cluster, Path file, boolean select, CommandEnvironment environment)
-      throws SpiException {
+  static void add(LocalCluster cluster, Path file, boolean select) throws SpiException {
     ManagedKubeconfigContext context = cluster.context();
-    EDITOR.edit(
+    EDITOR.addCredentials(
         file,
         kubeconfig -> {
           context.requireNameIsFree(file, kubeconfig);
           ObjectValue added = context.addTo(kubeconfig, cluster.adminKubeconfig());
           return select ? context.select(added) : added;
         });
-    if (isReadableByOthers(file)) {
-      environment.warn(
-          "other users can read %s, which has the administrator's key for %s; restrict it with chmod 600"
-              .formatted(file, cluster));
-    }
-  }
-
-  private static boolean isReadableByOthers(Path file) throws SpiException {
-    try {
-      Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-      return permissions.contains(PosixFilePermission.GROUP_READ)
-          || permissions.contains(PosixFilePermission.OTHERS_READ);
-    } catch (IOException e) {
-      throw SpiException.misconfigured(file + ": cannot be read: " + FileErrors.reason(e));
-    }
   }
 
   /// Removes a context from these files and from the one that it was added to.

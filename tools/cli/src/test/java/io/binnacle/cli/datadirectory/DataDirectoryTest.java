@@ -24,6 +24,19 @@ class DataDirectoryTest {
   }
 
   @Test
+  void gitIgnoresTheDirectoryUnlessTheUserDecidesOtherwise() throws Exception {
+    try (DataDirectory data = open(false)) {
+      Path file = data.path().resolve(".gitignore");
+      data.recordStore("h2", "--store");
+      assertThat(file).hasContent("*");
+
+      Files.writeString(file, "pki");
+      data.recordStore("h2", "--store");
+      assertThat(file).hasContent("pki");
+    }
+  }
+
+  @Test
   void aSecondOwnerIsRejectedUntilTheFirstIsGone() throws Exception {
     try (DataDirectory first = open(false)) {
       assertThat(first.path().resolve("lock"))

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandRun;
-import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.tls.Pki;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +22,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Users keep named clusters across upgrades, so the samples and file names here never change.
@@ -167,18 +163,17 @@ class StoredClusterTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"rw-------, false", "rw-r-----, true", "rw-r--r--, true"})
-  void warnsIfOthersCanReadTheAdministratorsKey(String mode, boolean warns) throws Exception {
+  @ValueSource(strings = {"rw-------", "rw-r-----", "rw-r--r--"})
+  void onlyTheOwnerCanReadTheAdministratorsKey(String mode) throws Exception {
     Pki.open(cluster.data().resolve("pki"), List.of(), Clock.systemUTC())
         .writeAdminKubeconfig(cluster.adminKubeconfig(), "https://127.0.0.1:1", Optional.empty());
     Path file = home.resolve(".kube/config");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
-    ByteArrayOutputStream err = new ByteArrayOutputStream();
-    PrintStream stream = new PrintStream(err, true, StandardCharsets.UTF_8);
 
-    UserKubeconfigs.add(
-        cluster, file, /* select= */ true, new CommandEnvironment(stream, stream, Map.of(), home));
+    UserKubeconfigs.add(cluster, file, /* select= */ true);
 
-    assertThat(err.toString(StandardCharsets.UTF_8).contains("chmod 600")).isEqualTo(warns);
+    assertThat(file).content().contains("client-key-data");
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 }

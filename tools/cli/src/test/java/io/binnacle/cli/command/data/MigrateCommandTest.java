@@ -142,7 +142,7 @@ class MigrateCommandTest {
 
     assertRefused(migrate(data, "h2"), ExitStatus.FAILURE, "the store was not replaced");
 
-    assertThat(data.toFile().list()).containsOnly("lock", "store", "store.name");
+    assertThat(data.toFile().list()).containsOnly(".gitignore", "lock", "store", "store.name");
     assertThat(data.resolve("store/restore")).hasBinaryContent(damaged);
   }
 
