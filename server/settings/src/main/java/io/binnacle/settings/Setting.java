@@ -78,7 +78,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
                   + KubernetesRelease.DEFAULT
                   + ". Also accepts latest, and go.mod"
                   + " for the version of k8s.io/api in the nearest go.mod. An existing"
-                  + " cluster must have this version, or have had it. The flag is also called --emulated-version.");
+                  + " cluster must have had it. The flag is also called --emulated-version.");
   public static final Setting<List<String>> FEATURE_GATES =
       flag(Topic.GENERAL, "feature-gates", list("NAME=BOOL"))
           .help(

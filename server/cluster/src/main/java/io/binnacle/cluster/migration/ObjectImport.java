@@ -65,6 +65,7 @@ public final class ObjectImport {
   private final Map<Allocation, ObjectKey> allocations = new LinkedHashMap<>();
   private final Map<Bytes, Entry> converted = new TreeMap<>();
   private final List<Finding> findings = new ArrayList<>();
+  private final StringBuilder publishedCas = new StringBuilder();
   private ObjectValue serviceCidr = ObjectValue.empty();
   private ObjectValue kubeadmConfig = ObjectValue.empty();
   private String primaryFamily = ServiceUpgrade.IPV4;
@@ -115,7 +116,8 @@ public final class ObjectImport {
   /// @param revision etcd's, which entries get that are made here
   /// @param release the version of the new cluster, by which objects are decoded
   /// @param offload moves a value of the result out of the heap
-  /// @throws SpiException naming an object that cannot be decrypted and the key that it needs
+  /// @throws SpiException naming an object that cannot be decrypted and the key that it needs, or
+  ///   one that would lose its encryption
   public static Result convert(
       List<Entry> entries,
       long revision,
@@ -158,7 +160,7 @@ public final class ObjectImport {
         others,
         objects,
         findings,
-        ClusterSettings.of(serviceCidr, kubeadmConfig));
+        ClusterSettings.of(serviceCidr, kubeadmConfig, publishedCas.toString()));
   }
 
   /// Whether the conversion of other objects depends on this one.
@@ -229,6 +231,10 @@ public final class ObjectImport {
       serviceCidr = object;
     } else if (key.equals(ClusterSettings.KUBEADM_KEY)) {
       kubeadmConfig = object;
+    } else if (ClusterSettings.CA_KEYS.containsKey(key)) {
+      object
+          .text("data", ClusterSettings.CA_KEYS.get(key))
+          .ifPresent(pem -> publishedCas.append(pem).append('\n'));
     }
   }
 
@@ -296,6 +302,13 @@ public final class ObjectImport {
 
   private void put(Entry entry, ObjectValue object) throws SpiException {
     Bytes value = encryption.encrypt(entry.key(), Bytes.wrap(JsonWriter.write(object)));
+    if (ValueEncryption.isEncrypted(entry.value()) && !ValueEncryption.isEncrypted(value)) {
+      throw SpiException.misconfigured(
+          entry.key()
+              + " is encrypted, but the import would store it in plain text, because identity is"
+              + " its first provider in --encryption-provider-config; put a provider with a key"
+              + " first. To decrypt the objects, run \"secrets reencrypt\" after the import");
+    }
     converted.put(entry.key(), offloaded(entry, value));
   }
 

@@ -120,7 +120,7 @@ final class DataCommandTable {
                 "binnacle import --etcd-snapshot snapshot.db --pki pki --static-pods manifests")
             .withExample(
                 "Import an etcd that is not used by Kubernetes",
-                "binnacle import --etcd-snapshot snapshot.db --store-only"),
+                "binnacle import --etcd-snapshot snapshot.db --store-only --pki pki"),
         command(
                 "export",
                 "Export a running server or a backup as an etcd snapshot.",
@@ -128,6 +128,7 @@ final class DataCommandTable {
                 printingTarget(ExportCommand::run),
                 Parameter.positional(BackupCommand.FILE, "Snapshot file to write."),
                 ExportCommand.BACKUP,
+                ExportCommand.ALLOW_UNREADABLE,
                 BackupKeyFlag.PARAMETER)
             .withExample("Export the local server", "binnacle export snapshot.db")
             .withExample(

@@ -50,8 +50,7 @@ public final class KubeadmConfiguration {
                     ? SOURCE
                         + " lacks the server's address and port, and all edits and patches of the"
                         + " manifests"
-                    : "the snapshot has no settings, so the service account issuer and all others"
-                        + " are guesses")
+                    : "the snapshot has no settings, so the import uses kubeadm's defaults")
                 + "; specify --static-pods or --flags-file to carry them over"),
         /* isExact= */ false);
   }

@@ -36,6 +36,11 @@ public final class ExportCommand {
   public static final Parameter BACKUP =
       Parameter.flag("--backup", "FILE", "Convert this backup instead of connecting to a server.");
 
+  public static final Parameter ALLOW_UNREADABLE =
+      Parameter.toggle(
+          "--allow-unreadable",
+          "Also export objects that kube-apiserver will not be able to read.");
+
   private ExportCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
@@ -53,22 +58,29 @@ public final class ExportCommand {
     OutputFile output = BackupCommand.outputFile(arguments);
     try (ValueSpool values = new ValueSpool(output.temporaryDirectory())) {
       Backup backup = convertsFile ? readFile(arguments, file, values) : download(call, values);
-      export(backup, file, output, call.environment());
+      export(backup, file, output, call);
     } catch (UncheckedIOException e) {
       throw CommandErrors.failure(String.valueOf(e.getMessage()), e);
     }
     return ExitStatus.CLEAN;
   }
 
-  private static void export(
-      Backup backup, Path file, OutputFile output, CommandEnvironment environment)
+  private static void export(Backup backup, Path file, OutputFile output, CommandCall call)
       throws SpiException {
+    CommandEnvironment environment = call.environment();
     List<String> warnings = new ArrayList<>();
     Optional<KubernetesRelease> release =
         VersionRecord.findIn(backup.entries()).flatMap(KubernetesRelease::find);
     List<Entry> objects =
         ObjectExport.forRelease(
             backup.entries(), release.orElse(VersionRecord.UNRECORDED), warnings::add);
+    if (!warnings.isEmpty() && !call.arguments().isTrue(ALLOW_UNREADABLE.name())) {
+      warnings.forEach(call::warn);
+      throw CommandErrors.failure(
+          "nothing was exported, because kube-apiserver could not list the resources of these"
+              + " objects; delete them, or pass "
+              + ALLOW_UNREADABLE.name());
+    }
     EtcdSnapshot state =
         SnapshotExport.fromStore(
             new StoreState(backup.revision(), backup.entries(), backup.leases()), objects);

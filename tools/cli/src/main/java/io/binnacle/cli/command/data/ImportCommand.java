@@ -32,6 +32,7 @@ public final class ImportCommand {
   static final String PKI = "--pki";
   static final String STATIC_PODS = "--static-pods";
   static final String FLAGS_FILE = "--flags-file";
+  static final String NEW_KEYS = "--new-keys";
   private static final String DRY_RUN = "--dry-run";
 
   public static final List<Parameter> PARAMETERS =
@@ -40,14 +41,11 @@ public final class ImportCommand {
               SNAPSHOT,
               "FILE",
               "etcd snapshot; required. You can also use member/snap/db of a stopped member."),
-          Parameter.flag(
-              PKI,
-              "DIR",
-              "kubeadm PKI directory to import. Without it, existing kubeconfigs, nodes and tokens"
-                  + " stop working."),
+          Parameter.flag(PKI, "DIR", "kubeadm PKI directory; required without --new-keys."),
+          Parameter.toggle(NEW_KEYS, "Create new CAs and keys, which invalidates all credentials."),
           Parameter.flag(STATIC_PODS, "DIR", "Take the settings from these static Pod manifests."),
           Parameter.flag(
-              FLAGS_FILE, "FILE", "Take the settings from the command lines in this file."),
+              FLAGS_FILE, "FILE", "Take the settings from systemd units, a script or ps output."),
           Parameter.toggle(
               DRY_RUN, "Only print the configuration and what cannot be carried over."),
           RestoreCommand.BUMP_PARAMETER);
@@ -73,6 +71,11 @@ public final class ImportCommand {
     if (call.arguments().get(SNAPSHOT).isEmpty()) {
       throw SpiException.misconfigured(
           SNAPSHOT + " FILE is required; create a snapshot with \"etcdctl snapshot save FILE\"");
+    }
+    if (!call.arguments().isGiven(PKI) && !call.arguments().isTrue(NEW_KEYS)) {
+      throw SpiException.misconfigured(
+          "--pki DIR is required, because a snapshot has no CAs and keys; to create new ones, which"
+              + " existing clients, nodes and tokens do not work with, pass --new-keys");
     }
     Path file = call.arguments().path(SNAPSHOT);
     try (PluginRegistry plugins = call.loadPlugins()) {
@@ -136,6 +139,7 @@ public final class ImportCommand {
         new EtcdSnapshot(etcd.revision(), objects.others(), etcd.leases(), etcd.auth());
     StoreState contents =
         SnapshotImport.toStore(ofClients, objects.entries(), call.random(), values::offload);
+    cluster.requireSameCluster(objects.settings());
     ImportedSettings settings = cluster.settings(store.name());
     List<String> errors = cluster.check(settings, target.configurationFile(), plugins);
     String text = cluster.withImportedFiles(settings).text();

@@ -1,5 +1,8 @@
 package io.binnacle.cli.command.data;
 
+import java.util.Collections;
+import io.binnacle.files.PemFile;
+import io.binnacle.tls.CaHash;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.takeover.FlagsFile;
@@ -108,23 +111,13 @@ final class ImportedCluster {
   }
 
   private void warn() {
-    if (pki.isEmpty()) {
-      call.warn(
-          "without --pki the server creates new CAs and keys: the cluster's kubeconfigs,"
-              + " nodes and tokens will not work");
-    } else if (!pki.get().hasClusterCa()) {
+    if (pki.isPresent() && !pki.get().hasClusterCa()) {
       call.warn(
           "--pki has no ca.key, so the cluster has an external CA: the server uses the certificates"
               + " that this CA has issued, and you must renew them");
     }
-    if (old.servedVersion().isEmpty() && !call.configuration().isSet(Setting.KUBERNETES_VERSION)) {
-      call.warn(
-          "the cluster's version is unknown, so it becomes "
-              + release
-              + "; specify --kubernetes-version");
-    }
     old.servedVersion()
-        .filter(version -> !version.equals(release.toString()))
+        .filter(version -> !version.equals(release.toString()) && hasVersionSetting())
         .ifPresent(
             version ->
                 call.warn(
@@ -136,6 +129,44 @@ final class ImportedCluster {
       call.warn(
           "real nodes are supported from Kubernetes %s on, and the cluster has %s; upgrade it before the import"
               .formatted(RealNodeVersions.OLDEST, release));
+    }
+  }
+
+  private boolean hasVersionSetting() {
+    return call.configuration().isSet(Setting.KUBERNETES_VERSION);
+  }
+
+  /// Fails if the cluster would get another version, CA or token issuer that no flag asks for.
+  void requireSameCluster(ClusterSettings stored) throws SpiException {
+    if (!hasVersionSetting() && !old.servedVersion().equals(Optional.of(release.toString()))) {
+      throw SpiException.misconfigured(
+          old.servedVersion()
+              .map(
+                  version ->
+                      "the cluster has Kubernetes %s, which this release does not serve; change its version first, or pass --kubernetes-version to change it with the import"
+                          .formatted(version))
+              .orElse("the cluster's Kubernetes version is unknown; pass --kubernetes-version"));
+    }
+    if (call.arguments().isTrue(ImportCommand.NEW_KEYS)) {
+      return;
+    }
+    Path ca = call.arguments().path(ImportCommand.PKI).resolve("ca.crt");
+    List<String> published = CaHash.ofAll(stored.publishedCas());
+    if (!published.isEmpty()
+        && Collections.disjoint(published, CaHash.ofAll(PemFile.read(ca).certificates()))) {
+      throw SpiException.misconfigured(
+          ca
+              + ": is not the CA of the cluster in the snapshot; specify that cluster's --pki, or"
+              + " pass --new-keys to replace its CA");
+    }
+    boolean hasSource =
+        call.arguments().isGiven(ImportCommand.STATIC_PODS)
+            || call.arguments().isGiven(ImportCommand.FLAGS_FILE)
+            || !stored.kubeadm().isEmpty();
+    if (!hasSource && !call.configuration().isSet(Setting.SERVICE_ACCOUNTS.issuer)) {
+      throw SpiException.misconfigured(
+          "the snapshot has no settings, and existing tokens work only with the cluster's service"
+              + " account issuer; pass --static-pods, --flags-file or --service-account-issuer");
     }
   }
 

@@ -1,5 +1,10 @@
 package io.binnacle.cli.command.data;
 
+import java.time.Clock;
+import io.binnacle.tls.Pki;
+import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.server.options.ObjectFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
@@ -224,7 +229,8 @@ class EtcdSnapshotCommandsTest {
         .doesNotContain("dropped");
     assertThat(CommandRun.of(folder, "dev", "--data-dir", path("data"), "--store", "h2").err())
         .contains("--store-only: must be set");
-    assertThat(importSample("--store-only").err()).contains("already contains a store");
+    assertThat(importSample("--store-only", "--new-keys").err())
+        .contains("already contains a store");
   }
 
   @Test
@@ -245,7 +251,7 @@ class EtcdSnapshotCommandsTest {
       new SnapshotWriter(snapshot).writeTo(file);
     }
 
-    assertThat(importSample().out())
+    assertThat(importSample("--new-keys", "--kubernetes-version=1.36").out())
         .contains("kept, not served: 0x", "not carried over: kube-apiserver --")
         .doesNotContain("\033");
   }
@@ -257,11 +263,76 @@ class EtcdSnapshotCommandsTest {
         other, Files.readString(folder.resolve("encryption.yaml")).replace("first", "second"));
 
     for (CommandRun run :
-        List.of(importSample(), importSample("--encryption-provider-config", other.toString()))) {
+        List.of(
+            importSample("--new-keys"),
+            importSample("--new-keys", "--encryption-provider-config", other.toString()))) {
       assertThat(run.err()).contains(SECRET + " cannot be decrypted", "the aescbc key \"first\"");
       assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
     }
     assertThat(data()).doesNotExist();
+  }
+
+  @Test
+  void encryptedObjectsNeverBecomePlainText() throws Exception {
+    Path file = folder.resolve("encryption.yaml");
+    ObjectValue configuration = ObjectFile.read(file);
+    ObjectValue rule = configuration.objects("resources").getFirst();
+    List<Value> providers =
+        List.of(
+            ObjectValue.of("identity", ObjectValue.empty()), rule.items("providers").getFirst());
+    Value rules = new ListValue(List.of(rule.with("providers", new ListValue(providers))));
+    Files.writeString(file, YamlWriter.text(configuration.with("resources", rules)));
+
+    assertThat(importSample("--pki", path("pki"), "--encryption-provider-config=" + file).err())
+        .contains(SECRET + " is encrypted, but the import would store it in plain text");
+    assertThat(data()).doesNotExist();
+  }
+
+  @Test
+  void onlyAFlagGivesTheClusterNewKeys() throws Exception {
+    String encryption = "--encryption-provider-config=" + path("encryption.yaml");
+    String version = "--kubernetes-version=1.36";
+    var _ = Pki.open(folder.resolve("other"), List.of(), Clock.systemUTC());
+    Files.delete(folder.resolve("pki/sa.key"));
+
+    assertThat(importSample(encryption).err()).contains("--pki DIR is required", "--new-keys");
+    assertThat(importSample("--store-only").err()).contains("--pki DIR is required");
+    assertThat(importSample(encryption, "--pki", path("pki")).err()).contains("sa.key");
+    assertThat(importSample(encryption, version, "--pki", path("other")).err())
+        .contains("is not the CA of the cluster in the snapshot");
+    assertThat(data()).doesNotExist();
+
+    assertThat(importSample(encryption, version, "--new-keys").err()).isEmpty();
+    try (ServerHere server =
+        ServerHere.start(
+            data(),
+            "--config=" + path("data/imported.yaml"),
+            "--bind-address=127.0.0.1",
+            "--advertise-address=127.0.0.1",
+            "--controllers=-*",
+            "--scheduler=false")) {
+      assertThat(server.admin().get("/api/v1/namespaces/shop/secrets/database").status())
+          .isEqualTo(200);
+    }
+  }
+
+  @Test
+  void theImportGuessesNeitherTheVersionNorTheIssuer() throws Exception {
+    String json =
+        "{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"a\"}}";
+    Entry namespace = new Entry(Bytes.utf8("/registry/namespaces/a"), Bytes.utf8(json), 2, 2, 1, 0);
+    EtcdSnapshot snapshot =
+        new EtcdSnapshot(2, List.of(namespace), Map.of(), read("snapshot.db").auth());
+    try (OutputStream file = Files.newOutputStream(folder.resolve("snapshot.db"))) {
+      new SnapshotWriter(snapshot).writeTo(file);
+    }
+    String pki = "--pki=" + path("pki");
+    String version = "--kubernetes-version=1.36";
+
+    assertThat(importSample(pki).err()).contains("version is unknown; pass --kubernetes-version");
+    assertThat(importSample(pki, version).err()).contains("or --service-account-issuer");
+    assertThat(importSample(pki, version, "--service-account-issuer=https://a").err()).isEmpty();
+    assertThat(data().resolve("imported.yaml")).content().contains("- https://a\n");
   }
 
   @Test
@@ -299,7 +370,7 @@ class EtcdSnapshotCommandsTest {
     bytes[bytes.length / 2]++;
     Files.write(folder.resolve("snapshot.db"), bytes);
 
-    assertThat(importSample().err())
+    assertThat(importSample("--new-keys").err())
         .contains("snapshot.db: it is damaged: its SHA-256 checksum does not match");
     assertThat(data()).doesNotExist();
   }

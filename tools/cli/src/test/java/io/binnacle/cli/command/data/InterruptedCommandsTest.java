@@ -157,7 +157,15 @@ class InterruptedCommandsTest {
                 path("with-keys"),
                 "--key-file=" + path("key")),
             new Scenario("restore over remains", "remains", store, "restore", path("backup")),
-            new Scenario("import", "empty", store, "import", snapshot, keys, encryption),
+            new Scenario(
+                "import",
+                "empty",
+                store,
+                "import",
+                snapshot,
+                keys,
+                encryption,
+                "--kubernetes-version=1.36"),
             new Scenario(
                 "import store-only",
                 "empty",

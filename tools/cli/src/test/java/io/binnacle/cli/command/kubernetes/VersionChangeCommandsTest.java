@@ -88,6 +88,38 @@ class VersionChangeCommandsTest {
   }
 
   @Test
+  void anExportThatKubeApiserverCannotReadNeedsAFlag(@TempDir Path files) throws Exception {
+    Path encryption =
+        Files.writeString(
+            files.resolve("encryption.yaml"),
+            """
+            apiVersion: apiserver.config.k8s.io/v1
+            kind: EncryptionConfiguration
+            resources:
+            - resources: [devicetaintrules.resource.k8s.io]
+              providers: [{aescbc: {keys: [{name: k, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]
+            """);
+    String rule =
+        "{\"metadata\": {\"name\": \"drain\"}, \"spec\": {\"taint\": {\"key\": \"k\", \"effect\": \"NoSchedule\"}}}";
+    Path snapshot = files.resolve("snapshot.db");
+    try (ServerHere server =
+        ServerHere.start(
+            data,
+            "--store=h2",
+            "--kubernetes-version=1.37",
+            "--encryption-provider-config=" + encryption)) {
+      var _ = server.admin().send("POST", RULES, "application/json", rule).object();
+      assertThat(run("rollback 1.36 --yes").status()).isZero();
+
+      assertThat(ServerHere.run(1, "export", snapshot.toString(), "--data-dir=" + data))
+          .contains("cannot read /registry/devicetaintrules/drain", "--allow-unreadable");
+      assertThat(snapshot).doesNotExist();
+      ServerHere.run("export", snapshot.toString(), "--data-dir=" + data, "--allow-unreadable");
+      assertThat(snapshot).exists();
+    }
+  }
+
+  @Test
   void aSchedulerFileThatTheOtherVersionRejectsBlocksTheStep(@TempDir Path files) throws Exception {
     Path file =
         Files.writeString(
