@@ -33,7 +33,7 @@ public record Target(KubeconfigFiles kubeconfig, String origin) {
   boolean isSameCluster(Target other) throws SpiException {
     List<PublicKey> keys = caKeys();
     List<PublicKey> otherKeys = other.caKeys();
-    return keys.isEmpty() || otherKeys.isEmpty()
+    return (keys.isEmpty() || otherKeys.isEmpty())
         ? server().equals(other.server())
         : !Collections.disjoint(keys, otherKeys);
   }
