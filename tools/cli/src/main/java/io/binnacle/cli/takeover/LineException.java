@@ -1,12 +1,15 @@
 package io.binnacle.cli.takeover;
 
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+
 /// A line of a [FlagsFile] is invalid, or its meaning is not certain.
-final class LineException extends Exception {
+final class LineException extends SpiException {
   private final int line;
 
   /// @param line counted from 1
   LineException(int line, String problem) {
-    super(problem);
+    super(ErrorKind.CALLER, "CONFIGURATION", problem);
     this.line = line;
   }
 

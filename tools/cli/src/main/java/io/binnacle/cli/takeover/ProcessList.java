@@ -20,7 +20,7 @@ final class ProcessList {
 
   static boolean isProcessList(List<String> lines) {
     return lines.stream()
-        .filter(line -> !isEmpty(line))
+        .filter(line -> !isEmpty(line) || line.startsWith("#!"))
         .findFirst()
         .filter(line -> !OldCommand.isProgram(words(line).getFirst()))
         .filter(line -> HEADER.matcher(line).matches() || PROCESS.matcher(line).matches())

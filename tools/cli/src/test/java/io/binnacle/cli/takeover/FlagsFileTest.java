@@ -43,6 +43,7 @@ class FlagsFileTest {
         "# kube-apiserver --c=3 \\⏎kube-apiserver --a=1 \\\r⏎ --b=2 # --d=4",
         "#!/bin/sh⏎set -e⏎cd $(dirname \"$0\") || exit⏎[ -d x ] || mkdir x⏎chmod +x kube-apiserver⏎"
             + "exec $DIR/kube-apiserver --a=1 >> \"$LOG\" 2>&1 --b=2 &⏎echo $! > pid",
+        "#!/bin/sh⏎chmod 600 key⏎kube-apiserver --a=1 --b=2",
         "A=--a; ARGS=\"$A=1⏎ --b\"⏎ARGS+=' 2'⏎nohup kube-apiserver $ARGS &>log",
         "ExecStart=/bin/kube-apiserver \\⏎ --a=1 \\⏎# --c=3 \\⏎; --d=4⏎ --b=2",
         "[Unit]⏎Description=it's kube-apiserver --c⏎[Service]⏎ExecStartPre=/bin/kube-apiserver --c⏎"
