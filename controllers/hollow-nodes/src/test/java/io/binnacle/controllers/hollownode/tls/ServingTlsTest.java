@@ -1,0 +1,45 @@
+package io.binnacle.controllers.hollownode.tls;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.util.Optional;
+import java.util.List;
+import java.time.Instant;
+import java.time.Clock;
+import java.security.cert.X509Certificate;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import io.binnacle.x509.Signatures;
+import io.binnacle.tls.Pki;
+import io.binnacle.files.PemFile;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ServingTlsTest {
+  @TempDir private Path folder;
+
+  /// Replaces the files of the CA, and returns the new one.
+  private X509Certificate replaceCa(String name) throws Exception {
+    var _ = Pki.open(folder.resolve(name), List.of("127.0.0.1"), Clock.systemUTC());
+    for (String file : List.of("ca.crt", "ca.key")) {
+      Files.copy(
+          folder.resolve(name).resolve(file),
+          folder.resolve(file),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+    return PemFile.read(folder.resolve("ca.crt")).certificates().getFirst();
+  }
+
+  @Test
+  void theCertificateFollowsTheClusterCa() throws Exception {
+    ServingTls tls = new ServingTls("127.0.0.1", Optional.of(folder), Instant.now());
+    X509Certificate withoutCa = tls.getCertificateChain("")[0];
+    assertThat(Signatures.isSignedBy(withoutCa, withoutCa)).isTrue();
+
+    for (String name : List.of("first", "rotated")) {
+      X509Certificate ca = replaceCa(name);
+
+      assertThat(Signatures.isSignedBy(tls.getCertificateChain("")[0], ca)).as(name).isTrue();
+    }
+  }
+}
