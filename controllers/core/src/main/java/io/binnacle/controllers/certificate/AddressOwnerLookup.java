@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,8 +34,8 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   private static final ObjectKey SERVER_ADDRESSES =
       new ObjectKey("kube-system", "binnacle-server-addresses");
 
-  private static final ObjectKey ALLOW_LIST_MARKER =
-      new ObjectKey("kube-system", "binnacle-serving-allow-list");
+  private static final Indexer<ConfigMap> PINNED_HOSTS =
+      new Indexer<>(ConfigMap.TYPE, AddressOwnerLookup::pinnedHostsIn);
   private static final Indexer<Service> SERVICE_HOSTS =
       new Indexer<>(Service.TYPE, HostNames::ofService);
   private static final Indexer<Node> HOSTS = new Indexer<>(Node.TYPE, AddressOwnerLookup::hostsOf);
@@ -48,6 +47,7 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   private final TypedInformer<ServiceCIDR> serviceCidrs;
   private final TypedInformer<Endpoints> endpoints;
   private final TypedInformer<ConfigMap> configMaps;
+  private final TypedInformer.Index<ConfigMap> pinsByHost;
   private final Optional<Path> servingCertificate;
   private final List<String> configuredServerHosts;
 
@@ -59,6 +59,7 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
     this.serviceCidrs = TypedInformer.of(context, ServiceCIDR.TYPE);
     this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
     this.configMaps = TypedInformer.of(context, ConfigMap.TYPE);
+    this.pinsByHost = configMaps.index(PINNED_HOSTS);
     this.servingCertificate = context.serverKeys().map(keys -> keys.resolve("apiserver.crt"));
     this.configuredServerHosts = List.copyOf(configuredServerHosts);
   }
@@ -70,7 +71,12 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
 
   @Override
   public List<String> nodesWith(String host) {
-    return nodesByHost.get(host).stream().map(Node::name).toList();
+    return Stream.concat(
+            nodesByHost.get(host).stream().map(Node::name),
+            pinsByHost.get(host).stream()
+                .flatMap(pin -> PinnedHosts.of(pin).stream())
+                .map(PinnedHosts::node))
+        .toList();
   }
 
   @Override
@@ -92,10 +98,8 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   }
 
   @Override
-  public Optional<Instant> allowListStart() {
-    return configMaps
-        .get(ALLOW_LIST_MARKER)
-        .flatMap(marker -> marker.metadata().creationTimestamp());
+  public Optional<PinnedHosts> pinnedHosts(String node) {
+    return configMaps.get(PinnedHosts.key(node)).flatMap(PinnedHosts::of);
   }
 
   @Override
@@ -165,6 +169,10 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
     } catch (IOException | CertificateParsingException e) {
       throw SpiException.misconfigured("cannot read " + file.get() + ": " + e.getMessage());
     }
+  }
+
+  private static List<String> pinnedHostsIn(ConfigMap configMap) {
+    return PinnedHosts.of(configMap).stream().flatMap(pinned -> pinned.hosts().stream()).toList();
   }
 
   private static List<String> hostsOf(Node node) {

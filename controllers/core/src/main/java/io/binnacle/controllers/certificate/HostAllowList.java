@@ -5,24 +5,28 @@ import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import java.util.List;
-import java.util.stream.Stream;
 
-/// The DNS names and IP addresses that Nodes may have in their serving certificates.
+/// The DNS names and IP addresses that the settings allow Nodes to have in their serving
+/// certificates.
 ///
 /// @param names canonical names, which may contain `{node}` and start with `*.`
 record HostAllowList(List<String> names, List<Cidr> ranges) {
   private static final String NODE = "{node}";
   private static final String ANY_SUBDOMAIN = "*.";
-  private static final List<String> PRIVATE_RANGES =
-      List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7");
+  private static final HostAllowList PRIVATE_RANGES =
+      parse(
+          List.of(),
+          List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7"));
 
   /// @throws IllegalArgumentException naming the setting with an invalid entry
-  static HostAllowList parse(List<String> names, List<String> ranges, boolean withPrivateRanges) {
+  static HostAllowList parse(List<String> names, List<String> ranges) {
     return new HostAllowList(
         names.stream().map(HostAllowList::parseName).toList(),
-        Stream.concat(ranges.stream(), withPrivateRanges ? PRIVATE_RANGES.stream() : Stream.empty())
-            .map(range -> parseRange("allowed-ranges", range))
-            .toList());
+        ranges.stream().map(range -> parseRange("allowed-ranges", range)).toList());
+  }
+
+  static boolean isPrivate(IpAddress address) {
+    return PRIVATE_RANGES.hasAddress(address);
   }
 
   private static String parseName(String text) {
@@ -58,14 +62,13 @@ record HostAllowList(List<String> names, List<Cidr> ranges) {
 
   /// @param host a canonical DNS name
   boolean hasName(String host, String node) {
-    return host.equals(node)
-        || names.stream()
-            .map(name -> name.replace(NODE, node))
-            .anyMatch(
-                name ->
-                    name.startsWith(ANY_SUBDOMAIN)
-                        ? host.endsWith(name.substring(1))
-                        : host.equals(name));
+    return names.stream()
+        .map(name -> name.replace(NODE, node))
+        .anyMatch(
+            name ->
+                name.startsWith(ANY_SUBDOMAIN)
+                    ? host.endsWith(name.substring(1))
+                    : host.equals(name));
   }
 
   boolean hasAddress(IpAddress address) {

@@ -32,19 +32,17 @@ final class HostNames {
         .toList();
   }
 
-  /// Returns the first `InternalIP` and the first `ExternalIP` of each IP family.
-  static Set<String> primaryOfNode(Node node) {
-    Set<String> primary = new HashSet<>();
-    for (String type : List.of("InternalIP", "ExternalIP")) {
-      Set<Boolean> families = new HashSet<>();
-      for (NodeAddress address : node.status().addresses()) {
-        String host = canonical(address.address());
-        if (address.type().equals(type) && families.add(host.contains(":"))) {
-          primary.add(host);
-        }
+  /// Returns a Node's first address of a type in each IP family.
+  static Set<String> firstOfType(Node node, String type) {
+    Set<String> first = new HashSet<>();
+    Set<Boolean> families = new HashSet<>();
+    for (NodeAddress address : node.status().addresses()) {
+      String host = canonical(address.address());
+      if (address.type().equals(type) && families.add(host.contains(":"))) {
+        first.add(host);
       }
     }
-    return primary;
+    return first;
   }
 
   /// Returns the canonical name and external addresses of a Service.

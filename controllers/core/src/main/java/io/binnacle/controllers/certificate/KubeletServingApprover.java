@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.PluginContext;
@@ -33,21 +34,25 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
 
   private final TypedInformer<CertificateSigningRequest> csrs;
   private final TypedInformer.Index<CertificateSigningRequest> pendingByRequester;
+  private final TypedInformer<ConfigMap> configMaps;
+  private final TypedInformer<Node> nodes;
   private final KubeletServingPolicy policy;
+  private final PinMigration migration;
 
   public KubeletServingApprover(KubeletServingSettings settings, PluginContext context) {
     this.csrs = TypedInformer.of(context, CertificateSigningRequest.TYPE);
     this.pendingByRequester = csrs.index(PENDING_REQUESTER);
-    this.policy =
-        new KubeletServingPolicy(
-            new AddressOwnerLookup(context, settings.serverAddresses()), settings);
+    this.configMaps = TypedInformer.of(context, ConfigMap.TYPE);
+    this.nodes = TypedInformer.of(context, Node.TYPE);
+    AddressOwnerLookup owners = new AddressOwnerLookup(context, settings.serverAddresses());
+    this.policy = new KubeletServingPolicy(owners, settings);
+    this.migration = new PinMigration(owners, settings);
   }
 
   @Override
   public List<ObjectValue> bootstrapObjects() {
-    return Stream.of("kubelet-serving-approver-roles.yaml", "allow-list-marker.yaml")
-        .flatMap(file -> Manifests.load(KubeletServingApprover.class, file, Map.of()).stream())
-        .toList();
+    return Manifests.load(
+        KubeletServingApprover.class, "kubelet-serving-approver-roles.yaml", Map.of());
   }
 
   @Override
@@ -60,11 +65,23 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
                 after.isEmpty()
                         || before.map(HostNames::ofNode).equals(after.map(HostNames::ofNode))
                     ? List.of()
-                    : pendingRequestsOf(after.get())));
+                    : pendingRequestsOf(after.get().name())),
+        Triggers.of(ConfigMap.TYPE, this::affectedBy));
   }
 
-  private List<ObjectKey> pendingRequestsOf(Node node) {
-    return pendingByRequester.get(KubeletServingPolicy.USER_PREFIX + node.name()).stream()
+  private List<ObjectKey> affectedBy(ConfigMap configMap) {
+    if (configMap.key().equals(PinMigration.MARKER)) {
+      return Stream.concat(
+              Stream.of(configMap.key()), csrs.list().stream().map(CertificateSigningRequest::key))
+          .toList();
+    }
+    return PinnedHosts.of(configMap)
+        .map(pinned -> pendingRequestsOf(pinned.node()))
+        .orElse(List.of());
+  }
+
+  private List<ObjectKey> pendingRequestsOf(String node) {
+    return pendingByRequester.get(KubeletServingPolicy.USER_PREFIX + node).stream()
         .map(CertificateSigningRequest::key)
         .toList();
   }
@@ -78,17 +95,36 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
 
   @Override
   public Result reconcile(ObjectKey key, TypedClient client) throws SpiException {
+    Optional<ConfigMap> marker = configMaps.get(PinMigration.MARKER);
+    if (marker.isPresent()) {
+      // Requests wait for the marker's deletion.
+      if (key.equals(PinMigration.MARKER)) {
+        migration.run(marker.get(), nodes.list(), client);
+      }
+      return new Result.Done();
+    }
     Optional<CertificateSigningRequest> found =
         csrs.get(key).filter(KubeletServingApprover::isPending);
     if (found.isEmpty()) {
       return new Result.Done();
     }
     CertificateSigningRequest csr = found.get();
-    Optional<String> objection = policy.objection(csr);
-    if (objection.isPresent()) {
-      client.recordEvent(
-          csr, EventType.WARNING, "NotApproved", "Not approved automatically: " + objection.get());
-      return new Result.Again(RETRY_DELAY);
+    return switch (policy.decide(csr)) {
+      case KubeletServingPolicy.Objection(String reason) -> {
+        client.recordEvent(
+            csr, EventType.WARNING, "NotApproved", "Not approved automatically: " + reason);
+        yield new Result.Again(RETRY_DELAY);
+      }
+      case KubeletServingPolicy.Approval(Optional<ConfigMap> pin) -> approve(csr, pin, client);
+    };
+  }
+
+  /// Of two first requests of a Node, only one can create the ConfigMap. The other one is retried.
+  private static Result approve(
+      CertificateSigningRequest csr, Optional<ConfigMap> pin, TypedClient client)
+      throws SpiException {
+    if (pin.isPresent()) {
+      client.create(pin.get());
     }
     client.update(
         Csrs.withCondition(

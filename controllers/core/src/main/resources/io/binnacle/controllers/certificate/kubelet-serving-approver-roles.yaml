@@ -21,3 +21,24 @@
     name: binnacle:controller:kubelet-serving-approver-controller
   subjects:
   - {kind: ServiceAccount, name: kubelet-serving-approver-controller, namespace: kube-system}
+
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: "binnacle:controller:kubelet-serving-approver-controller", namespace: kube-system}
+  rules:
+  - apiGroups: [""]
+    resources: [configmaps]
+    verbs: [create]
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [binnacle-serving-allow-list]
+    verbs: [delete]
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: "binnacle:controller:kubelet-serving-approver-controller", namespace: kube-system}
+  roleRef:
+    apiGroup: rbac.authorization.k8s.io
+    kind: Role
+    name: binnacle:controller:kubelet-serving-approver-controller
+  subjects:
+  - {kind: ServiceAccount, name: kubelet-serving-approver-controller, namespace: kube-system}

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.views.core.v1.ConfigMap;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -248,8 +249,8 @@ class CertificateControllersTest {
             metadata: {name: impostor}
             status:
               addresses:
-              - {type: InternalIP, address: 10.0.0.2}
               - {type: InternalIP, address: 10.0.0.8}
+              - {type: InternalIP, address: 10.0.0.2}
               - {type: InternalDNS, address: b.example.com}
             """);
 
@@ -259,7 +260,101 @@ class CertificateControllersTest {
 
     eventually("it is signed", () -> Csrs.isSigned(CertificateSigningRequest.of(get("node-ip"))));
     assertThat(get("server-ip").items("status", "conditions")).isEmpty();
+    assertThat(cluster.list(GroupVersionResource.core("events")))
+        .anyMatch(
+            event ->
+                event
+                    .text("message")
+                    .orElse("")
+                    .contains("\"10.0.0.2\" is an address of the API server"));
     assertThat(get("server-name").items("status", "conditions")).isEmpty();
+  }
+
+  private static void report(String node, String type, String address) {
+    var _ =
+        cluster.patch(
+            Node.TYPE.resource(),
+            node,
+            "status",
+            "status: {addresses: [{type: %s, address: %s}]}".formatted(type, address));
+  }
+
+  private static boolean isSigned(String name) {
+    return Csrs.isSigned(CertificateSigningRequest.of(get(name)));
+  }
+
+  private static Optional<ObjectValue> findInKubeSystem(String configMap) {
+    return TestCluster.call(
+        () ->
+            cluster
+                .client()
+                .fetch(ConfigMap.TYPE.resource(), new ObjectKey("kube-system", configMap), ""));
+  }
+
+  /// The name and the key of the ConfigMap are in the stores of users, so they must never change.
+  @Test
+  void aNodeKeepsTheHostsOfItsFirstCertificateUntilAnAdministratorChangesThem() throws Exception {
+    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: moving}");
+    report("moving", "InternalIP", "10.1.0.1");
+    createAsNode("moving", "first", "IP=10.1.0.1");
+    assertThat(isSigned("first")).isTrue();
+    assertThat(findInKubeSystem("serving-hosts.moving").orElseThrow().text("data", "hosts"))
+        .contains("10.1.0.1");
+
+    report("moving", "InternalIP", "10.1.0.2");
+    createAsNode("moving", "moved", "IP=10.1.0.2");
+    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: successor}");
+    report("successor", "InternalIP", "10.1.0.1");
+    createAsNode("successor", "taken", "IP=10.1.0.1");
+    assertThat(isSigned("moved")).isFalse();
+    assertThat(isSigned("taken")).isFalse();
+
+    var pin = new ObjectKey("kube-system", "serving-hosts.moving");
+    var edit = Patch.merge(TestCluster.parse("data: {hosts: '10.1.0.1, 10.1.0.2'}"));
+    var _ = cluster.client().patch(ConfigMap.TYPE.resource(), pin, "", edit);
+    assertThat(isSigned("moved")).isTrue();
+  }
+
+  @Test
+  void aQualifiedNodeNameIsNotApprovedByDefault() throws Exception {
+    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: vault.example.com}");
+    report("vault.example.com", "Hostname", "vault.example.com");
+
+    createAsNode("vault.example.com", "qualified", "DNS=vault.example.com");
+
+    assertThat(isSigned("qualified")).isFalse();
+  }
+
+  @Test
+  void aNodeIsNotPinnedBeforeItsCloudHasInitializedIt() throws Exception {
+    var _ =
+        cluster.create(
+            Node.TYPE.resource(),
+            """
+            metadata: {name: booting}
+            spec: {taints: [{key: node.cloudprovider.kubernetes.io/uninitialized, effect: NoSchedule}]}
+            """);
+    report("booting", "Hostname", "booting");
+
+    createAsNode("booting", "early", "DNS=booting");
+
+    assertThat(isSigned("early")).isTrue();
+    assertThat(findInKubeSystem("serving-hosts.booting")).isEmpty();
+  }
+
+  @Test
+  void theMarkerOfAnEarlierReleasePinsItsNodesOnce() throws Exception {
+    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: old.example.com}");
+    report("old.example.com", "Hostname", "old.example.com");
+
+    var _ =
+        cluster.create(
+            ConfigMap.TYPE.resource(),
+            "metadata: {name: binnacle-serving-allow-list, namespace: kube-system}");
+
+    assertThat(findInKubeSystem("binnacle-serving-allow-list")).isEmpty();
+    createAsNode("old.example.com", "renewal", "DNS=old.example.com");
+    assertThat(isSigned("renewal")).isTrue();
   }
 
   private static void createAsNode(String node, String name, String alternativeName)

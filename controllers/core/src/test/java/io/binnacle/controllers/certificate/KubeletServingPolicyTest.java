@@ -15,7 +15,6 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Service;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -29,14 +28,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KubeletServingPolicyTest {
   private static final String SUBJECT = "O=system:nodes,CN=system:node:n1";
 
-  private static final String EARLIER = "2029-01-01T00:00:00Z";
-  private static final String ALLOW_LIST_START = "2030-01-01T00:00:00Z";
   private static final String LATER = "2031-01-01T00:00:00Z";
 
   /// A cluster with the Nodes `n1` and `n2`, in which `n1` reports the given addresses.
   ///
   /// @param services the Services, as YAML
-  private record FakeCluster(List<String> addresses, String created, List<String> services)
+  private record FakeCluster(
+      List<String> addresses, String created, List<String> services, Optional<PinnedHosts> pinned)
       implements KubeletServingPolicy.Cluster {
     FakeCluster(List<String> addresses, String created) {
       this(
@@ -47,7 +45,12 @@ class KubeletServingPolicyTest {
           metadata: {name: vault, namespace: shop}
           spec: {externalIPs: [10.0.0.50]}
           status: {loadBalancer: {ingress: [{ip: 10.0.0.51}]}}
-          """));
+          """),
+          Optional.empty());
+    }
+
+    FakeCluster withPinned(PinnedHosts hosts) {
+      return new FakeCluster(addresses, created, services, Optional.of(hosts));
     }
 
     @Override
@@ -73,8 +76,8 @@ class KubeletServingPolicyTest {
     }
 
     @Override
-    public Optional<Instant> allowListStart() {
-      return Optional.of(Instant.parse(ALLOW_LIST_START));
+    public Optional<PinnedHosts> pinnedHosts(String node) {
+      return pinned;
     }
 
     @Override
@@ -161,7 +164,7 @@ class KubeletServingPolicyTest {
 
     KubeletServingPolicy policy =
         new KubeletServingPolicy(new FakeCluster(List.of("n1"), LATER), settings("{}"));
-    assertThat(policy.objection(CertificateSigningRequest.of(request)).orElseThrow()).contains(why);
+    assertThat(objection(policy, request).orElseThrow()).contains(why);
   }
 
   @ParameterizedTest
@@ -175,7 +178,7 @@ class KubeletServingPolicyTest {
           DNS=n3.example.com    | names: ['{node}.example.com']          | not the Node's name
           DNS=a.b.pod.example.com | names: ['*.example.com']               |
           DNS=anexample.com     | names: ['*.example.com']               | not the Node's name
-          DNS=vault             | {}                                     | not the Node's name
+          DNS=vault             | {}                                     | Service shop/vault
           DNS=vault             | names: [vault]                         | Service shop/vault
           IP=203.0.113.7        | {}                                     | not in an allowed range
           IP=203.0.113.7        | ranges: [203.0.113.0/24]               |
@@ -189,7 +192,7 @@ class KubeletServingPolicyTest {
           """)
   void approvesOnlyWhatIsOnTheAllowList(String name, String settings, @Nullable String why)
       throws Exception {
-    assertObjection(objection(name, List.of(), LATER, settings), why);
+    assertObjection(objection(name, List.of(), settings), why);
   }
 
   @ParameterizedTest
@@ -197,22 +200,50 @@ class KubeletServingPolicyTest {
       delimiter = '|',
       textBlock =
           """
-          DNS=n1.ec2.internal   |          | {}           |
-          IP=203.0.113.7        |          | {}           |
-          IP=2001:db8::7        | 10.0.0.1 | {}           |
-          IP=10.0.0.50          |          | {}           |
-          IP=10.0.0.50          | 10.0.0.1 | {}           | Service shop/vault
-          IP=203.0.113.7        | 10.0.0.1 | {}           | not in an allowed range
-          IP=203.0.113.7        |          | strict: true | not in an allowed range
-          IP=10.0.0.100         |          | {}           | server-nodes
-          DNS=login.example.org |          | {}           | not the Node's name
+          n1 10.0.0.1 10.0.0.9                    | false | n1 10.0.0.1 10.0.0.9
+          n1 n1.ec2.internal 203.0.113.7          | false | n1
+          n1 n1.ec2.internal 203.0.113.7          | true  | n1 n1.ec2.internal 203.0.113.7
+          10.0.0.1 2001:db8::7 203.0.113.7        | true  | 10.0.0.1 2001:db8::7
+          10.0.0.50 10.0.0.51                     | true  | 10.0.0.50
+          10.0.0.100 10.0.0.2 login.example.org n1 | true | n1
           """)
-  void aNodeFromBeforeTheAllowListKeepsItsOrdinaryNames(
-      String name, @Nullable String firstAddress, String settings, @Nullable String why)
-      throws Exception {
+  void theUpgradePinsWhatANodeWasAllowedToHave(String reported, boolean wasExempt, String pinned) {
+    FakeCluster cluster = new FakeCluster(List.of(reported.split(" ")), LATER);
+
+    assertThat(
+            new PinMigration(cluster, settings("{}"))
+                .hostsOf(cluster.node("n1").orElseThrow(), wasExempt, cluster.serverHosts()))
+        .containsExactly(pinned.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'{}', not in an allowed range", "ranges: [10.0.0.0/24],"})
+  void aSecondPrivateAddressMustBeListed(String settings, @Nullable String why) throws Exception {
+    assertObjection(objection("IP=10.0.0.9", List.of("10.0.0.1"), settings), why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "IP=203.0.113.7, '',",
+    "IP=10.0.0.2, '',",
+    "IP=10.0.0.50, '',",
+    "IP=10.0.0.1, '', kube-system/serving-hosts.n1",
+    "IP=10.0.0.100, '', server-nodes",
+    "IP=203.0.113.7, deleted, belongs to a deleted Node"
+  })
+  void aNodeWithPinnedHostsGetsThoseWhateverOthersClaim(
+      String name, String owner, @Nullable String why) throws Exception {
+    PinnedHosts pinned =
+        new PinnedHosts(
+            "n1",
+            Set.of("203.0.113.7", "10.0.0.2", "10.0.0.50", "10.0.0.100"),
+            owner.isEmpty() ? List.of() : List.of(owner));
+    FakeCluster cluster =
+        new FakeCluster(List.of(name.substring("IP=".length())), LATER).withPinned(pinned);
+
     assertObjection(
         objection(
-            name, firstAddress == null ? List.of() : List.of(firstAddress), EARLIER, settings),
+            new KubeletServingPolicy(cluster, settings("{}")), request(SUBJECT, List.of(name))),
         why);
   }
 
@@ -222,10 +253,10 @@ class KubeletServingPolicyTest {
       throws Exception {
     String service =
         "metadata: {name: n1, namespace: shop, creationTimestamp: '%s'}".formatted(created);
-    FakeCluster cluster = new FakeCluster(List.of("n1"), LATER, List.of(service));
+    FakeCluster cluster = new FakeCluster(List.of("n1"), LATER, List.of(service), Optional.empty());
     assertObjection(
-        new KubeletServingPolicy(cluster, settings("{}"))
-            .objection(CertificateSigningRequest.of(request(SUBJECT, List.of("DNS=n1")))),
+        objection(
+            new KubeletServingPolicy(cluster, settings("{}")), request(SUBJECT, List.of("DNS=n1"))),
         why);
   }
 
@@ -250,7 +281,6 @@ class KubeletServingPolicyTest {
         given.texts("names"),
         given.texts("ranges"),
         !given.flag("strict"),
-        !given.flag("strict"),
         Optional.of("10.244.0.0/16"),
         given.texts("serverNodes"),
         List.of());
@@ -259,19 +289,25 @@ class KubeletServingPolicyTest {
   private static Optional<String> objectionToClaimed(String name, Set<String> serverNodes)
       throws Exception {
     return objection(
-        name,
-        List.of(),
-        LATER,
-        "{names: ['*.example.com'], serverNodes: %s}".formatted(serverNodes));
+        name, List.of(), "{names: ['*.example.com'], serverNodes: %s}".formatted(serverNodes));
   }
 
   /// Returns the objection to a name that `n1` reports after its `otherAddresses`.
   private static Optional<String> objection(
-      String name, List<String> otherAddresses, String created, String settings) throws Exception {
+      String name, List<String> otherAddresses, String settings) throws Exception {
     List<String> addresses = new ArrayList<>(otherAddresses);
     addresses.addAll(List.of("n1", name.substring(name.indexOf('=') + 1)));
-    return new KubeletServingPolicy(new FakeCluster(addresses, created), settings(settings))
-        .objection(CertificateSigningRequest.of(request(SUBJECT, List.of("DNS=n1", name))));
+    return objection(
+        new KubeletServingPolicy(new FakeCluster(addresses, LATER), settings(settings)),
+        request(SUBJECT, List.of("DNS=n1", name)));
+  }
+
+  private static Optional<String> objection(KubeletServingPolicy policy, ObjectValue request)
+      throws Exception {
+    return policy.decide(CertificateSigningRequest.of(request))
+            instanceof KubeletServingPolicy.Objection(String reason)
+        ? Optional.of(reason)
+        : Optional.empty();
   }
 
   private static ObjectValue request(String subject, List<String> names) throws Exception {
