@@ -1,5 +1,6 @@
 package io.binnacle.controllers.kubeadm;
 
+import io.binnacle.views.client.TypedClient;
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
@@ -24,10 +25,12 @@ import java.util.stream.Stream;
 public final class AddonController implements Controller, RoleOwner {
   private final List<Manifest> enabled;
   private final List<Manifest> disabled;
+  private final RolloutOrder order;
 
   public AddonController(AddonSettings settings, KubernetesVersion version) {
     this.enabled = manifests(settings, version, /* isEnabled= */ true);
     this.disabled = manifests(settings, version, /* isEnabled= */ false);
+    this.order = new RolloutOrder(enabled);
   }
 
   private static List<Manifest> manifests(
@@ -54,13 +57,14 @@ public final class AddonController implements Controller, RoleOwner {
 
   @Override
   public List<ChangeTrigger> changeTriggers() {
-    return Manifest.triggers(all());
+    return Stream.concat(Manifest.triggers(all()).stream(), Stream.of(RolloutOrder.trigger()))
+        .toList();
   }
 
   @Override
   public Result reconcile(ObjectKey key, ControllerClient client) throws SpiException {
     for (Manifest manifest : enabled) {
-      if (manifest.key().equals(key)) {
+      if (manifest.key().equals(key) && !order.mustWait(manifest, new TypedClient(client))) {
         manifest.apply(client);
       }
     }

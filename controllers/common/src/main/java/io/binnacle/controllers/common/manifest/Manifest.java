@@ -115,7 +115,7 @@ public record Manifest(ObjectValue object) {
     }
   }
 
-  private static boolean isManaged(ObjectValue existing) {
+  public static boolean isManaged(ObjectValue existing) {
     return AnyObject.of(existing).annotation(MANAGED).equals(Optional.of("true"));
   }
 
