@@ -85,8 +85,8 @@ public interface PeerNetwork {
 
   /// Returns the id of the member at the other end, from its certificate.
   ///
-  /// @return the id; empty if the certificate has none, as in earlier releases
-  /// @throws SSLPeerUnverifiedException when the other end presented no peer certificate
+  /// @return the id; empty if this network does not certify ids
+  /// @throws SSLPeerUnverifiedException when the other end presented no peer certificate with an id
   /// @since 1.2
   default Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException {
     return Optional.empty();

@@ -43,8 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member can use no id but its own, also while members of an earlier release, whose certificates
-/// have no ids, are in the cluster.
+/// A member can use no id but its own.
 @Tag(Tier.FULL)
 class MemberCertificateTest {
   private static final byte PROGRESS = 22;
@@ -154,15 +153,12 @@ class MemberCertificateTest {
   }
 
   @Test
-  void aMemberUsesOnlyItsOwnIdDuringAnUpgradeAndAfterARename() throws Exception {
+  void aMemberUsesOnlyItsOwnIdAlsoAfterARename() throws Exception {
     PeerCa authority = new PeerCa();
-    start(
-        "a",
-        new CertifiedNetwork(authority, "a", TestNetwork.freePort(), new Entrance.Init(), true));
-    start("b", new CertifiedNetwork(authority, "b", TestNetwork.freePort(), join(), true));
-    boolean earlier = false;
+    start("a", new CertifiedNetwork(authority, "a", TestNetwork.freePort(), new Entrance.Init()));
+    start("b", new CertifiedNetwork(authority, "b", TestNetwork.freePort(), join()));
     int port = TestNetwork.freePort();
-    start("c", new CertifiedNetwork(authority, "c", port, join(), earlier));
+    start("c", new CertifiedNetwork(authority, "c", port, join()));
     awaitWrite("b");
     awaitWrite("c");
 
@@ -170,14 +166,9 @@ class MemberCertificateTest {
     assertThat(refusal("c", "c")).contains(RUNNING);
     assertThat(refusal("b", "c"))
         .endsWith("its certificate belongs to member " + id("b") + ", not " + id("c"));
-    assertThat(refusal("c", "b"))
-        .endsWith(
-            "its certificate has no member ID, but member "
-                + id("b")
-                + " has already used one with an ID");
 
     backend("c").close();
-    start("c", new CertifiedNetwork(authority, "renamed", port, new Entrance.Init(), true));
+    start("c", new CertifiedNetwork(authority, "renamed", port, new Entrance.Init()));
     awaitWrite("c");
     Cluster.await(() -> names().contains("renamed"));
     assertThat(names()).containsExactlyInAnyOrder("a", "b", "renamed");

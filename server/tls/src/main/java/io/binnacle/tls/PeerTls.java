@@ -187,7 +187,12 @@ public final class PeerTls implements PeerNetwork {
 
   @Override
   public Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException {
-    return PeerCertificateCheck.memberId(peerCertificate(session));
+    Optional<String> id = PeerCertificateCheck.memberId(peerCertificate(session));
+    if (id.isEmpty()) {
+      throw new SSLPeerUnverifiedException(
+          "its certificate has no member ID; if that server runs release 0.1.0, upgrade it");
+    }
+    return id;
   }
 
   private static X509Certificate peerCertificate(SSLSession session)

@@ -237,7 +237,7 @@ class PeerTlsTest {
   void theCertificateHasTheMembersId() throws Exception {
     PeerTls other = joined("b", now);
     String ca = Files.readString(directory.resolve("b").resolve("peer-ca.crt"));
-    assertThat(idSeenBy(member, other)).isEmpty();
+    assertThatThrownBy(() -> idSeenBy(member, other)).hasMessageContaining("has no member ID");
 
     other.setMemberId("b-1");
     assertThat(idSeenBy(member, other)).contains("b-1");

@@ -7,16 +7,12 @@ import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,21 +28,6 @@ class UpgradeIT {
           "(?m)^STEP seconds=(?<seconds>\\S+) written=(?<written>\\d+) failed=(?<failed>\\d+)"
               + " missed=(?<missed>\\d+) slowest=\\S+ (?<name>.*)$");
 
-  private static final String DEFINITION =
-      """
-      {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
-       "metadata": {"name": "boats.example.com"},
-       "spec": {"group": "example.com", "scope": "Namespaced",
-         "names": {"plural": "boats", "kind": "Boat"},
-         "versions": [{"name": "v1", "served": true, "storage": true,
-           "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
-      """;
-  private static final String BOATS = "/apis/example.com/v1/namespaces/default/boats";
-  private static final String BOAT =
-      """
-      {"apiVersion": "example.com/v1", "kind": "Boat", "metadata": {"name": "dinghy"}}
-      """;
-
   private final Path newJar = JarServer.jar();
 
   @TempDir Path folder;
@@ -56,40 +37,38 @@ class UpgradeIT {
         .filter(release -> TestRun.current().includes(release.reportedVersion()));
   }
 
+  /// Members reject those of the first release, whose certificates have no member ID.
+  static Stream<EarlierRelease> releasesOfMembers() {
+    return releases().filter(release -> release != EarlierRelease.V0_1_0);
+  }
+
   @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releases")
+  @MethodSource("releasesOfMembers")
   void clientsOfABalancerOfRequestsNoticeNothing(EarlierRelease release) throws Exception {
     upgradeAndGoBack(release, "http");
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releases")
-  void clientsOfABalancerOfConnectionsNoticeOnlyStopsOfTheFirstRelease(EarlierRelease release)
-      throws Exception {
+  @MethodSource("releasesOfMembers")
+  void clientsOfABalancerOfConnectionsNoticeNothing(EarlierRelease release) throws Exception {
     upgradeAndGoBack(release, "tcp");
   }
 
   private void upgradeAndGoBack(EarlierRelease release, String balancer) throws Exception {
     Path oldJar = release.jar();
     String oldVersion = release.reportedVersion();
-    // The first release runs no controllers, and reports only its own version.
-    boolean isFirst = release == EarlierRelease.V0_1_0;
-    String[] flags = isFirst ? new String[0] : new String[] {UpgradedWorkloads.HOLLOW_NODES};
+    String flags = UpgradedWorkloads.HOLLOW_NODES;
     try (UpgradedServer a = UpgradedServer.member(folder, "a", flags);
         UpgradedServer b = UpgradedServer.member(folder, "b", flags);
         UpgradedServer c = UpgradedServer.member(folder, "c", flags)) {
-      if (isFirst) {
-        List.of(a, b, c).forEach(UpgradedServer::keepControllersDisabled);
-      }
       a.addFlags("--init");
       a.start(oldJar);
       for (UpgradedServer server : List.of(b, c)) {
         server.joinBy(a);
         server.start(oldJar);
       }
-      Optional<UpgradedWorkloads> workloads =
-          isFirst ? Optional.empty() : Optional.of(new UpgradedWorkloads(a));
-      try (Load load = new Load(release, balancer, a, b, c)) {
+      UpgradedWorkloads workloads = new UpgradedWorkloads(a);
+      try (Load load = new Load(balancer, a, b, c)) {
         load.restart(b, newJar);
         assertThat(b.versions(3))
             .containsEntry("a", oldVersion)
@@ -99,9 +78,7 @@ class UpgradeIT {
         load.restart(a, newJar);
         load.restart(c, newJar);
         assertThat(c.versions(3)).doesNotContainValue(oldVersion);
-        if (workloads.isPresent()) {
-          workloads.get().assertNotRolled(c);
-        }
+        workloads.assertNotRolled(c);
 
         // The old jar shall start from a snapshot that the new one wrote.
         c.takeSnapshot();
@@ -110,11 +87,9 @@ class UpgradeIT {
         load.restart(a, oldJar);
         load.moveLeader(a);
         load.restart(b, oldJar);
-        assertThat(b.versions(isFirst ? 1 : 3))
+        assertThat(b.versions(3))
             .allSatisfy((_, version) -> assertThat(version).isEqualTo(oldVersion));
-        if (workloads.isPresent()) {
-          workloads.get().assertNotRolled(b);
-        }
+        workloads.assertNotRolled(b);
         load.finish();
       }
     }
@@ -122,23 +97,13 @@ class UpgradeIT {
 
   /// The clients and their balancer, and the steps of the procedure that concern them.
   private final class Load implements AutoCloseable {
-    private final EarlierRelease release;
     private final boolean balancesRequests;
     private final Background program;
 
-    /// The steps in which the first release closes connections that carry requests.
-    private final Set<String> cuttingSteps = new HashSet<>();
-
     private int steps = 1;
 
-    Load(
-        EarlierRelease release,
-        String balancer,
-        UpgradedServer first,
-        UpgradedServer second,
-        UpgradedServer third)
+    Load(String balancer, UpgradedServer first, UpgradedServer second, UpgradedServer third)
         throws Exception {
-      this.release = release;
       balancesRequests = balancer.equals("http");
       program =
           Background.start(
@@ -177,8 +142,6 @@ class UpgradeIT {
       begin(step);
       if (balancesRequests) {
         order("drain " + server.address());
-      } else if (release == EarlierRelease.V0_1_0 && !server.jar().equals(newJar)) {
-        cuttingSteps.add(step);
       }
       server.stop();
       server.start(jar);
@@ -199,9 +162,7 @@ class UpgradeIT {
       for (MatchResult step : results) {
         seconds += Double.parseDouble(step.group("seconds"));
         written += Integer.parseInt(step.group("written"));
-        if (!cuttingSteps.contains(step.group("name"))) {
-          assertThat(step.group()).contains(" failed=0 missed=0 ");
-        }
+        assertThat(step.group()).contains(" failed=0 missed=0 ");
       }
       assertThat(written / seconds).as("writes a second").isGreaterThan(0.95 * RATE);
     }
@@ -212,49 +173,8 @@ class UpgradeIT {
     }
   }
 
-  /// The old member is a learner, so that the leader can restart without it.
-  @Test
-  void featuresWaitUntilAllMembersKnowThem() throws Exception {
-    Path oldJar = EarlierRelease.V0_1_0.jar();
-    try (UpgradedServer a = UpgradedServer.member(folder, "a", "--init");
-        UpgradedServer b = UpgradedServer.member(folder, "b", "--learner");
-        UpgradedServer c = UpgradedServer.member(folder, "c")) {
-      List.of(a, b).forEach(UpgradedServer::keepControllersDisabled);
-      // The first release cannot read the RSA token key that a new cluster would have.
-      a.start(oldJar);
-      a.stop();
-      a.start(newJar);
-      b.joinBy(a);
-      b.start(oldJar);
-      String refusal =
-          " cannot be used until all members support it; upgrade b (first-release) first";
-      a.kubectlOutput(DEFINITION, "create", "-f", "-");
-      assertThat(a.kubectl(BOAT, "create", "--raw", BOATS, "-f", "-").err())
-          .contains("the feature custom-resources" + refusal);
-      a.stop();
-      assertThat(a.failedStart(newJar, "--encrypt-secrets"))
-          .contains("binnacle: --encrypt-secrets: the feature encryption" + refusal);
-      assertThat(a.failedStart(newJar, "--etcd-port=0"))
-          .contains("binnacle: --etcd-port: the feature etcd-endpoint" + refusal);
-      a.start(newJar);
-      assertThat(a.status()).containsEntry("featuresInUse", List.of());
-
-      b.stop();
-      b.start(newJar);
-      a.kubectlOutput(BOAT, "create", "--raw", BOATS, "-f", "-");
-      a.stop();
-      a.start(newJar, "--encrypt-secrets");
-      assertThat(a.status())
-          .containsEntry("featuresInUse", List.of("custom-resources", "encryption"));
-
-      c.joinBy(a);
-      assertThat(c.failedStart(oldJar))
-          .contains("this server's release does not support (custom-resources, encryption)");
-    }
-  }
-
   @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releases")
+  @MethodSource("releasesOfMembers")
   void anOldMemberCatchesUpByTheSnapshotOfANewLeader(EarlierRelease release) throws Exception {
     Path oldJar = release.jar();
     try (UpgradedServer a = UpgradedServer.member(folder, "a", "--init");

@@ -41,7 +41,6 @@ public final class Handshake {
   private final PeerNetwork network;
   private final UUID cluster;
   private final LocalProcess self;
-  private final PeerIdentityCheck identityCheck = new PeerIdentityCheck();
 
   /// Why a connection is opened. The codes must never change.
   private enum Purpose {
@@ -180,10 +179,18 @@ public final class Handshake {
 
   private void checkIdentity(String member, Optional<String> certificateId)
       throws SSLPeerUnverifiedException {
-    Optional<String> error = identityCheck.error(member, certificateId);
+    Optional<String> error = identityError(member, certificateId);
     if (error.isPresent()) {
       throw new SSLPeerUnverifiedException(error.get());
     }
+  }
+
+  /// @param member the ID that the other end uses
+  /// @param certificateId the ID in its certificate; empty on a network without such IDs
+  private static Optional<String> identityError(String member, Optional<String> certificateId) {
+    return certificateId
+        .filter(id -> !id.equals(member))
+        .map(id -> "its certificate belongs to member " + id + ", not " + member);
   }
 
   /// Accepts a connection, or refuses it. Fails if the other end presents no peer certificate.
@@ -265,7 +272,7 @@ public final class Handshake {
     } else if (!peer.member().equals(header.from())) {
       error = Optional.of("it introduced itself as " + peer.member());
     } else {
-      error = identityCheck.error(header.from(), certificateId);
+      error = identityError(header.from(), certificateId);
     }
     return error.map(reason -> new Refusal(Refusal.Kind.OTHER, reason));
   }

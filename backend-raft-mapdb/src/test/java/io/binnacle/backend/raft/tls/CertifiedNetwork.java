@@ -20,27 +20,21 @@ import org.bouncycastle.asn1.x500.style.IETFUtils;
 public final class CertifiedNetwork implements PeerNetwork {
   private final PeerCa authority;
   private final TestNetwork network;
-  private final boolean hasIds;
   private volatile SSLContext tls;
 
-  /// @param hasIds whether the certificate gets the member's id, unlike in earlier releases
-  public CertifiedNetwork(
-      PeerCa authority, String name, int port, Entrance entrance, boolean hasIds)
+  public CertifiedNetwork(PeerCa authority, String name, int port, Entrance entrance)
       throws GeneralSecurityException, IOException {
     this.authority = authority;
-    this.hasIds = hasIds;
     this.tls = authority.member(new X500Name("CN=" + name));
     this.network = new TestNetwork(name, port, entrance, tls);
   }
 
   @Override
   public void setMemberId(String id) throws SpiException {
-    if (hasIds) {
-      try {
-        tls = authority.member(new X500Name("CN=" + name() + ",SERIALNUMBER=" + id));
-      } catch (GeneralSecurityException | IOException e) {
-        throw new SpiException(ErrorKind.INTERNAL, "TLS", "no certificate", e);
-      }
+    try {
+      tls = authority.member(new X500Name("CN=" + name() + ",SERIALNUMBER=" + id));
+    } catch (GeneralSecurityException | IOException e) {
+      throw new SpiException(ErrorKind.INTERNAL, "TLS", "no certificate", e);
     }
   }
 
