@@ -47,23 +47,22 @@ final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings>
     return "binnacle-" + NAME;
   }
 
-  /// Reports mistakes only, since the rest of the server works without hollow nodes.
   @Override
-  public ConfigurationReport check(HollowNodesSettings settings, PluginContext context) {
-    return new ConfigurationReport(
+  public ConfigurationReport check(HollowNodesSettings settings, PluginContext context)
+      throws SpiException {
+    List<String> errors =
         Stream.concat(errors(settings).stream(), nodeErrors(settings).stream())
             .map(error -> "controllers." + NAME + "." + error)
-            .toList(),
-        List.of());
+            .toList();
+    if (!errors.isEmpty()) {
+      throw SpiException.misconfigured(String.join("; ", errors));
+    }
+    return ConfigurationReport.EMPTY;
   }
 
   @Override
   public Controller create(HollowNodesSettings settings, PluginContext context)
       throws SpiException {
-    List<String> errors = errors(settings);
-    if (!errors.isEmpty()) {
-      throw SpiException.misconfigured(errors.getFirst());
-    }
     return new HollowNodesController(settings, AddressRange.parseAll(settings.podCidr()), context);
   }
 
