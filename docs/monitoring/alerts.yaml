@@ -155,7 +155,7 @@ groups:
           summary: "{{ $labels.file }} has changed and cannot be loaded"
           action: "Fix the error that the server's log reports. The server still uses the file's previous content."
       - alert: BackupOld
-        # Only the leader knows the newest backup.
+        # With --backup-dir, only the leader knows the newest backup.
         expr: time() - max by (job) (binnacle_backup_newest_timestamp_seconds) > 2 * 86400
         labels: {severity: warning}
         annotations:

@@ -3,11 +3,10 @@
 
 data-dir: /var/lib/binnacle
 
-# As it is, this file runs one server that only this machine reaches.
+# As it is, this file runs one server that only this machine reaches. Create its cluster once: binnacle init
 name: node-1
-init: true
 
-# For several servers, replace those two keys with these before the first start. The file is the same on all of them.
+# For several servers, replace that key with these before the first start. The file is the same on all of them.
 #servers: [node-1.example.com, node-2.example.com, node-3.example.com]
 #cluster-secret-file: /etc/binnacle/cluster-secret
 
@@ -20,7 +19,9 @@ init: true
 # Simulated Nodes, on which Pods seem to run.
 #nodes: 1
 
-# First: install -d -m 700 -o binnacle -g binnacle /var/backups/binnacle
+# Backups are in /var/lib/binnacle/backups. Keep a copy of their key, /var/lib/binnacle/pki/backup.key.
+# For another disk, first: install -d -m 700 -o binnacle -g binnacle /var/backups/binnacle
 #backup-dir: /var/backups/binnacle
+#backup-key-file: /etc/binnacle/backup.key
 
 #plugins-dir: /usr/local/lib/binnacle

@@ -24,6 +24,8 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- $_ := set $config "backup-key-file" "/etc/binnacle/secrets/backup-key" }}
 {{- $_ := set $config "backup-interval" .Values.backups.interval }}
 {{- $_ := set $config "backup-keep" (int .Values.backups.keep) }}
+{{- else }}
+{{- $_ := set $config "scheduled-backups" false }}
 {{- end }}
 {{- toYaml (mergeOverwrite $config .Values.config) }}
 {{- end }}

@@ -8,6 +8,8 @@ metadata:
   annotations:
     # The volumes outlive the release, and the backups cannot be read without their key.
     helm.sh/resource-policy: keep
+# Under "helm template", the lookup finds nothing. Applying that output must fail instead of replacing the keys.
+immutable: true
 data:
   {{- range list "cluster-secret" "backup-key" }}
   {{ . }}: {{ get $existing . | default (randBytes 32 | b64enc) | quote }}

@@ -1,6 +1,7 @@
 # An S3 server on loopback, whose buckets are the directories in s3.
 export AWS_EC2_METADATA_DISABLED=true
-stored=s3/BUCKET/PREFIX
+export BINNACLE_CLUSTER_ID=earlier
+stored=s3/BUCKET/PREFIX/$BINNACLE_CLUSTER_ID
 mkdir -p "$stored"
 ancient=(binnacle-2001010{1,2,3,4}T000000.000Z.backup)
 future=binnacle-29990101T000000.000Z.backup
@@ -9,8 +10,7 @@ quietly until-ready 'Starting s3 server' rclone serve s3 s3 --addr 127.0.0.1:900
 endpoint=https://s3.example.com=http://127.0.0.1:9000
 holds() { quietly diff <(printf '%s\n' "$@" | sort) <(ls "$stored"); }
 
-page operations/backup-and-restore
-run '> backup.key'
+(umask 077; openssl rand -base64 32 > backup.key)
 cp backup.key etc/binnacle
 page operations/backups-in-s3
 hook=etc/binnacle/upload-backup
@@ -34,17 +34,21 @@ run 'binnacle server' 'DATA=DATA --init --bind-address 127.0.0.1 --backup-interv
 quietly kubectl create secret generic kept --from-literal=word=before
 eventually prints 'binnacle_backup_hook_failed 1' kubectl get --raw /metrics
 prints 'the backup hook failed' binnacle status --data-dir DATA
-holds "${ancient[@]:2}" "$next" "$future" README
 save 'type = s3' etc/binnacle/rclone.conf "$endpoint"
-eventually test ! -e "$stored/$next"
 eventually prints 'binnacle_backup_hook_failed 0' kubectl get --raw /metrics
+
+# The new cluster deletes its own backups, and none of the earlier one.
+uploads() { own=(s3/BUCKET/PREFIX/*-*/*.backup) && ((${#own[@]} >= 3)); }
+eventually uploads
+eventually test ! -e "${own[0]}"
+holds "${ancient[@]:2}" "$next" "$future" README
 
 # Nothing survives but the bucket, its credentials and the backup key.
 stop DATA
 rm -r DATA var
-run 'lsf --format'
+run 'lsf --recursive'
 # The shutdown may have interrupted the last upload.
-name=$(grep '^binnacle-20' "$OUTPUT" | tail --lines=2 | head --lines=1 | cut --delimiter=';' --fields=1)
+name=$(grep --invert-match '^earlier/' "$OUTPUT" | tail --lines=2 | head --lines=1 | cut --delimiter=';' --fields=1)
 run 'PREFIX/NAME' "/NAME=/$name"
 
 page operations/disaster-recovery

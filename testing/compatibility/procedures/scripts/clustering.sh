@@ -3,7 +3,7 @@ ln --symbolic tmp/a DATA
 
 # The page's three machines are three pairs of ports here.
 page operations/high-availability
-run '--init' DATA=tmp/a 0.0.0.0=127.0.0.1 a.example.com=127.0.0.1
+run 'binnacle init' DATA=tmp/a 0.0.0.0=127.0.0.1 a.example.com=127.0.0.1
 hosts=(a.example.com=127.0.0.1 b.example.com=127.0.0.1)
 run 'member token'
 sample ' sha256:'
@@ -66,9 +66,10 @@ prints 'ann' kubectl --kubeconfig ann.kubeconfig auth whoami
 # A new cluster starts from a backup.
 page operations/disaster-recovery
 quietly kubectl create configmap kept
-quietly binnacle backup FILE --data-dir DATA
+quietly binnacle backup FILE --data-dir DATA --include-keys=false
 stop
 quietly binnacle restore FILE --data-dir NEW
+cp --recursive DATA/pki NEW/pki
 run 'server --name NAME' NAME=x
 read -r token hash < <(binnacle member token --data-dir NEW)
 quietly binnacle server --name y --data-dir tmp/y --secure-port 6444 --peer-port 2381 \

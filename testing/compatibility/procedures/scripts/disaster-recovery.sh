@@ -1,9 +1,11 @@
 # A cluster with scheduled backups, whose hook fails until the other site exists.
 page operations/backup-and-restore
-run '> backup.key'
+(umask 077; openssl rand -base64 32 > backup.key)
 cp backup.key etc/binnacle
 save '/offsite/' etc/binnacle/hook
 chmod +x etc/binnacle/hook
+mkdir -p var
+touch var/offsite
 cat > etc/binnacle/encryption.yaml << END
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
@@ -17,7 +19,7 @@ quietly binnacle server --name a --init --data-dir DATA --service-account-issuer
   --backup-key-file etc/binnacle/backup.key --backup-hook etc/binnacle/hook
 eventually prints 'binnacle_backup_hook_failed 1' kubectl get --raw /metrics
 eventually prints 'the backup hook failed' binnacle status --data-dir DATA
-mkdir -p var/offsite
+rm var/offsite
 eventually prints 'binnacle_backup_hook_failed 0' kubectl get --raw /metrics
 
 quietly kubectl create secret generic kept --from-literal=word=before
@@ -26,8 +28,8 @@ token=$(kubectl create token robot)
 cp DATA/admin.kubeconfig old.kubeconfig
 export KUBECONFIG=$WORK/old.kubeconfig
 # The first new copy may have begun before the writes, and the last one may be incomplete.
-rm var/offsite/*
-three_copies() { copies=(var/offsite/*) && ((${#copies[@]} >= 3)); }
+rm var/offsite/*/*
+three_copies() { copies=(var/offsite/*/*) && ((${#copies[@]} >= 3)); }
 eventually three_copies
 cp "${copies[1]}" FILE
 
@@ -41,11 +43,9 @@ sample 'encrypted, includes the PKI'
 run 'binnacle restore'
 sample 'NEW: restored the PKI'
 sample 'NEW: restored the settings; review them, then run: binnacle server --config NEW/restored-config/binnacle.yaml'
-printed "missing: $WORK/etc/binnacle/backup.key for --backup-key-file"
 printed "missing: $WORK/etc/binnacle/hook for --backup-hook"
 printed 'did not enable the setting "backup-hook"'
-test "$(grep --count warning "$OUTPUT")" = 3
-cp backup.key etc/binnacle
+test "$(grep --count warning "$OUTPUT")" = 2
 grep --quiet '^# backup-hook:' NEW/restored-config/binnacle.yaml
 run 'binnacle server --config='
 run 'get secrets'

@@ -31,7 +31,6 @@ key1=$(head -c 32 /dev/urandom | base64)
 key2=$(head -c 32 /dev/urandom | base64)
 save 'kind: EncryptionConfiguration' encryption.yaml "secret: KEY=secret: $key1"
 cp encryption.yaml page.yaml
-sed --quiet '/providers:/,$p' DATA/pki/secrets-encryption.yaml | sed '1d; /identity/d' >> encryption.yaml
 with_file=(dev --data-dir DATA --encryption-provider-config encryption.yaml --encryption-provider-config-automatic-reload)
 quietly binnacle "${with_file[@]}"
 readable stored-after

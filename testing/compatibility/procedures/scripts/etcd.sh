@@ -40,7 +40,7 @@ stop
 run 'server --config'
 ln -s var/lib/binnacle data
 quietly kubectl get secret kept
-quietly binnacle backup FILE --data-dir data
+quietly binnacle backup FILE --data-dir data --include-keys=false
 run 'export snapshot.db --data-dir'
 run 'export snapshot.db --backup'
 run 'etcdutl snapshot restore'

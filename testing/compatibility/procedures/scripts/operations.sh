@@ -1,5 +1,5 @@
 page operations/maintenance
-quietly binnacle dev --data-dir DATA --backup-dir backups --backup-interval 1s --backup-keep 2
+quietly binnacle server --name a --init --data-dir DATA --backup-interval 1s --backup-keep 2
 
 run 'binnacle status'
 printed 'raft-mapdb'
@@ -18,14 +18,14 @@ run 'binnacle backup FILE --data-dir DATA --key-file'
 sample 'store raft-mapdb, encrypted, includes the PKI'
 run 'binnacle backup plain.backup'
 test "$(stat --format=%a plain.backup)" = 600
-run 'DATA/pki'
+run 'pki DATA/pki'
 test "$(grep --count pki "$OUTPUT")" = 0
 quietly kubectl create secret generic lost
-run 'binnacle verify'
+run 'binnacle verify FILE'
 sample 'FILE: good: revision'
 head --bytes=2000 plain.backup > ./cut
 refuses 'binnacle: cut: ' binnacle verify cut
-two_backups() { [[ $(compgen -G 'backups/binnacle-*Z.backup' | wc --lines) == 2 ]]; }
+two_backups() { [[ $(compgen -G 'DATA/backups/binnacle-*Z.backup' | wc --lines) == 2 ]]; }
 eventually two_backups
 
 page operations/maintenance
@@ -41,7 +41,7 @@ quietly binnacle verify DATA
 page operations/disaster-recovery
 run 'binnacle restore'
 sample 'NEW: restored revision'
-quietly binnacle dev --data-dir NEW
+quietly binnacle server --name a --data-dir NEW
 # By the kubeconfig of the lost server.
 prints "$(echo -n before | base64)" kubectl get secret kept -o yaml
 refuses 'NotFound' kubectl get secret lost

@@ -108,10 +108,10 @@ final class Restore {
     markerRevision = response.getHeader().getRevision();
   }
 
-  /// Whether a store is the result of the same restore, apart from expired leases. The command may
-  /// have been killed after it filled etcd, and must work when it is run again.
+  /// Whether a store is a restored copy of the backup, apart from expired leases. The command may
+  /// have been killed after it filled etcd, and must work when it is run again with another bump.
   private boolean isCopyOfBackup(Keyspace existing) throws StorageException {
-    if (existing.store().firstRevision() != store.firstRevision()) {
+    if (existing.store().firstRevision() < backup.revision()) {
       return false;
     }
     EtcdStore copy =

@@ -29,6 +29,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Compaction, backups, verification, status and quota of the store. Thread-safe.
 final class H2Maintenance implements Maintenance {
+  /// A row's ID has 43 bits for its revision. The rest of them are for later writes.
+  private static final long MAX_RESTORED_REVISION = 8_000_000_000_000L;
+
   private static final long PURGE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
   private static final long PURGE_PAUSE_MILLIS = 100;
 
@@ -95,6 +98,12 @@ final class H2Maintenance implements Maintenance {
       rows.add(Row.put(entry, position, previousRevision));
     }
     long revision = backup.revision() + revisionBump;
+    if (revision > MAX_RESTORED_REVISION) {
+      throw new StorageException(
+          StorageException.Code.UNSUPPORTED,
+          "the revision %d exceeds the limit of %d; use a smaller --revision-bump or another store"
+              .formatted(revision, MAX_RESTORED_REVISION));
+    }
     try {
       if (Files.exists(Tables.file(directory)) || Journal.exists(directory.resolve("journal"))) {
         throw new IOException(directory + " already holds a store");

@@ -91,8 +91,8 @@ final class PostgresMaintenance implements Maintenance {
         });
   }
 
-  /// One transaction. If the database already has exactly what it would write, it succeeds without
-  /// a change, so that a command that was interrupted after the commit can be repeated.
+  /// One transaction. If the database already has the entries that it would write, it only raises
+  /// the revision, so that a command that was interrupted after the commit can be repeated.
   @Override
   public void restore(InputStream in, long revisionBump) throws StorageException {
     offline(
@@ -136,10 +136,21 @@ final class PostgresMaintenance implements Maintenance {
     }
     if (isEmpty(transaction, state)) {
       Snapshots.restore(transaction, in, revisionBump);
-    } else if (!Snapshots.isRestored(transaction, state, in, revisionBump)) {
-      throw occupied("with other data");
+    } else {
+      long restored =
+          Snapshots.restoredRevision(transaction, state, in)
+              .orElseThrow(() -> occupied("with other data"));
+      setRevision(transaction, Math.max(state.revision(), restored + revisionBump));
     }
     Schema.finishRestore(transaction);
+  }
+
+  private static void setRevision(Transaction transaction, long revision) throws SQLException {
+    transaction.execute(
+        "UPDATE binnacle_state SET (revision, compacted, purged) = (?, ?, ?)",
+        revision,
+        revision,
+        revision);
   }
 
   private static boolean hasServers(Transaction transaction) throws SQLException {
@@ -165,11 +176,7 @@ final class PostgresMaintenance implements Maintenance {
                           + " listed for five more seconds");
                 }
                 long revision = Math.max(seen, state.revision()) + revisionBump;
-                transaction.execute(
-                    "UPDATE binnacle_state SET (revision, compacted, purged) = (?, ?, ?)",
-                    revision,
-                    revision,
-                    revision);
+                setRevision(transaction, revision);
                 return revision;
               });
         });

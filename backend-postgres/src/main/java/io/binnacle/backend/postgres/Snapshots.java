@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -98,20 +99,24 @@ final class Snapshots {
         snapshot.leases().isEmpty() ? 0 : snapshot.leases().lastKey());
   }
 
-  /// Whether the tables are as [#restore] would leave them.
-  static boolean isRestored(Transaction transaction, State state, InputStream in, long revisionBump)
+  /// Returns the snapshot's revision if the tables are as [#restore] would leave them, with any
+  /// bump.
+  static OptionalLong restoredRevision(Transaction transaction, State state, InputStream in)
       throws SQLException, StorageException {
     transaction.allowPauses();
     EntryDigest expected = new EntryDigest();
     Summary snapshot = read(in, (entry, _) -> expected.add(entry));
     List<Long> leases = PostgresLeases.list(transaction).stream().map(Lease::id).toList();
-    if (state.revision() != snapshot.revision() + revisionBump
+    if (state.revision() < snapshot.revision()
+        || state.revision() != state.compacted()
         || !leases.equals(List.copyOf(snapshot.leases().keySet()))) {
-      return false;
+      return OptionalLong.empty();
     }
     EntryDigest actual = new EntryDigest();
     new EntriesTable(transaction).visitAll(state.revision(), actual::add);
-    return actual.finish().equals(expected.finish());
+    return actual.finish().equals(expected.finish())
+        ? OptionalLong.of(snapshot.revision())
+        : OptionalLong.empty();
   }
 
   private static Summary read(InputStream in, EntryConsumer entries)

@@ -44,6 +44,7 @@ class DebianPackageIT {
 
       machine.apt("install ./binnacle.deb");
       checkInstalledFiles(machine);
+      machine.shell("binnacle init");
       ServerProcess server = startService(machine);
       machine.shell("binnacle kubeconfig > /tmp/admin.kubeconfig");
       assertThat(machine.shell(KUBECTL + "get nodes 2>&1")).contains("No resources found");
@@ -83,7 +84,7 @@ class DebianPackageIT {
         "cd /tmp && head -c 32 /dev/urandom | base64 > cluster-secret && install -m 640 -g binnacle"
             + " cluster-secret /etc/binnacle/cluster-secret && rm cluster-secret");
     machine.shell(
-        "sed -i '/^name:/d; /^init:/d; s/^#servers:.*/servers: [node-1=127.0.0.1]/;"
+        "sed -i '/^name:/d; s/^#servers:.*/servers: [node-1=127.0.0.1]/;"
             + " s/^#cluster-secret/cluster-secret/' /etc/binnacle/binnacle.yaml");
   }
 
@@ -104,7 +105,11 @@ class DebianPackageIT {
     assertThat(machine.shell("cd /root && binnacle member list")).startsWith("node-1 ");
     machine.shell("binnacle certs renew");
     assertThat(machine.shell("find /var/lib/binnacle ! -user binnacle")).isEmpty();
-    assertThat(machine.shell("binnacle backup - > /tmp/backup && binnacle verify /tmp/backup"))
+    String key = " --key-file /var/lib/binnacle/pki/backup.key";
+    assertThat(
+            machine.shell(
+                "binnacle backup - > /tmp/backup%s && binnacle verify /tmp/backup%s"
+                    .formatted(key, key)))
         .contains("good");
     assertThat(machine.shell("HOME=/tmp/root binnacle cluster list -o json")).contains("clusters");
     machine.shell("test \"$(stat -c %U /tmp/root/.local)\" = root");

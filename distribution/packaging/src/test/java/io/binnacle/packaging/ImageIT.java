@@ -37,7 +37,11 @@ class ImageIT {
               "kubectl", "--kubeconfig=" + kubeconfig, "--cache-dir=" + folder, "get", "nodes");
       Programs.eventually("a ready Node", () -> succeeded(run(nodes, "")).contains(" Ready "));
 
-      succeeded(run(image.entrypoint(container, "backup", "/var/lib/binnacle/büro.backup"), ""));
+      succeeded(
+          run(
+              image.entrypoint(
+                  container, "backup", "/var/lib/binnacle/büro.backup", "--include-keys=false"),
+              ""));
       server.stop();
       server.assertNoWarnings();
     }

@@ -128,17 +128,18 @@ class BetweenStoresIT {
   @Test
   void backupsAreRestoredIntoAllStores() throws Exception {
     String data = "data";
+    Files.write(folder.resolve("key"), new byte[32]);
     for (String store : ROUTE) {
       useEmpty(store);
       if (!created.isEmpty()) {
         data = "data-" + created.size();
-        run(data, "restore", "backup", "--store=" + store);
+        run(data, "restore", "backup", "--store=" + store, "--key-file=key");
       }
       try (JarProcess server = start(data, store)) {
         checkAndWrite(server);
-        run(data, "backup", "backup");
+        run(data, "backup", "backup", "--key-file=key");
         // Without the configuration file, so it can neither need nor touch a database.
-        ProcessResult verified = JarProcess.run(folder, "verify", "backup");
+        ProcessResult verified = JarProcess.run(folder, "verify", "backup", "--key-file=key");
         assertThat(verified.out()).as(verified.err()).contains("good", "store " + store);
       }
     }

@@ -143,19 +143,20 @@ class EtcdStoreIT {
     assertThat(migrated.err()).doesNotContain(" INFO ");
     server = start(onEtcd("dev --data-dir data --secure-port 0"));
     assertThat(closeLater(server.admin()).get(MAPS + "/kept").body()).isEqualTo(original);
-    output("backup", "backup", "--data-dir", "data");
+    output("backup", "backup", "--data-dir", "data", "--include-keys=false");
     assertThat(server.stop()).isZero();
 
     assertThat(JarProcess.run(folder, onEtcd("restore backup --data-dir copy")).errorLine())
         .contains("already holds a store");
     output(onEtcd("restore backup --data-dir copy --etcd-prefix /copy"));
+    output("adopt", "--new-keys", "--data-dir", "copy");
     server = start(onEtcd("dev --data-dir copy --secure-port 0 --etcd-prefix /copy"));
     AdminClient onCopy = closeLater(server.admin());
     assertThat(onCopy.get(MAPS + "/kept").body()).isEqualTo(original);
     HttpResponse<String> updated =
         onCopy.send(
             "PATCH", MAPS + "/kept", "application/merge-patch+json", "{\"data\":{\"k\":\"v\"}}");
-    assertThat(updated.body()).containsPattern("\"resourceVersion\":\"1\\d{9}\"");
+    assertThat(updated.body()).containsPattern("\"resourceVersion\":\"\\d{12,}\"");
     assertThat(server.stop()).isZero();
 
     assertThat(output(onEtcd("migrate --to h2 --data-dir data"))).contains("from etcd to h2");

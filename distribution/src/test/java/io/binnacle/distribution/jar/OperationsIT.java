@@ -150,7 +150,13 @@ class OperationsIT {
           "data",
           "--key-file",
           "key");
-      succeeds("plain: revision \\d+, store " + store, "backup", "plain", "--data-dir", "data");
+      succeeds(
+          "plain: revision \\d+, store " + store,
+          "backup",
+          "plain",
+          "--data-dir",
+          "data",
+          "--include-keys=false");
       assertThat(writer.written).as("writes went on").hasSizeGreaterThan(before.size());
       newest = writer.stop();
       assertThat(server.stop()).isZero();
@@ -160,10 +166,18 @@ class OperationsIT {
     assertThat(Files.readString(folder.resolve("b"), StandardCharsets.ISO_8859_1))
         .doesNotContain("configmaps");
     succeeds(
-        "plain: good: revision \\d+, \\d+ keys, store " + store + ", made .*", "verify", "plain");
+        "plain: good: revision \\d+, \\d+ keys, store " + store + ", made .*",
+        "verify",
+        "plain",
+        "--pki=data/pki");
+    refused(
+        1,
+        "plain: .* cannot rebuild the cluster: missing: the cluster's pki .*",
+        "verify",
+        "plain");
 
     succeeds(
-        "restored: restored revision \\d+ as 1000\\d{6}, store " + store + "\\R.*",
+        "restored: restored revision \\d+ as \\d{12,}, store " + store + "\\R.*",
         "restore",
         "b",
         "--data-dir",
@@ -269,6 +283,7 @@ class OperationsIT {
                   JarServer.jar().toString(),
                   "backup",
                   "-",
+                  "--key-file=key",
                   "--data-dir",
                   "data")
               .directory(folder.toFile())
@@ -276,7 +291,7 @@ class OperationsIT {
               .start();
       assertThat(backup.waitFor(60, TimeUnit.SECONDS)).isTrue();
       assertThat(backup.exitValue()).isZero();
-      succeeds("piped: good: .*", "verify", "piped");
+      succeeds("piped: good: .*", "verify", "piped", "--key-file=key");
       refused(
           1,
           "verify data: in use by process " + server.process().pid() + "; .*binnacle scrub.*",
@@ -390,11 +405,11 @@ class OperationsIT {
 
   @Test
   void createsScheduledBackups() throws Exception {
-    Path backups = folder.resolve("backups");
+    Path backups = folder.resolve("data/backups");
     String first;
     try (JarProcess server =
         JarProcess.ready(
-            folder, "--backup-dir", "backups", "--backup-interval", "1s", "--backup-keep", "2")) {
+            folder, "--scheduled-backups", "--backup-interval", "1s", "--backup-keep", "2")) {
       eventually(() -> Files.isDirectory(backups) && !files(backups).isEmpty());
       first = files(backups).getFirst();
       eventually(() -> files(backups).size() == 2 && !files(backups).contains(first));
@@ -402,7 +417,11 @@ class OperationsIT {
     }
     List<String> left = files(backups);
     assertThat(left).allMatch(name -> name.matches("binnacle-\\d{8}T\\d{6}\\.\\d{3}Z\\.backup"));
-    succeeds(".*: good: .*", "verify", "backups/" + left.getLast());
+    succeeds(
+        ".*: good: .*",
+        "verify",
+        "data/backups/" + left.getLast(),
+        "--key-file=data/pki/backup.key");
   }
 
   private static List<String> files(Path directory) throws Exception {
@@ -429,6 +448,7 @@ class OperationsIT {
           1,
           "the server returned 501: the store memory cannot write backups",
           "backup",
+          "--include-keys=false",
           "b",
           "--data-dir",
           "data");

@@ -78,7 +78,11 @@ class EarlierDataTest {
     goesOn(data, before, revision);
     assertThat(reachableByOthers(data.resolve("store"))).isEmpty();
 
-    assertThat(ServerHere.run("verify", folder.resolve("plain.backup").toString()))
+    assertThat(
+            ServerHere.run(
+                "verify",
+                folder.resolve("plain.backup").toString(),
+                "--pki=" + data.resolve("pki")))
         .contains("good: revision " + revision);
     Path restored = Files.createDirectory(folder.resolve("restored"));
     // As in a directory that has lost only its store.

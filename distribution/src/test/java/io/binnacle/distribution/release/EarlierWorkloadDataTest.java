@@ -3,10 +3,8 @@ package io.binnacle.distribution.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotReader;
 import io.binnacle.spi.storage.Entry;
@@ -18,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -33,14 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EarlierWorkloadDataTest {
   private static final long REVISION_BUMP = 1_000_000_000;
 
-  /// Has the port of the server.
-  private static final String OWN_ENDPOINTS =
-      "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes";
-
-  /// Keeps the text of its data, which kubectl has rewritten in `expected.json`.
-  private static final String RAW_REVISION =
-      "/apis/apps/v1/namespaces/orders/controllerrevisions/unsorted";
-
   @TempDir Path folder;
 
   @ParameterizedTest
@@ -53,7 +42,9 @@ class EarlierWorkloadDataTest {
         "d78fc1f0/h2",
         "d78fc1f0/raft-mapdb",
         "799fc988/h2",
-        "799fc988/raft-mapdb"
+        "799fc988/raft-mapdb",
+        "1678a633/h2",
+        "1678a633/raft-mapdb"
       })
   void dataDirectoryOpens(String archive) throws Exception {
     EarlierDataTest.unpack(archive, folder);
@@ -69,7 +60,13 @@ class EarlierWorkloadDataTest {
   @ValueSource(strings = {"9ed88405/h2", "9ed88405/raft-mapdb"})
   void backupRestores(String archive) throws Exception {
     EarlierDataTest.unpack(archive, folder);
-    assertThat(ServerHere.run("verify", path("plain.backup"))).contains("good: revision ");
+    assertThat(
+            ServerHere.run(
+                "verify",
+                path("plain.backup"),
+                "--pki=" + path("data/pki"),
+                "--encryption-provider-config=" + path("encryption.yaml")))
+        .contains("good: revision ");
     Path restored = folder.resolve("restored");
     ServerHere.run(
         "restore",
@@ -86,7 +83,13 @@ class EarlierWorkloadDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"525a9418/raft-mapdb", "d78fc1f0/raft-mapdb", "799fc988/raft-mapdb"})
+  @ValueSource(
+      strings = {
+        "525a9418/raft-mapdb",
+        "d78fc1f0/raft-mapdb",
+        "799fc988/raft-mapdb",
+        "1678a633/raft-mapdb"
+      })
   void backupWithKeysRestoresWithoutOtherFiles(String archive) throws Exception {
     EarlierDataTest.unpack(archive, folder);
     Path restored = folder.resolve("restored");
@@ -112,7 +115,9 @@ class EarlierWorkloadDataTest {
         "d78fc1f0/h2",
         "d78fc1f0/raft-mapdb",
         "799fc988/h2",
-        "799fc988/raft-mapdb"
+        "799fc988/raft-mapdb",
+        "1678a633/h2",
+        "1678a633/raft-mapdb"
       })
   void unencryptedBackupRestores(String archive) throws Exception {
     EarlierDataTest.unpack(archive, folder);
@@ -141,11 +146,11 @@ class EarlierWorkloadDataTest {
 
   private void assertUnchanged(ServerHere server, Path data, long revision) throws Exception {
     ApiClient admin = server.admin();
-    assertObjects(admin);
+    new EarlierObjects(folder).assertServed(admin, /* atLeast= */ 190);
     if (has("etcd.json")) {
       assertEtcdKeys(data);
     }
-    assertTokenWorks(admin);
+    new EarlierObjects(folder).assertTokenWorks(admin);
     ObjectValue secret =
         ObjectValue.of("metadata", ObjectValue.of("name", Value.of("written-now")));
     ObjectValue created = admin.post("/api/v1/namespaces/orders/secrets", secret).object();
@@ -153,37 +158,9 @@ class EarlierWorkloadDataTest {
         .isGreaterThan(revision);
   }
 
-  private void assertObjects(ApiClient admin) throws Exception {
-    List<ObjectValue> objects = items("expected.json", "items");
-    assertThat(objects).hasSizeGreaterThan(190);
-    for (ObjectValue expected : objects) {
-      String path = pathOf(expected);
-      ApiResponse response = admin.get(path);
-      assertThat(response.status()).as(path).isEqualTo(200);
-      if (path.equals(RAW_REVISION)) {
-        assertThat(response.text()).contains("\"data\":{\"z\":1.0,\"a\":\"\\\\u0041\"}");
-        assertThat(response.object().without("data")).isEqualTo(expected.without("data"));
-      } else if (!path.equals(OWN_ENDPOINTS)) {
-        assertThat(response.object()).as(path).isEqualTo(expected);
-      }
-    }
-  }
-
-  private static String pathOf(ObjectValue object) {
-    String apiVersion = object.text("apiVersion").orElseThrow();
-    String kind = object.text("kind").orElseThrow().toLowerCase(Locale.ROOT);
-    return (apiVersion.contains("/") ? "/apis/" : "/api/")
-        + apiVersion
-        + object.text("metadata", "namespace").map(name -> "/namespaces/" + name).orElse("")
-        + "/"
-        + (kind.endsWith("s") ? kind + "es" : kind + "s")
-        + "/"
-        + object.text("metadata", "name").orElseThrow();
-  }
-
   private void assertEtcdKeys(Path data) throws Exception {
     ServerHere.run("export", path("snapshot.db"), "--data-dir", data.toString());
-    List<ObjectValue> keys = items("etcd.json", "kvs");
+    List<ObjectValue> keys = new EarlierObjects(folder).items("etcd.json", "kvs");
     try (SnapshotReader reader = SnapshotReader.open(folder.resolve("snapshot.db"))) {
       EtcdSnapshot snapshot = reader.state();
       Map<String, Entry> entries =
@@ -209,38 +186,6 @@ class EarlierWorkloadDataTest {
 
   private static byte[] decode(ObjectValue object, String field) {
     return Base64.getDecoder().decode(object.text(field).orElseThrow());
-  }
-
-  /// Trusts the CA of the release, so this also shows that the server still uses it.
-  private void assertTokenWorks(ApiClient admin) throws Exception {
-    String authority =
-        admin
-            .get("/api/v1/namespaces/orders/configmaps/kube-root-ca.crt")
-            .object()
-            .text("data", "ca.crt")
-            .orElseThrow();
-    Path kubeconfig =
-        Files.writeString(
-            folder.resolve("runner.kubeconfig"),
-            """
-            current-context: runner
-            contexts: [{name: runner, context: {cluster: earlier, user: runner}}]
-            clusters: [{name: earlier, cluster: {server: "%s", certificate-authority-data: "%s"}}]
-            users: [{name: runner, user: {token: "%s"}}]
-            """
-                .formatted(
-                    admin.server(),
-                    Base64.getEncoder().encodeToString(authority.getBytes(UTF_8)),
-                    Files.readString(folder.resolve("token")).strip()));
-    try (ApiClient runner = ApiClient.of(kubeconfig)) {
-      assertThat(runner.get("/api/v1/namespaces/orders/configmaps").status()).isEqualTo(200);
-      assertThat(runner.get("/api/v1/namespaces/default/configmaps").status()).isEqualTo(403);
-    }
-  }
-
-  private List<ObjectValue> items(String file, String field) throws Exception {
-    ObjectValue content = (ObjectValue) JsonReader.read(Files.readAllBytes(folder.resolve(file)));
-    return content.items(field).stream().map(ObjectValue.class::cast).toList();
   }
 
   private long revision() throws Exception {

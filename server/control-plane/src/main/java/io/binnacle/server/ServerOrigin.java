@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.server.bootstrap.ServerBootstrap;
@@ -50,8 +51,11 @@ sealed interface ServerOrigin {
       if (!options.ephemeral()) {
         options.sharedKeys().requireUsable(OfflineStore.exists(options.dataDirectory()));
       }
-      return ServerKeys.open(
-          options, IssuedKeys.open(options, runtime.clock()), runtime.fileWatcher());
+      IssuedKeys issued = IssuedKeys.open(options, runtime.clock());
+      if (options.maintenance().hasGeneratedBackupKey()) {
+        SharedKey.BACKUP.createIfMissing(issued.directory(), runtime.clock());
+      }
+      return ServerKeys.open(options, issued, runtime.fileWatcher());
     }
 
     @Override

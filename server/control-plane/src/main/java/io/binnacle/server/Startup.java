@@ -1,9 +1,9 @@
 package io.binnacle.server;
 
-import java.util.List;
 import io.binnacle.apis.token.ExternalSigner;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
+import io.binnacle.cluster.release.Feature;
 import io.binnacle.cluster.rotation.RotationParticipant;
 import io.binnacle.cluster.upgrade.ApiUsage;
 import io.binnacle.controllermanager.ControllerManager;
@@ -26,13 +26,13 @@ import io.binnacle.server.pki.CertificateRenewalTask;
 import io.binnacle.server.pki.ServerKeys;
 import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.server.pki.SharedStoreCa;
+import io.binnacle.server.pki.StoredKeyRecords;
 import io.binnacle.server.request.RequestComponents;
 import io.binnacle.server.runtime.FilePolling;
 import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.server.storage.FeatureCheck;
-import io.binnacle.server.storage.FeatureSettings;
 import io.binnacle.server.storage.GatedStore;
 import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.OfflineStore;
@@ -49,6 +49,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PeerTls;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -185,12 +186,14 @@ final class Startup {
       administration.open(services);
       if (frontend.api().isPresent()) {
         progress.enter("loading the watch cache");
-        open = Optional.of(loadObjects(api, extensions, store, services, frontend.api().get()));
+        open =
+            Optional.of(loadObjects(api, keys, extensions, store, services, frontend.api().get()));
       } else {
         // Before the quorum, so that the command `status` can tell what the server waits for.
         keys.writeAdminKubeconfig(options, frontend.address());
         progress.enter("waiting for the store");
         store.awaitQuorum();
+        checkKeys(store, keys);
       }
     }
 
@@ -219,13 +222,12 @@ final class Startup {
   private StorageComponents createStore(Extensions extensions) throws SpiException {
     Optional<EtcdEndpointLifecycle> etcd = origin.openEtcdEndpoint(options, runtime);
     etcd.ifPresent(endpoint -> closeAt(ShutdownStage.SERVICES, endpoint));
-    // These look at the data directory before the store and the encryption create files in it.
+    // These look at the data directory before the store creates files in it.
     boolean existed = !options.ephemeral() && OfflineStore.exists(options.dataDirectory());
     NewlyEnforcedObjects newlyEnforced =
         new NewlyEnforcedObjects(
             options.dataDirectory(),
             options.admission().stream().anyMatch(plugin -> plugin.name().equals("pod-security")));
-    FeatureSettings features = FeatureSettings.of(options);
     StorageBackend backend =
         new MonitoredBackend(
             origin.createStore(options, extensions),
@@ -238,7 +240,6 @@ final class Startup {
         new ServerLeadership(observed, options),
         existed,
         newlyEnforced,
-        features,
         ConfiguredEncryption.start(options, runtime, extensions),
         origin.ownsKeys()
             ? Optional.of(new ServerRotation(backend, options.dataDirectory(), runtime.time()))
@@ -279,10 +280,25 @@ final class Startup {
     Path data = options.dataDirectory();
     SharedStoreCa.enforce(backend, data, runtime.background());
     if (!options.isStoreOnly()) {
-      store.features().turnOn(new FeatureCheck(backend, progress::enter), store.encryption().get());
+      FeatureCheck features = new FeatureCheck(backend, progress::enter);
+      features.requireKnown();
+      if (options.etcd().isPresent()) {
+        features.turnOn(Feature.ETCD_ENDPOINT, "--etcd-port");
+      }
     } else if (!StoreOnlyData.isMarked(data)) {
       StoreOnlyData.requireNoObjects(backend.store(), data);
       StoreOnlyData.mark(data);
+    }
+  }
+
+  /// Waits for a quorum, and stops a server that lacks the keys with which the store was used.
+  private void checkKeys(StorageComponents store, ServerKeys keys)
+      throws SpiException, InterruptedException {
+    // An external store outlives an ephemeral server.
+    boolean isKept = !options.ephemeral() || store.backend().leadership().isPresent();
+    if (isKept && origin.ownsKeys()) {
+      new StoredKeyRecords(options, store.backend(), keys, store.encryption(), runtime.random())
+          .enforce(runtime.background());
     }
   }
 
@@ -303,13 +319,16 @@ final class Startup {
   /// Waits for a quorum, loads the watch cache, and opens the readiness gate.
   private OpenStore loadObjects(
       LoopbackApi api,
+      ServerKeys keys,
       Extensions extensions,
       StorageComponents store,
       StoreServices services,
       RequestComponents requests)
       throws SpiException, InterruptedException {
-    OpenStore open =
-        new StoreLoader(options, runtime, api, extensions, store).load(services, requests);
+    StoreLoader loader = new StoreLoader(options, runtime, api, extensions, store);
+    loader.check(services);
+    checkKeys(store, keys);
+    OpenStore open = loader.load(services, requests);
     openStore.open(open);
     services.versions().orElseThrow().start(open.objects(), api.catalog());
     runtime

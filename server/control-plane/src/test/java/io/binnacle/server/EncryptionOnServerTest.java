@@ -13,8 +13,12 @@ import io.binnacle.server.MemberServer.Answer;
 import io.binnacle.server.encryption.ConfiguredEncryption;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.server.options.EncryptionOptions;
+import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Checkout;
@@ -64,6 +68,9 @@ class EncryptionOnServerTest {
   private static final Pattern METRIC =
       Pattern.compile("(?m)^\\| `(apiserver_envelope_encryption_(?:key_id|dek)\\w+)\\{(.*?)}`");
 
+  private static final String IDENTITY = "{identity: {}}";
+  private static final Bytes RECORD = Bytes.utf8("/binnacle/encrypted-resources");
+
   private final SharedStore store = new SharedStore();
   @TempDir private Path directory;
 
@@ -87,6 +94,7 @@ class EncryptionOnServerTest {
         Optional.of(file()),
         /* automaticReload= */ true,
         /* encryptsSecrets= */ false,
+        /* acceptsPlainSecrets= */ false,
         keyProvider);
   }
 
@@ -227,6 +235,100 @@ class EncryptionOnServerTest {
     }
   }
 
+  private static EncryptionOptions generatedKey() {
+    return new EncryptionOptions(
+        Optional.empty(),
+        /* automaticReload= */ false,
+        /* encryptsSecrets= */ true,
+        /* acceptsPlainSecrets= */ false,
+        Optional.empty());
+  }
+
+  private void assertStopsWithout(String resources, EncryptionOptions encryption) throws Exception {
+    try (MemberServer server =
+        new MemberServer(
+            store.member("a"),
+            directory,
+            ControllerOptions.none(),
+            encryption,
+            AuditOptions.NONE)) {
+      assertThatThrownBy(server::ready)
+          .hasMessageStartingWith(
+              "the cluster encrypts " + resources + ", but this server has no key");
+    }
+  }
+
+  /// The record is stored data, so its key and lines never change.
+  @Test
+  void aServerWithoutKeysForAnEncryptedResourceStopsUntilAllIsDecrypted() throws Exception {
+    var _ = configureFor("secrets, '*.apps'", OLD);
+    start(withFile(Optional.empty())).close();
+    assertThat(store.state.read(RECORD, ReadOptions.latest()).entry().orElseThrow().value().utf8())
+        .isEqualTo("*.apps\nsecrets");
+
+    assertStopsWithout("*.apps, secrets", EncryptionOptions.NONE);
+    var _ = configureFor("secrets, deployments.apps", OLD);
+    assertStopsWithout("*.apps", withFile(Optional.empty()));
+    var _ = configureFor("'*.*'", IDENTITY);
+    assertStopsWithout("*.apps, secrets", withFile(Optional.empty()));
+
+    var _ = configureFor("'*.*'", IDENTITY, OLD);
+    try (MemberServer server = start(withFile(Optional.empty()))) {
+      reencrypt(server);
+    }
+    start(EncryptionOptions.NONE).close();
+  }
+
+  @Test
+  void encryptedSecretsStopAServerWithoutKeysEvenIfTheStoreHasNoRecord() throws Exception {
+    var _ = configure(OLD);
+    try (MemberServer server = start(withFile(Optional.empty()))) {
+      assertThat(create(server, "a", "b").code()).isEqualTo(201);
+    }
+    var _ =
+        store.state.commit(
+            new Commit(List.of(), List.of(new Change.Delete(RECORD)), Deadline.usual()));
+
+    assertStopsWithout("secrets", EncryptionOptions.NONE);
+  }
+
+  @Test
+  void aFileWithoutKeysIsNotLoadedAndFailsTheReencryption() throws Exception {
+    var _ = configure(OLD);
+    try (MemberServer server = start(withFile(Optional.empty()))) {
+      var _ = configureFor("configmaps", NEW);
+      eventually(
+          "the reload fails",
+          () -> server.get("/metrics").text().matches("(?s).*encryption[^\n]*failure[^\n]*} 1.*"));
+
+      assertThat(create(server, "a", "b").code()).isEqualTo(201);
+      assertThat(stored()).singleElement().asString().startsWith("k8s:enc:aescbc:v1:old:");
+      assertThat(server.send("POST /binnacle/reencrypt", "{}").text())
+          .contains("server a has not loaded the changes");
+    }
+  }
+
+  @Test
+  void theGeneratedKeyStaysInUseBesideAConfiguration() throws Exception {
+    try (MemberServer server = start(generatedKey())) {
+      assertThat(create(server, "first", "1").code()).isEqualTo(201);
+    }
+    var _ = configureFor("configmaps", NEW, IDENTITY);
+    try (MemberServer server = start(withFile(Optional.empty()))) {
+      assertThat(create(server, "second", "2").code()).isEqualTo(201);
+    }
+    assertThat(stored())
+        .hasSize(2)
+        .allMatch(value -> value.startsWith("k8s:enc:secretbox:v1:key-"));
+
+    var _ = configureFor("'*.*'", NEW, IDENTITY);
+    try (MemberServer server = start(withFile(Optional.empty()))) {
+      assertThat(list(server)).isEqualTo(Map.of("first", "1", "second", "2"));
+      reencrypt(server);
+    }
+    assertThat(stored()).allMatch(value -> value.startsWith(WITH_NEW));
+  }
+
   @Test
   void anEmptyPatchEncryptsWithTheNewKeyOnce() throws Exception {
     var _ = configure(OLD);
@@ -293,13 +395,7 @@ class EncryptionOnServerTest {
   @Test
   void secretsPassToAKeyProviderAndFromItWithoutBeingStoredInPlainText() throws Exception {
     Map<String, String> expected = Map.of("s", "value");
-    try (MemberServer server =
-        start(
-            new EncryptionOptions(
-                Optional.empty(),
-                /* automaticReload= */ false,
-                /* encryptsSecrets= */ true,
-                Optional.empty()))) {
+    try (MemberServer server = start(generatedKey())) {
       assertThat(create(server, "s", "value").code()).isEqualTo(201);
     }
     assertThat(stored()).singleElement().asString().startsWith("k8s:enc:secretbox:v1:key-");
@@ -310,6 +406,7 @@ class EncryptionOnServerTest {
                 Optional.empty(),
                 /* automaticReload= */ false,
                 /* encryptsSecrets= */ false,
+                /* acceptsPlainSecrets= */ false,
                 KEY_PROVIDER))) {
       assertThat(list(server)).isEqualTo(expected);
       reencrypt(server);

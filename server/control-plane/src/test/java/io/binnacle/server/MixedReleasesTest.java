@@ -3,12 +3,9 @@ package io.binnacle.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.audit.AuditOptions;
 import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.cluster.release.Feature;
 import io.binnacle.cluster.release.ThisRelease;
-import io.binnacle.server.options.ControllerOptions;
-import io.binnacle.server.options.EncryptionOptions;
 import io.binnacle.server.storage.FeatureCheck;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -42,29 +39,6 @@ class MixedReleasesTest {
 
   private void otherMemberRuns(Optional<Release> release) {
     store.releases = Map.of("a", Optional.of(ThisRelease.get()), "b", release);
-  }
-
-  @Test
-  void rejectedEncryptionLeavesNoKeyThatWouldEnableIt() throws Exception {
-    otherMemberRuns(Optional.of(Release.FIRST));
-    EncryptionOptions encryption =
-        new EncryptionOptions(
-            Optional.empty(),
-            /* automaticReload= */ false,
-            /* encryptsSecrets= */ true,
-            Optional.empty());
-    try (MemberServer server =
-        new MemberServer(
-            store.member("a"),
-            directory,
-            ControllerOptions.none(),
-            encryption,
-            AuditOptions.NONE)) {
-      assertThatThrownBy(server::ready)
-          .hasMessage("--encrypt-secrets: the feature encryption" + REFUSAL);
-    }
-    assertThat(directory.resolve("pki/secrets-encryption.yaml")).doesNotExist();
-    assertThat(features.inUse()).isEmpty();
   }
 
   @Test

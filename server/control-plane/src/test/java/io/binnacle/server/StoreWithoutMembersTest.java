@@ -4,6 +4,8 @@ import static io.binnacle.server.SharedStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.cluster.keys.AcceptedNewKeys;
+import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.server.lifecycle.StartException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,16 +82,19 @@ class StoreWithoutMembersTest {
   }
 
   @Test
-  void anotherCaIsRejectedUnlessItsServerLeads() throws Exception {
+  void anotherCaIsRejectedUnlessItsServerLeadsAndWasToldToAdopt() throws Exception {
     MemberServer a = start("a");
 
     assertThatThrownBy(() -> start("b"))
         .isInstanceOf(StartException.class)
+        .hasMessageContaining("ca.crt: the store belongs to a cluster with a different CA");
+    new AcceptedNewKeys(scratch.resolve("b")).add(Set.of(SharedKey.CA));
+    assertThatThrownBy(() -> start("b"))
         .hasMessageContaining("ca.crt: the server \"a\" uses this store with a different CA");
 
     a.close();
     store.leader = Optional.of("b");
     assertThat(start("b").get("/readyz").code()).isEqualTo(200);
-    assertThatThrownBy(() -> start("a")).hasMessageContaining("the server \"b\" uses this store");
+    assertThatThrownBy(() -> start("a")).hasMessageContaining("a different CA");
   }
 }

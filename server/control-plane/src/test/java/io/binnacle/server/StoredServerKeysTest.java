@@ -96,10 +96,20 @@ class StoredServerKeysTest {
     assertThat(read(AUTHORITY)).isEqualTo(stored);
   }
 
-  @Test
-  void anotherCaIsRejected() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"a", "b"})
+  void anotherCaIsRejectedWhoeverLeads(String server) throws Exception {
     write(AUTHORITY, "a\n" + OTHER_HASH);
-    assertThatThrownBy(() -> enforceAuthority("b"))
-        .hasMessageContaining("the server \"a\" uses this store");
+    assertThatThrownBy(() -> enforceAuthority(server))
+        .hasMessageContaining("the store belongs to a cluster with a different CA");
+    assertThat(read(AUTHORITY)).isEqualTo("a\n" + OTHER_HASH);
+  }
+
+  @Test
+  void aCaThatIsListedAsNewReplacesTheRecordedOne() throws Exception {
+    write(AUTHORITY, "a\n" + OTHER_HASH);
+    Files.writeString(data.resolve("new-keys"), "ca\nsa\n");
+    enforceAuthority("a");
+    assertThat(read(AUTHORITY)).isEqualTo("a\n" + OWN_HASH);
   }
 }

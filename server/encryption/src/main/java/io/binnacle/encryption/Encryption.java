@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Encrypts and decrypts objects by an [EncryptionConfiguration]. Thread-safe.
@@ -25,6 +26,8 @@ public final class Encryption {
   private final Map<ResourceName, ValueCipher> ciphers;
   private final List<EnvelopeCipher> envelopes;
   private final Map<ResourceName, Supplier<String>> writeKeys;
+  private final ProviderRules rules;
+  private final BooleanSupplier isCurrent;
 
   /// The ciphers of the resources that were looked up before.
   private final Map<ResourceName, ValueCipher> found = new ConcurrentHashMap<>();
@@ -35,7 +38,11 @@ public final class Encryption {
       StorageResources resources,
       Map<ResourceName, ValueCipher> ciphers,
       List<EnvelopeCipher> envelopes,
-      Map<ResourceName, Supplier<String>> writeKeys) {
+      Map<ResourceName, Supplier<String>> writeKeys,
+      ProviderRules rules,
+      BooleanSupplier isCurrent) {
+    this.rules = rules;
+    this.isCurrent = isCurrent;
     this.writeKeys = Map.copyOf(writeKeys);
     this.resources = resources;
     this.ciphers = Map.copyOf(ciphers);
@@ -44,12 +51,22 @@ public final class Encryption {
 
   /// Stores everything as it is, and reads nothing that is encrypted.
   public static Encryption none(StorageResources resources) {
-    return new Encryption(resources, Map.of(), List.of(), Map.of());
+    return new Encryption(
+        resources, Map.of(), List.of(), Map.of(), new ProviderRules(Map.of()), () -> true);
   }
 
   /// Whether no resource has a rule, so that all values stay as they are.
   public boolean isOff() {
     return ciphers.isEmpty();
+  }
+
+  public ProviderRules rules() {
+    return rules;
+  }
+
+  /// Whether the configuration file still has what this was created from. Reads the file.
+  public boolean isCurrent() {
+    return isCurrent.getAsBoolean();
   }
 
   /// Describes the key that new values are encrypted with, for each resource that has a rule. Two
@@ -89,7 +106,7 @@ public final class Encryption {
     return found.computeIfAbsent(
         resource,
         name -> {
-          for (ResourceName rule : new ResourceName[] {name, name.wholeGroup(), ResourceName.ALL}) {
+          for (ResourceName rule : name.rules()) {
             ValueCipher cipher = ciphers.get(rule);
             if (cipher != null) {
               return cipher;

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// An `EncryptionConfiguration`, by which kube-apiserver says how objects are encrypted. Immutable.
 ///
@@ -34,6 +35,12 @@ public record EncryptionConfiguration(List<Rule> rules) {
     public Rule {
       resources = List.copyOf(resources);
       providers = List.copyOf(providers);
+    }
+
+    private boolean hasSecrets() {
+      return resources.stream()
+          .map(ResourceName::parse)
+          .anyMatch(ResourceName.parse("secrets").rules()::contains);
     }
   }
 
@@ -55,6 +62,32 @@ public record EncryptionConfiguration(List<Rule> rules) {
     List<Rule> rules = new ArrayList<>(List.of(new Rule(List.of("secrets"), first)));
     earlier.ifPresent(configuration -> rules.addAll(configuration.rules()));
     return new EncryptionConfiguration(rules);
+  }
+
+  /// Returns this configuration with the keys of the file that the server has generated. They go on
+  /// decrypting Secrets, and encrypt them unless a rule here has Secrets.
+  public EncryptionConfiguration withGeneratedKeys(EncryptionConfiguration generated) {
+    List<EncryptionProvider> providers =
+        generated.rules.stream()
+            .filter(Rule::hasSecrets)
+            .flatMap(rule -> rule.providers().stream())
+            .toList();
+    List<Rule> merged = new ArrayList<>(rules);
+    for (int i = 0; i < merged.size(); i++) {
+      Rule rule = merged.get(i);
+      if (rule.hasSecrets()) {
+        Stream<EncryptionProvider> keys =
+            providers.stream()
+                .filter(provider -> !(provider instanceof EncryptionProvider.Identity));
+        merged.set(
+            i, new Rule(rule.resources(), Stream.concat(rule.providers().stream(), keys).toList()));
+        return new EncryptionConfiguration(merged);
+      }
+    }
+    if (!providers.isEmpty()) {
+      merged.add(new Rule(List.of("secrets"), providers));
+    }
+    return new EncryptionConfiguration(merged);
   }
 
   /// Whether a rule has the key provider of a plugin.

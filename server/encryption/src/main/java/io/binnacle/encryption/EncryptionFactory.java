@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -45,9 +46,16 @@ public final class EncryptionFactory {
 
   /// @throws SpiException when an earlier rule masks a later one
   public Encryption create(EncryptionConfiguration configuration) throws SpiException {
+    return create(configuration, () -> true);
+  }
+
+  /// @param isCurrent see [Encryption#isCurrent]
+  public Encryption create(EncryptionConfiguration configuration, BooleanSupplier isCurrent)
+      throws SpiException {
     Map<ResourceName, List<PrefixedCiphers.Entry>> byResource = new HashMap<>();
     List<EnvelopeCipher> envelopes = new ArrayList<>();
     Map<ResourceName, Supplier<String>> writeKeys = new HashMap<>();
+    Map<ResourceName, List<EncryptionProvider>> providers = new HashMap<>();
     for (Rule rule : configuration.rules()) {
       List<PrefixedCiphers.Entry> ciphers =
           rule.providers().stream().map(provider -> cipher(provider, envelopes)).toList();
@@ -60,6 +68,7 @@ public final class EncryptionFactory {
           }
         }
         byResource.computeIfAbsent(resource, _ -> new ArrayList<>()).addAll(ciphers);
+        providers.computeIfAbsent(resource, _ -> new ArrayList<>()).addAll(rule.providers());
         writeKeys.putIfAbsent(
             resource, writeKey(rule.providers().getFirst(), ciphers.getFirst().cipher()));
       }
@@ -70,7 +79,8 @@ public final class EncryptionFactory {
             ciphers.put(
                 resource, new PrefixedCiphers(entries, "no matching prefix found", metrics)));
     envelopes.forEach(EnvelopeCipher::check);
-    return new Encryption(resources, ciphers, envelopes, writeKeys);
+    return new Encryption(
+        resources, ciphers, envelopes, writeKeys, new ProviderRules(providers), isCurrent);
   }
 
   private static Supplier<String> writeKey(EncryptionProvider provider, ValueCipher cipher) {

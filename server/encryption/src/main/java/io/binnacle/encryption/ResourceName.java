@@ -1,5 +1,7 @@
 package io.binnacle.encryption;
 
+import java.util.List;
+
 /// A resource in an `EncryptionConfiguration`, or all of a group.
 ///
 /// @param resource the plural name, or `*`
@@ -22,6 +24,11 @@ record ResourceName(String resource, String group) {
   /// All resources of the same group.
   ResourceName wholeGroup() {
     return new ResourceName("*", group);
+  }
+
+  /// The names under which a rule applies to this resource, in the order of their precedence.
+  List<ResourceName> rules() {
+    return List.of(this, wholeGroup(), ALL);
   }
 
   @Override

@@ -9,31 +9,24 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
-import javax.crypto.KDF;
-import javax.crypto.spec.HKDFParameterSpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The `EncryptionConfiguration` that the server itself makes, with one key for Secrets.
 ///
-/// The key is derived from that of the cluster's CA, which all servers have. So servers that were
-/// in the cluster before get the same key, each by itself. Servers that join later receive the
-/// file.
+/// The key is one of the [DerivedSecrets]. Servers that join later receive the file.
 public final class SecretsKeyFile {
   /// Its name in `DATA/pki`.
   public static final String NAME = "secrets-encryption.yaml";
 
   private static final Logger LOG = LoggerFactory.getLogger(SecretsKeyFile.class);
-  private static final byte[] PURPOSE = "binnacle secrets".getBytes(StandardCharsets.US_ASCII);
-  private static final int KEY_BYTES = 32;
+  private static final String PURPOSE = "binnacle secrets";
   private static final int NAME_BYTES = 4;
 
   private SecretsKeyFile() {}
@@ -47,19 +40,15 @@ public final class SecretsKeyFile {
     if (Files.exists(file)) {
       return;
     }
-    Path authority = directory.resolve("ca.key");
     try {
-      byte[] key = derive(Files.readString(authority, StandardCharsets.US_ASCII), PURPOSE);
-      DurableFile.write(file, ReadAccess.OWNER, content(key));
+      DurableFile.write(
+          file, ReadAccess.OWNER, content(DerivedSecrets.ofCaKey(directory, PURPOSE)));
     } catch (IOException e) {
-      throw SpiException.misconfigured(
-          "--encrypt-secrets: cannot create " + file + ": " + FileErrors.reason(e));
+      throw SpiException.misconfigured(file + ": cannot be created: " + FileErrors.reason(e));
     }
     LOG.atInfo()
         .addKeyValue("file", file)
-        .log(
-            "encrypting Secrets with a new key; use encrypted backups, which include it, or store"
-                + " a copy of the file separately from the backups");
+        .log("encrypting Secrets with a new key, which backups include");
   }
 
   /// Checks that a start could load the content of the file.
@@ -79,7 +68,8 @@ public final class SecretsKeyFile {
 
   /// The name tells keys of different clusters apart.
   private static String content(byte[] key) {
-    byte[] fingerprint = Arrays.copyOf(derive(HexFormat.of().formatHex(key), PURPOSE), NAME_BYTES);
+    byte[] fingerprint =
+        Arrays.copyOf(DerivedSecrets.of(HexFormat.of().formatHex(key), PURPOSE), NAME_BYTES);
     return """
     # The key for Secrets in the store and in backups. Without it they cannot be read.
     apiVersion: apiserver.config.k8s.io/v1
@@ -94,15 +84,5 @@ public final class SecretsKeyFile {
       - identity: {}
     """
         .formatted(HexFormat.of().formatHex(fingerprint), Base64.getEncoder().encodeToString(key));
-  }
-
-  private static byte[] derive(String secret, byte[] purpose) {
-    try {
-      byte[] input = secret.replaceAll("\\s", "").getBytes(StandardCharsets.US_ASCII);
-      return KDF.getInstance("HKDF-SHA256")
-          .deriveData(HKDFParameterSpec.ofExtract().addIKM(input).thenExpand(purpose, KEY_BYTES));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has HKDF-SHA256", e);
-    }
   }
 }

@@ -14,6 +14,9 @@ public final class ExitStatus {
   /// Invalid flags, arguments or configuration.
   public static final int USAGE = 2;
 
+  /// A check found no problem, but could not check everything.
+  public static final int UNCHECKED = 3;
+
   private ExitStatus() {}
 
   public static int of(SpiException failure) {

@@ -1,6 +1,7 @@
 package io.binnacle.settings;
 
 import static io.binnacle.settings.Setting.flag;
+import static io.binnacle.settings.SettingType.BOOLEAN;
 import static io.binnacle.settings.SettingType.FILE;
 import static io.binnacle.settings.SettingType.OFF;
 
@@ -15,10 +16,12 @@ import java.util.Optional;
 /// The settings for the encryption of stored objects.
 public final class EncryptionSettings {
   final Setting<Boolean> encryptSecrets =
-      flag(Topic.ENCRYPTION, "encrypt-secrets", OFF)
+      flag(Topic.ENCRYPTION, "encrypt-secrets", BOOLEAN)
           .help(
-              "Encrypt Secrets at rest with a key that is generated in the data directory. Cannot"
-                  + " be combined with --encryption-provider-config.");
+              "Encrypt Secrets at rest with a key that is generated in the data directory. Enabled"
+                  + " by default when the server command creates a cluster. Once the key exists,"
+                  + " the flag has no effect. Cannot be combined with"
+                  + " --encryption-provider-config.");
   public final Setting<Path> providerConfig =
       flag(Topic.ENCRYPTION, "encryption-provider-config", FILE)
           .help(
@@ -31,10 +34,13 @@ public final class EncryptionSettings {
 
   EncryptionSettings() {}
 
+  /// @param createsCluster whether this start of the `server` command creates its cluster
   /// @throws ConfigurationException naming the settings that exclude each other
-  public EncryptionOptions read(Configuration configuration) throws ConfigurationException {
+  public EncryptionOptions read(Configuration configuration, boolean createsCluster)
+      throws ConfigurationException {
     Optional<Path> file = configuration.path(providerConfig);
-    boolean encryptsSecrets = configuration.isTrue(encryptSecrets);
+    Optional<Boolean> chosen = configuration.find(encryptSecrets);
+    boolean encryptsSecrets = chosen.orElse(false);
     if (file.isPresent() && encryptsSecrets) {
       throw configuration.error(
           encryptSecrets,
@@ -49,7 +55,13 @@ public final class EncryptionSettings {
           "cannot be used together with --encrypt-secrets; remove that flag; the Secrets that it"
               + " encrypted stay readable");
     }
-    return new EncryptionOptions(file, reloads, encryptsSecrets, keyProvider);
+    boolean isDefault =
+        createsCluster
+            && file.isEmpty()
+            && keyProvider.isEmpty()
+            && !configuration.isTrue(Setting.STORE_ONLY);
+    return new EncryptionOptions(
+        file, reloads, chosen.orElse(isDefault), chosen.equals(Optional.of(false)), keyProvider);
   }
 
   /// Returns the key provider that has a section in the configuration file.

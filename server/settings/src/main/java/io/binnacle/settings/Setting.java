@@ -147,7 +147,9 @@ public final class Setting<T> implements Comparable<Setting<?>> {
                   + " or HOST:PORT. The port defaults to --peer-port. Does not add members.");
   public static final Setting<Boolean> INIT =
       common(Topic.CLUSTER, "init", OFF)
-          .help("Create a new cluster. Ignored once the data directory contains data.");
+          .help(
+              "Create a new cluster, as \"binnacle init\" does. Ignored once the data directory"
+                  + " contains data; remove it then.");
   public static final Setting<String> JOIN =
       common(Topic.CLUSTER, "join", text("URL"))
           .help(
@@ -322,9 +324,17 @@ public final class Setting<T> implements Comparable<Setting<?>> {
               "Serve only the etcd API, without the Kubernetes API. Flags that configure the"
                   + " Kubernetes API, and --storage-quota, are rejected.");
   public static final EncryptionSettings ENCRYPTION = new EncryptionSettings();
+  public static final Setting<Boolean> SCHEDULED_BACKUPS =
+      flag(Topic.BACKUPS, "scheduled-backups", BOOLEAN)
+          .help(
+              "Write scheduled backups. Enabled by default for the server command, and for dev with"
+                  + " --backup-dir.");
+
   public static final Setting<Path> BACKUP_DIR =
       common(Topic.BACKUPS, "backup-dir", DIR)
-          .help("Enable scheduled backups and write them to this directory.");
+          .help(
+              "Directory to which the leader writes scheduled backups. Requires --backup-key-file."
+                  + " By default, every server writes them to backups/ in its data directory.");
   public static final Setting<Duration> BACKUP_INTERVAL =
       flag(Topic.BACKUPS, "backup-interval", DURATION.orElse("6h"))
           .help("Time between scheduled backups.");
@@ -333,19 +343,22 @@ public final class Setting<T> implements Comparable<Setting<?>> {
           .help("Number of scheduled backups to keep.");
   public static final Setting<Path> BACKUP_KEY_FILE =
       flag(Topic.BACKUPS, "backup-key-file", FILE)
-          .help("Key for encrypting scheduled backups: 32 bytes, raw, base64 or hexadecimal.");
+          .help(
+              "Key for encrypting scheduled backups: 32 bytes, raw, base64 or hexadecimal. Defaults"
+                  + " to pki/backup.key, which the server creates in its data directory.");
   public static final Setting<Boolean> BACKUP_INCLUDE_KEYS =
       flag(Topic.BACKUPS, "backup-include-keys", BOOLEAN)
-          .requiring(BACKUP_KEY_FILE, ", because unencrypted backups never contain keys")
           .help(
-              "Include the PKI, encryption keys and settings in scheduled backups. Requires"
-                  + " --backup-key-file, and defaults to true with it.");
+              "Include the PKI, encryption keys and settings in scheduled backups; enabled by"
+                  + " default. If false, the backups cannot rebuild the cluster, and are encrypted"
+                  + " only with --backup-key-file.");
   public static final Setting<Path> BACKUP_HOOK =
       flag(Topic.BACKUPS, "backup-hook", FILE)
           .requiring(BACKUP_DIR)
           .help(
               "Program to run after each scheduled backup, for example to copy it off-site. Its"
-                  + " only argument is the path of the backup.");
+                  + " only argument is the path of the backup, and BINNACLE_CLUSTER_ID has the"
+                  + " cluster's ID. Requires --backup-dir.");
   public static final Setting<Duration> BACKUP_HOOK_TIMEOUT =
       flag(Topic.BACKUPS, "backup-hook-timeout", DURATION.orElse("10m"))
           .help("Time after which the hook is killed.");

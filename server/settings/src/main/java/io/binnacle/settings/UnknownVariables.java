@@ -19,6 +19,7 @@ public final class UnknownVariables {
       List.of(
           "ANALYZE",
           "CLUSTERS_DIR",
+          "CLUSTER_ID",
           "CONFIG",
           "CONTROL_TOKEN",
           "CONTROL_URL",

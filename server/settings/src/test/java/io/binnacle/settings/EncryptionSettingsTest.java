@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class EncryptionSettingsTest {
   private static EncryptionOptions options(Map<Setting<?>, String> flags) throws Exception {
-    return Setting.ENCRYPTION.read(Configuration.of(flags, Map.of(), Optional.empty()));
+    return Setting.ENCRYPTION.read(
+        Configuration.of(flags, Map.of(), Optional.empty()), /* createsCluster= */ false);
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.binnacle.tls;
 
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,8 +22,9 @@ public final class SharedPkiFiles {
   private static final List<String> NEWER_NAMES =
       List.of("front-proxy-ca.crt", "front-proxy-ca.key");
 
-  /// The file that exists only where Secrets are encrypted.
-  private static final String OPTIONAL_NAME = "secrets-encryption.yaml";
+  /// The files that exist only where Secrets, or backups, are encrypted with a generated key.
+  private static final List<String> OPTIONAL_NAMES =
+      List.of("secrets-encryption.yaml", "backup.key");
 
   /// The files that exist only where the etcd endpoint was on. The certificate is written last.
   private static final List<String> ETCD_NAMES = List.of("etcd/ca.key", "etcd/ca.crt");
@@ -58,8 +58,8 @@ public final class SharedPkiFiles {
     for (String name : allNames()) {
       files.put(FOLDER + name, Pem.read(directory.resolve(name)));
     }
-    if (Files.exists(directory.resolve(OPTIONAL_NAME))) {
-      files.put(FOLDER + OPTIONAL_NAME, Pem.read(directory.resolve(OPTIONAL_NAME)));
+    for (String name : OPTIONAL_NAMES) {
+      Pem.readIfExists(directory.resolve(name)).ifPresent(text -> files.put(FOLDER + name, text));
     }
     if (KeyPairFiles.of(directory, EtcdPki.CA).exist()) {
       for (String name : ETCD_NAMES) {
@@ -78,7 +78,7 @@ public final class SharedPkiFiles {
   public static void write(Path directory, Map<String, String> files) throws SpiException {
     requireWritable(directory, files);
     for (String name :
-        Stream.of(allNames(), List.of(OPTIONAL_NAME), ETCD_NAMES).flatMap(List::stream).toList()) {
+        Stream.of(allNames(), OPTIONAL_NAMES, ETCD_NAMES).flatMap(List::stream).toList()) {
       String content = files.get(FOLDER + name);
       if (content != null) {
         Pem.write(directory.resolve(name), content, ReadAccess.OWNER);

@@ -33,9 +33,10 @@ class StoreVersionTest {
       assertThat(minorVersion(server)).isEqualTo("37");
       assertThat(ServerHere.run("status", "--data-dir=" + original))
           .contains("serves:   Kubernetes 1.37\n");
-      ServerHere.run("backup", backup, "--data-dir", original.toString());
+      ServerHere.run("backup", backup, "--data-dir", original.toString(), "--include-keys=false");
     }
     ServerHere.run("restore", backup, "--data-dir", restored.toString());
+    Files.move(original.resolve("pki"), restored.resolve("pki"));
 
     // Only 1.37 has this gate, and nothing in the directory shows the version yet.
     try (ServerHere server = ServerHere.start(restored, "--feature-gates", "HPAGeneration=false")) {

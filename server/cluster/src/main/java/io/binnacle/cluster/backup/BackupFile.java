@@ -32,17 +32,6 @@ public final class BackupFile {
 
   /// Opens a backup file.
   public static BackupInput open(Path file, Optional<BackupKey> key) throws IOException {
-    return open(file, _ -> key);
-  }
-
-  /// Opens a backup file, and accepts an unencrypted one even if there is a key. Do not use this to
-  /// restore: anyone who can write the file could replace its content.
-  public static BackupInput openEncryptedOrPlain(Path file, Optional<BackupKey> key)
-      throws IOException {
-    return open(file, isEncrypted -> isEncrypted ? key : Optional.empty());
-  }
-
-  private static BackupInput open(Path file, BackupInput.KeyChoice key) throws IOException {
     InputStream in = new BufferedInputStream(Files.newInputStream(file), BackupOutput.CHUNK_BYTES);
     try {
       return new BackupInput(in, key);

@@ -28,25 +28,15 @@ public final class BackupInput extends InputStream {
   /// The revision of the snapshot; negative until the end has been read.
   private long revision = -1;
 
-  /// Chooses the key once the header is read.
-  @FunctionalInterface
-  interface KeyChoice {
-    Optional<BackupKey> choose(boolean isEncrypted);
-  }
-
   /// Opens a backup and reads its header.
   ///
   /// @param in the source, closed by [#close]
   /// @param key the encryption key; empty for a backup that is not encrypted
   public BackupInput(InputStream in, Optional<BackupKey> key) throws IOException {
-    this(in, _ -> key);
-  }
-
-  BackupInput(InputStream in, KeyChoice key) throws IOException {
     this.in = new DigestInputStream(in, checksum);
     BackupHeader.ParsedHeader parsed = BackupHeader.read(this.in);
     this.header = parsed.header();
-    this.seal = seal(parsed, key.choose(parsed.encryption().isPresent()));
+    this.seal = seal(parsed, key);
     this.recoveryFiles = parsed.hasFiles() ? Optional.of(readFiles()) : Optional.empty();
   }
 

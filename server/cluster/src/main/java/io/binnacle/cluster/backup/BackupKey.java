@@ -23,11 +23,13 @@ import javax.crypto.spec.SecretKeySpec;
 /// The operator's key for backups. Each backup is encrypted with a key of its own, derived from
 /// this one by HKDF-SHA256 with a random salt, so that no nonce is ever used twice.
 ///
-/// Immutable and thread-safe; never reveals its bytes.
+/// Immutable and thread-safe.
 public final class BackupKey {
   private static final int LENGTH = 32;
   private static final String CONTENT_PURPOSE = "binnacle backup 1 content";
   private static final String KEY_CHECK_PURPOSE = "binnacle backup 1 proof";
+  private static final String ID_PURPOSE = "binnacle backup key id";
+  private static final int ID_BYTES = 8;
 
   private final SecretKey secret;
 
@@ -47,7 +49,26 @@ public final class BackupKey {
     } catch (IOException e) {
       throw BackupException.keyError(file + ": cannot be read: " + FileErrors.reason(e));
     }
-    return of(content).orElseThrow(() -> notAKeyError(content).withPrefix(file.toString()));
+    return parse(file.toString(), content);
+  }
+
+  /// As [#read], for the content of a file.
+  public static BackupKey parse(String file, byte[] content) throws BackupException {
+    return of(content).orElseThrow(() -> notAKeyError(content).withPrefix(file));
+  }
+
+  /// Returns the content of a key file with this key.
+  public String toText() {
+    return Base64.getEncoder().encodeToString(secret.getEncoded()) + "\n";
+  }
+
+  /// Tells keys apart, and reveals nothing about them.
+  public String id() {
+    return HexFormat.of().formatHex(derive(new byte[KeyCheck.SALT_BYTES], ID_PURPOSE, ID_BYTES));
+  }
+
+  static BackupKey ofSecret(byte[] secret) {
+    return new BackupKey(secret);
   }
 
   static Optional<BackupKey> of(byte[] content) {

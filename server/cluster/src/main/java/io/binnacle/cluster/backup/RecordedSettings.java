@@ -22,12 +22,15 @@ import java.util.TreeMap;
 /// @param settings the values that are not defaults, by configuration key; paths are absolute
 /// @param files the absolute paths of the files to back up, by their names in [RecoveryFiles]
 /// @param sections the names of the extensions' sections in the configuration file, such as
-///   `storage.postgres`. Their contents are left out, since they have credentials of other systems
+///   `storage.postgres`
+/// @param sectionValues those sections as the file has them, except for the stores': a restored
+///   server must not use the original's database
 /// @param plugins the versions of the plugins that are not built in, by name
 public record RecordedSettings(
     Map<String, String> settings,
     Map<String, String> files,
     List<String> sections,
+    Optional<ObjectValue> sectionValues,
     Map<String, String> plugins) {
   public static final String FILE = "settings.json";
 
@@ -64,12 +67,13 @@ public record RecordedSettings(
 
   /// Builds the same tree as [Json#tree], which a starting server must not use.
   private ObjectValue toJson() {
-    return ObjectValue.builder()
-        .put("settings", object(settings))
-        .put("files", object(files))
-        .put("sections", TextLists.of(sections))
-        .put("plugins", object(plugins))
-        .build();
+    ObjectValue.Builder json =
+        ObjectValue.builder()
+            .put("settings", object(settings))
+            .put("files", object(files))
+            .put("sections", TextLists.of(sections));
+    sectionValues.ifPresent(values -> json.put("sectionValues", values));
+    return json.put("plugins", object(plugins)).build();
   }
 
   private static ObjectValue object(Map<String, String> texts) {

@@ -2,6 +2,7 @@ package io.binnacle.cluster.keys;
 
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
@@ -121,7 +122,7 @@ public record KeyFiles(Path directory, Map<String, Bytes> contents) {
     }
     try {
       switch (name.substring(name.lastIndexOf('.'))) {
-        case ".key" -> pem(name).privateKey();
+        case ".key" -> requireKey(name);
         case ".crt" -> pem(name).certificates();
         case ".pub" -> pem(name).publicKeys();
         case ".json" -> CaRotation.parse(file, text(name));
@@ -131,6 +132,19 @@ public record KeyFiles(Path directory, Map<String, Bytes> contents) {
     } catch (SpiException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
+  }
+
+  private void requireKey(String name) throws SpiException {
+    if (name.equals(SharedKey.BACKUP.secretFile())) {
+      var _ = backupKey();
+    } else {
+      var _ = pem(name).privateKey();
+    }
+  }
+
+  public BackupKey backupKey() throws SpiException {
+    String name = SharedKey.BACKUP.secretFile();
+    return BackupKey.parse(directory.resolve(name).toString(), content(name).unsafeArray());
   }
 
   private Optional<KeyProblem> mismatch(SharedKey ca) {

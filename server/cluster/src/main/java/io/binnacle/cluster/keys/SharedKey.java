@@ -1,5 +1,6 @@
 package io.binnacle.cluster.keys;
 
+import io.binnacle.cluster.backup.BackupKeySource;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.CaRenewal;
@@ -22,6 +23,7 @@ public enum SharedKey {
   ETCD_CA("etcd/ca", "etcd/ca.key", "etcd/ca.crt"),
   SERVICE_ACCOUNTS("sa", "sa.key", "sa.pub"),
   SECRETS("secrets-encryption", SecretsKeyFile.NAME),
+  BACKUP("backup", BackupKeySource.Generated.NAME),
   /// Has the new CAs, and exists only during a rotation.
   ROTATION("rotation", CaRotation.FILE);
 
@@ -75,6 +77,7 @@ public enum SharedKey {
       case SERVICE_ACCOUNTS ->
           TokenKeyFiles.createIfMissing(directory, TokenKeyFiles.Algorithm.RSA);
       case SECRETS -> SecretsKeyFile.create(directory);
+      case BACKUP -> new BackupKeySource.Generated(directory).createIfMissing();
       case ROTATION -> {}
     }
   }

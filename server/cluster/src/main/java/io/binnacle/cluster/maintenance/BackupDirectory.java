@@ -1,10 +1,8 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.cluster.backup.BackupFile;
-import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.spi.storage.StorageBackend;
-import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The directory of scheduled backups, which other clusters may use too. Confined to one thread.
-final class BackupDirectory {
+public final class BackupDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -35,7 +34,6 @@ final class BackupDirectory {
   private final Path directory;
   private final StorageBackend storage;
   private final BackupIdentity identity;
-  private final BackupAncestry ancestry;
   private boolean loggedForeignFiles;
 
   /// A backup of this cluster.
@@ -47,11 +45,18 @@ final class BackupDirectory {
     this.directory = schedule.directory();
     this.storage = storage;
     this.identity = identity;
-    this.ancestry = new BackupAncestry(storage.store(), schedule);
   }
 
   static boolean isBackupName(String name) {
     return NAME.matcher(name).matches();
+  }
+
+  /// Returns the newest scheduled backup of any cluster in a directory, which need not exist.
+  public static Optional<Path> newestIn(Path directory) throws IOException {
+    return DurableDirectory.list(directory).stream()
+        .filter(file -> isBackupName(String.valueOf(file.getFileName())))
+        .filter(file -> !file.toString().endsWith(BackupFile.UNFINISHED_SUFFIX))
+        .max(Comparator.naturalOrder());
   }
 
   /// Returns the ID for the header of a new backup.
@@ -72,7 +77,7 @@ final class BackupDirectory {
   }
 
   /// Returns the files that are known to be scheduled backups of this cluster, the oldest first.
-  List<OwnBackup> ownBackups() throws IOException, StorageException {
+  List<OwnBackup> ownBackups() throws IOException {
     List<String> ids = identity.ids(storage);
     List<OwnBackup> own = new ArrayList<>();
     for (Path file : DurableDirectory.list(directory)) {
@@ -86,7 +91,7 @@ final class BackupDirectory {
         own.add(new OwnBackup(file, time.get(), name.group(2) == null));
       } else if (!loggedForeignFiles) {
         loggedForeignFiles = true;
-        LOG.atWarn()
+        LOG.atInfo()
             .addKeyValue("example", file)
             .log(
                 "the backup directory has backups of another cluster or of unknown origin; they are"
@@ -104,15 +109,11 @@ final class BackupDirectory {
     }
   }
 
-  private boolean isOwn(Path file, List<String> ids) throws StorageException {
-    BackupHeader header;
+  private static boolean isOwn(Path file, List<String> ids) {
     try {
-      header = BackupFile.readHeader(file);
+      return BackupFile.readHeader(file).cluster().filter(ids::contains).isPresent();
     } catch (IOException unreadable) {
       return false;
     }
-    return header.cluster().isPresent()
-        ? ids.contains(header.cluster().get())
-        : !identity.isRestored() && ancestry.isEarlierState(file, header);
   }
 }

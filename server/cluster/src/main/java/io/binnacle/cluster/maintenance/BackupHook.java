@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The program that runs after each scheduled backup, for example to copy it to another site. It
-/// gets the backup's absolute path as its only argument, and no shell is involved.
+/// gets the backup's absolute path as its only argument, and the ID of its cluster in
+/// `BINNACLE_CLUSTER_ID`. No shell is involved.
 ///
 /// @param timeout the time after which the program and its child processes are killed
 public record BackupHook(Path program, Duration timeout) {
@@ -25,14 +26,14 @@ public record BackupHook(Path program, Duration timeout) {
   record Failure(String reason, String output) {}
 
   /// Runs the program and waits for it. An interrupt kills it.
-  Optional<Failure> run(Path backup) throws InterruptedException {
+  Optional<Failure> run(Path backup, String cluster) throws InterruptedException {
     Process process;
     try {
-      process =
+      ProcessBuilder builder =
           new ProcessBuilder(
-                  program.toAbsolutePath().toString(), backup.toAbsolutePath().toString())
-              .redirectErrorStream(true)
-              .start();
+              program.toAbsolutePath().toString(), backup.toAbsolutePath().toString());
+      builder.environment().put("BINNACLE_CLUSTER_ID", cluster);
+      process = builder.redirectErrorStream(true).start();
       process.getOutputStream().close();
     } catch (IOException e) {
       return Optional.of(new Failure("could not be started: " + e.getMessage(), ""));

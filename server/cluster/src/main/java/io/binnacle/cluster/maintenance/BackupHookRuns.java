@@ -1,5 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
+import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.spi.Meters;
@@ -59,7 +60,7 @@ final class BackupHookRuns {
     try {
       Optional<Path> backup = pendingBackup();
       Optional<BackupHook.Failure> failure =
-          backup.isPresent() ? hook.run(backup.get()) : Optional.empty();
+          backup.isPresent() ? hook.run(backup.get(), clusterOf(backup.get())) : Optional.empty();
       if (failure.isPresent()) {
         report(hook, backup.orElseThrow(), failure.get());
         return;
@@ -70,6 +71,13 @@ final class BackupHookRuns {
     } catch (IOException e) {
       report(hook, pending, new BackupHook.Failure("failed: " + FileErrors.reason(e), ""));
     }
+  }
+
+  /// The backup can be from before a restart, after which the cluster may have another ID.
+  private static String clusterOf(Path backup) throws IOException {
+    return BackupFile.readHeader(backup)
+        .cluster()
+        .orElseThrow(() -> new IOException(backup + " is not a scheduled backup"));
   }
 
   /// Returns nothing for a backup that the next leader or an administrator has deleted.

@@ -19,7 +19,6 @@ import java.util.UUID;
 /// in the data directory lists the IDs that the data had there, so that they survive `migrate`.
 public final class BackupIdentity {
   private static final String IDS = "backup-ids";
-  private static final String RESTORED = "restored";
 
   private final Path data;
 
@@ -28,30 +27,14 @@ public final class BackupIdentity {
     this.data = data;
   }
 
-  /// Forgets everything, because the directory gets the data of another cluster.
-  public void reset() throws IOException {
-    forgetIds();
-    DurableFile.delete(data.resolve(RESTORED));
-  }
-
   /// Gives up the backups that were made under earlier IDs.
   public void forgetIds() throws IOException {
     DurableFile.delete(data.resolve(IDS));
   }
 
-  /// Records that the data is a copy, so that backups with the same history are the original's.
-  public void markRestored() throws IOException {
-    DurableFile.write(data.resolve(RESTORED), ReadAccess.EVERYBODY, "");
-  }
-
   /// Returns the file that names the backup for which the hook has not succeeded yet.
   Path pendingHookFile() {
     return data.resolve("backup-hook-pending");
-  }
-
-  /// Whether a restore or an import has created the store.
-  public boolean isRestored() {
-    return Files.exists(data.resolve(RESTORED));
   }
 
   /// Returns the IDs, the current one last. Records the current one if it is new.

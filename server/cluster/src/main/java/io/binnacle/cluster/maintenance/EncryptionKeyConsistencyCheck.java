@@ -1,5 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.cluster.store.InternalKeys;
@@ -46,12 +47,19 @@ public final class EncryptionKeyConsistencyCheck {
   }
 
   /// @param request the revision of the request
-  record KeyReport(long request, @JsonProperty(required = true) ObjectValue keys) {}
+  /// @param outdated whether the server's configuration file has changes that it has not loaded
+  record KeyReport(
+      long request,
+      @JsonProperty(required = true) ObjectValue keys,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean outdated) {}
 
   /// Returns the keys that all servers encrypt with, by resource.
   ///
   /// @throws ApiException 409 naming a server that has other keys or does not report its keys
   ObjectValue requireSame() throws StorageException, InterruptedException {
+    if (!encryption.get().isCurrent()) {
+      throw notLoaded(self);
+    }
     ObjectValue own = freshKeys();
     List<String> others = servers().stream().filter(server -> !server.equals(self)).toList();
     if (others.isEmpty()) {
@@ -89,6 +97,9 @@ public final class EncryptionKeyConsistencyCheck {
     while (true) {
       Optional<KeyReport> response = responseTo(request, server);
       if (response.isPresent()) {
+        if (response.get().outdated()) {
+          throw notLoaded(server);
+        }
         return response.get().keys();
       }
       if (deadline.passed()) {
@@ -96,8 +107,7 @@ public final class EncryptionKeyConsistencyCheck {
             "server "
                 + server
                 + " does not report its encryption keys, so it may still write with an old"
-                + " key: it is down, unreachable, or runs release 0.2.0 or earlier. Start,"
-                + " upgrade or remove it, then run the command again");
+                + " key: it is down or unreachable. Start or remove it, then run the command again");
       }
       Thread.sleep(RESPONSE_POLL_INTERVAL);
     }
@@ -118,7 +128,9 @@ public final class EncryptionKeyConsistencyCheck {
   void respondIfRequested() throws StorageException {
     long request = InternalKeys.localRevision(storage.store(), REQUEST);
     if (request > 0 && responseTo(request, self).isEmpty()) {
-      Bytes report = InternalKeys.encode(new KeyReport(request, freshKeys()));
+      // In this order, a reload in between cannot pass the old keys off as current.
+      boolean outdated = !encryption.get().isCurrent();
+      Bytes report = InternalKeys.encode(new KeyReport(request, freshKeys(), outdated));
       var _ = InternalKeys.put(storage.store(), responseKey(self), report);
     }
   }
@@ -132,6 +144,15 @@ public final class EncryptionKeyConsistencyCheck {
 
   private static String describe(ObjectValue keys) {
     return keys.isEmpty() ? "nothing" : String.join(" and ", Encryption.describe(keys));
+  }
+
+  /// Success would tell the administrator to remove a key that the server still writes with.
+  private static ApiException notLoaded(String server) {
+    return conflict(
+        "server "
+            + server
+            + " has not loaded the changes to its EncryptionConfiguration; restart it, or see its"
+            + " log if it reloads the file, then run the command again");
   }
 
   private static ApiException conflict(String message) {

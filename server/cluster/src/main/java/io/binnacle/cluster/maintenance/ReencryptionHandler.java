@@ -1,6 +1,7 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.cluster.keys.EncryptedResources;
 import io.binnacle.encryption.Reencryption;
 import io.binnacle.httpserver.Route;
 import io.binnacle.httpserver.Router;
@@ -23,9 +24,14 @@ public final class ReencryptionHandler {
   private final Reencryption reencryption;
   private final EncryptionKeyConsistencyCheck keys;
   private final HistoryPurge purge;
+  private final EncryptedResources encrypted;
 
   public ReencryptionHandler(
-      Reencryption reencryption, EncryptionKeyConsistencyCheck keys, HistoryPurge purge) {
+      Reencryption reencryption,
+      EncryptionKeyConsistencyCheck keys,
+      HistoryPurge purge,
+      EncryptedResources encrypted) {
+    this.encrypted = encrypted;
     this.reencryption = reencryption;
     this.keys = keys;
     this.purge = purge;
@@ -58,6 +64,9 @@ public final class ReencryptionHandler {
     Reencryption.Pass pass = reencryption.run();
     // A server may have loaded another configuration during the pass.
     boolean isDone = pass.isComplete() && keys.requireSame().equals(keysBefore);
+    if (isDone) {
+      encrypted.recordReencryption();
+    }
     return JsonResponses.of(
         new PassResult(pass.rewritten(), isDone ? Optional.of(purge.request()) : Optional.empty()));
   }

@@ -1,6 +1,7 @@
 package io.binnacle.cluster.maintenance;
 
 import io.binnacle.cluster.backup.BackupFile;
+import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.RecoveryFileCollector;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.cluster.maintenance.BackupDirectory.OwnBackup;
@@ -8,6 +9,8 @@ import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.Meters;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
@@ -20,11 +23,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes backups on a schedule and removes this cluster's old ones. Only the leader does so.
+/// Makes backups on a schedule and removes this cluster's old ones. In a directory that the
+/// administrator has chosen, which servers may share, only the leader does so.
 ///
 /// The file names contain the times of the backups, so that the schedule survives restarts. One
 /// thread runs it, so backups and hooks do not overlap. Any thread may read the results.
@@ -32,29 +39,36 @@ public final class ScheduledBackups {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration BUDGET_INTERVAL = Duration.ofMinutes(1);
 
   private final BackupSchedule schedule;
   private final StorageBackend storage;
   private final StoreBackup backup;
   private final BackupDirectory directory;
+  private final Supplier<OptionalLong> freeBytes;
   private final Clock clock;
   private final Meters.Counter successes;
   private final Meters.Counter failures;
   private final BackupHookRuns hook;
   private final AtomicLong newestSeconds = new AtomicLong();
   private volatile Optional<String> lastFailure = Optional.empty();
+  private volatile List<String> skippedFiles = List.of();
 
+  /// @param freeBytes measures the free space of the store's disk; empty if the backups are on
+  ///   another one
   public ScheduledBackups(
       BackupSchedule schedule,
       StorageBackend storage,
       StoreBackup backup,
       BackupIdentity identity,
+      Supplier<OptionalLong> freeBytes,
       Clock clock,
       Meters meters) {
     this.schedule = schedule;
     this.storage = storage;
     this.backup = backup;
     this.directory = new BackupDirectory(schedule, storage, identity);
+    this.freeBytes = freeBytes;
     this.clock = clock;
     this.successes = meters.counter("runs", "result", "success");
     this.failures = meters.counter("runs", "result", "failure");
@@ -62,12 +76,12 @@ public final class ScheduledBackups {
     this.hook = new BackupHookRuns(schedule, identity.pendingHookFile(), clock, meters);
   }
 
-  /// Returns the time of the newest backup that this server has seen as the leader.
+  /// Returns the time of the newest backup that this server has seen while it was its turn.
   public Optional<Instant> newestBackup() {
     return Optional.of(newestSeconds.get()).filter(time -> time > 0).map(Instant::ofEpochSecond);
   }
 
-  /// Returns why the last backup failed; empty if it succeeded, or if this server does not lead.
+  /// Returns why the last backup failed; empty if it succeeded, or if it is not this server's turn.
   public Optional<String> lastBackupFailure() {
     return lastFailure;
   }
@@ -78,10 +92,17 @@ public final class ScheduledBackups {
     return hook.lastFailure();
   }
 
+  /// Returns the files that the last backup could not include, each as `PATH: REASON`.
+  public List<String> skippedFiles() {
+    return skippedFiles;
+  }
+
   /// Runs until interrupted.
   public void run() throws InterruptedException {
     while (true) {
-      Thread.sleep(runOnce());
+      Duration wait = runOnce();
+      boolean mayGiveWay = schedule.isInDataDirectory() && wait.compareTo(BUDGET_INTERVAL) > 0;
+      Thread.sleep(mayGiveWay ? BUDGET_INTERVAL : wait);
     }
   }
 
@@ -102,7 +123,7 @@ public final class ScheduledBackups {
   ///
   /// @return how long to wait before the next call
   Duration backUpIfNeeded() {
-    if (!StoreMetrics.isLeader(storage)) {
+    if (!isThisServersTurn()) {
       lastFailure = Optional.empty();
       return capAtInterval(LEADER_CHECK_INTERVAL);
     }
@@ -111,15 +132,20 @@ public final class ScheduledBackups {
       Instant now = clock.instant();
       Optional<Instant> newest = newestBackupTime(now);
       newest.ifPresent(time -> newestSeconds.set(time.getEpochSecond()));
+      if (schedule.isInDataDirectory()) {
+        giveWayToStore(now);
+      }
       if (newest.isPresent() && now.isBefore(newest.get().plus(schedule.interval()))) {
         lastFailure = Optional.empty();
         return Duration.between(now, newest.get().plus(schedule.interval()));
       }
+      makeRoom(now);
       makeBackup(now);
-      removeOld(now);
+      List<Path> backups = finishedBackups(now);
+      remove(backups.subList(0, Math.max(0, backups.size() - schedule.keep())), "--backup-keep");
       lastFailure = Optional.empty();
       return schedule.interval();
-    } catch (IOException | StorageException e) {
+    } catch (IOException | SpiException e) {
       failures.increment();
       lastFailure =
           Optional.of(
@@ -134,11 +160,22 @@ public final class ScheduledBackups {
     }
   }
 
+  /// A server without a leader may be cut off, and would replace its backups by outdated ones.
+  public boolean isThisServersTurn() {
+    return schedule.isInDataDirectory()
+        ? storage.health().leader()
+        : StoreMetrics.isLeader(storage);
+  }
+
   private Duration capAtInterval(Duration wait) {
     return wait.compareTo(schedule.interval()) < 0 ? wait : schedule.interval();
   }
 
-  private void makeBackup(Instant now) throws IOException, StorageException {
+  private void makeBackup(Instant now) throws IOException, SpiException {
+    // A follower first catches up.
+    var _ = storage.store().revision(Consistency.LINEARIZABLE);
+    Optional<BackupKey> key =
+        schedule.key().isPresent() ? Optional.of(schedule.key().get().read()) : Optional.empty();
     Path file = directory.newFile(now);
     Optional<String> cluster = Optional.of(directory.cluster());
     Optional<RecoveryFiles> files = recoveryFiles();
@@ -148,7 +185,7 @@ public final class ScheduledBackups {
           file,
           out -> {
             try {
-              revision[0] = backup.write(out, schedule.key(), files, cluster);
+              revision[0] = backup.write(out, key, files, cluster);
             } catch (StorageException e) {
               throw new IOException(e.getMessage(), e);
             }
@@ -175,7 +212,8 @@ public final class ScheduledBackups {
       return Optional.empty();
     }
     RecoveryFileCollector.Result result = RecoveryFileCollector.collect(schedule.keysFrom().get());
-    for (String file : result.skipped()) {
+    skippedFiles = result.skipped();
+    for (String file : skippedFiles) {
       LOG.atWarn().addKeyValue("file", file).log("cannot include a file in the backup");
     }
     return Optional.of(result.files());
@@ -183,7 +221,7 @@ public final class ScheduledBackups {
 
   /// Returns the time of the newest backup. Ignores times in the future, which come from a clock
   /// that was ahead.
-  private Optional<Instant> newestBackupTime(Instant now) throws IOException, StorageException {
+  private Optional<Instant> newestBackupTime(Instant now) throws IOException {
     return directory.ownBackups().stream()
         .filter(OwnBackup::isFinished)
         .map(OwnBackup::time)
@@ -191,8 +229,39 @@ public final class ScheduledBackups {
         .max(Comparator.naturalOrder());
   }
 
-  /// Removes old backups, and unfinished ones that a crash left.
-  private void removeOld(Instant now) throws IOException, StorageException {
+  /// Removes the backups that exceed the [BackupBudget] since the store or other files have grown.
+  private void giveWayToStore(Instant now) throws IOException {
+    List<Path> backups = finishedBackups(now);
+    OptionalLong free = freeBytes.get();
+    if (free.isPresent() && !backups.isEmpty()) {
+      OptionalInt surplus = BackupBudget.surplus(sizes(backups), 0, free.getAsLong());
+      remove(backups.subList(0, surplus.orElse(backups.size() - 1)), "disk space");
+    }
+  }
+
+  /// @throws IOException if a new backup would exceed the [BackupBudget]
+  private void makeRoom(Instant now) throws IOException, StorageException {
+    List<Path> finished = finishedBackups(now);
+    OptionalLong free = freeBytes.get();
+    if (free.isEmpty()) {
+      return;
+    }
+    // In a directory that the administrator has chosen, only --backup-keep removes backups.
+    List<Path> removable = schedule.isInDataDirectory() ? finished : List.of();
+    long size = storage.maintenance().status().bytesInUse();
+    int surplus =
+        BackupBudget.surplus(sizes(removable), size, free.getAsLong())
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        ("a backup of about %d MiB would leave too little of the free %d MiB for"
+                                + " the store; free disk space, or set --backup-dir to another disk")
+                            .formatted(Math.ceilDiv(size, 1 << 20), free.getAsLong() >> 20)));
+    remove(removable.subList(0, surplus), "disk space");
+  }
+
+  /// Returns the backups, the oldest first, and removes unfinished ones that a crash left.
+  private List<Path> finishedBackups(Instant now) throws IOException {
     List<Path> finished = new ArrayList<>();
     List<OwnBackup> backups = new ArrayList<>(directory.ownBackups());
     // Backups with a time in the future, from a clock that was ahead, count as the oldest.
@@ -204,9 +273,24 @@ public final class ScheduledBackups {
         Files.delete(own.file());
       }
     }
-    for (Path old : finished.subList(0, Math.max(0, finished.size() - schedule.keep()))) {
+    return finished;
+  }
+
+  private static List<Long> sizes(List<Path> files) throws IOException {
+    List<Long> sizes = new ArrayList<>();
+    for (Path file : files) {
+      sizes.add(Files.size(file));
+    }
+    return sizes;
+  }
+
+  private static void remove(List<Path> backups, String limit) throws IOException {
+    for (Path old : backups) {
       Files.delete(old);
-      LOG.atInfo().addKeyValue("file", old).log("removed an old backup");
+      LOG.atInfo()
+          .addKeyValue("file", old)
+          .addKeyValue("limit", limit)
+          .log("removed an old backup");
     }
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.cluster.rotation;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.cluster.backup.BackupKeySource;
 import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.CaRotation;
@@ -21,7 +22,10 @@ public enum DerivedKey {
   /// The CA of the etcd endpoint.
   ETCD_CA("etcd/ca.crt", "--etcd-port"),
   /// The key for Secrets.
-  SECRETS(SecretsKeyFile.NAME, "--encrypt-secrets");
+  SECRETS(SecretsKeyFile.NAME, "--encrypt-secrets"),
+
+  /// The key for backups.
+  BACKUP(BackupKeySource.Generated.NAME, "--scheduled-backups");
 
   @JsonValue private final String file;
   private final String flag;
@@ -42,6 +46,7 @@ public enum DerivedKey {
     switch (this) {
       case ETCD_CA -> EtcdPki.createCaIfMissing(directory);
       case SECRETS -> SecretsKeyFile.create(directory);
+      case BACKUP -> new BackupKeySource.Generated(directory).createIfMissing();
     }
   }
 

@@ -33,6 +33,7 @@ class RecoveryFilesTest {
           Map.of("name", "a", "token-auth-file", "/etc/tokens.csv"),
           Map.of("restored-config/token-auth-file", "/etc/tokens.csv"),
           List.of("storage.postgres"),
+          Optional.empty(),
           Map.of("postgres", "1.0"));
   private static final RecoveryFiles FILES =
       new RecoveryFiles(
@@ -137,7 +138,8 @@ class RecoveryFilesTest {
     Files.writeString(pki.resolve("copy of ca.key"), "");
     Files.write(pki.resolve("large"), new byte[5 << 20]);
     String gone = data.resolve("gone").toString();
-    new RecordedSettings(Map.of(), Map.of("restored-config/a", gone), List.of(), Map.of())
+    new RecordedSettings(
+            Map.of(), Map.of("restored-config/a", gone), List.of(), Optional.empty(), Map.of())
         .writeTo(data);
 
     RecoveryFileCollector.Result result =
@@ -158,6 +160,18 @@ class RecoveryFilesTest {
          "sections": ["storage.postgres"], "plugins": {"postgres": "1.0"}}
         """);
     assertThat(RecordedSettings.read(data)).contains(SETTINGS);
+
+    Files.writeString(
+        file,
+        """
+        {"settings": {}, "files": {}, "sections": ["admission.a"],
+         "sectionValues": {"admission": {"a": {"b": 1}}}, "plugins": {}}
+        """);
+    RecordedSettings withSections = RecordedSettings.read(data).orElseThrow();
+    assertThat(withSections.sectionValues().orElseThrow().integer("admission", "a", "b"))
+        .contains(1L);
+    withSections.writeTo(data);
+    assertThat(RecordedSettings.read(data)).contains(withSections);
 
     Files.writeString(file, "{");
     assertThat(

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.cluster.backup.BackupKeySource;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.testing.Tier;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +21,9 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +40,9 @@ class ScheduledBackupsTest {
   private final FakeBackend storage = new FakeBackend();
   private final Metrics metrics = new Metrics();
   private final SetClock clock = new SetClock();
+
+  /// The free space of the disk without backups.
+  private long spaceBytes = Long.MAX_VALUE;
 
   @AfterEach
   void close() {
@@ -64,11 +73,33 @@ class ScheduledBackupsTest {
     }
   }
 
-  private ScheduledBackups backups(Path directory, int keep, Optional<BackupKey> key) {
+  private static BackupSchedule schedule(
+      Path directory, int keep, Optional<BackupKeySource> key, Optional<BackupHook> hook) {
+    return new BackupSchedule(
+        directory, /* isInDataDirectory= */ false, INTERVAL, keep, key, Optional.empty(), hook);
+  }
+
+  private ScheduledBackups backups(Path directory, int keep, Optional<BackupKeySource> key) {
+    return backups(folder, schedule(directory, keep, key, Optional.empty()));
+  }
+
+  private ScheduledBackups inDataDirectory() {
     return backups(
         folder,
         new BackupSchedule(
-            directory, INTERVAL, keep, key, Optional.empty(), Optional.empty(), (_, _) -> {}));
+            folder.resolve("b"),
+            /* isInDataDirectory= */ true,
+            INTERVAL,
+            7,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
+  }
+
+  private OptionalLong freeBytes() {
+    File[] files =
+        Objects.requireNonNullElse(folder.resolve("b").toFile().listFiles(), new File[0]);
+    return OptionalLong.of(spaceBytes - Stream.of(files).mapToLong(File::length).sum());
   }
 
   private ScheduledBackups backups(Path data, BackupSchedule schedule) {
@@ -77,6 +108,7 @@ class ScheduledBackupsTest {
         storage,
         new StoreBackup(storage, new ServerIdentity("n", "v", "fake"), clock, new Random(1)),
         new BackupIdentity(data),
+        this::freeBytes,
         clock,
         metrics.meters("backup"));
   }
@@ -198,14 +230,7 @@ class ScheduledBackupsTest {
     ScheduledBackups other =
         backups(
             Files.createDirectory(folder.resolve("other")),
-            new BackupSchedule(
-                folder.resolve("b"),
-                INTERVAL,
-                1,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                (_, _) -> {}));
+            schedule(folder.resolve("b"), 1, Optional.empty(), Optional.empty()));
 
     for (int i = 0; i < 3; i++) {
       other.backUpIfNeeded();
@@ -221,12 +246,10 @@ class ScheduledBackupsTest {
   @Test
   void theIdentityInADataDirectoryIsRead() throws Exception {
     Files.writeString(folder.resolve("backup-ids"), "before-migrate\ncurrent\n");
-    Files.createFile(folder.resolve("restored"));
 
     BackupIdentity identity = new BackupIdentity(folder);
 
     assertThat(identity.ids(storage)).containsExactly("before-migrate", "current");
-    assertThat(identity.isRestored()).isTrue();
   }
 
   @Test
@@ -236,14 +259,7 @@ class ScheduledBackupsTest {
     ScheduledBackups next =
         backups(
             Files.createDirectory(folder.resolve("next")),
-            new BackupSchedule(
-                folder.resolve("b"),
-                INTERVAL,
-                1,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                (_, _) -> {}));
+            schedule(folder.resolve("b"), 1, Optional.empty(), Optional.empty()));
     clock.pass(Duration.ofHours(1));
     assertThat(next.backUpIfNeeded()).isEqualTo(Duration.ofHours(5));
     clock.pass(Duration.ofHours(5));
@@ -266,6 +282,63 @@ class ScheduledBackupsTest {
     membership.self = "a";
     assertThat(backups.backUpIfNeeded()).isEqualTo(INTERVAL);
     assertThat(files()).hasSize(1);
+  }
+
+  @Test
+  void everyServerThatHasALeaderBacksUpIntoItsDataDirectory() throws Exception {
+    FakeMembership membership = new FakeMembership();
+    membership.self = "b";
+    storage.membership = Optional.of(membership);
+    storage.failure = Optional.of(new StorageException(StorageException.Code.NO_LEADER, "none"));
+    ScheduledBackups backups = inDataDirectory();
+    assertThat(backups.backUpIfNeeded()).isLessThan(Duration.ofMinutes(1));
+    assertThat(folder.resolve("b")).doesNotExist();
+
+    storage.failure = Optional.empty();
+    assertThat(backups.backUpIfNeeded()).isEqualTo(INTERVAL);
+    assertThat(files()).hasSize(1);
+  }
+
+  private void storeHas(int bytes) throws Exception {
+    storage.snapshot = new byte[bytes];
+    var _ = InternalKeys.put(storage.store(), Bytes.utf8("key"), Bytes.wrap(storage.snapshot));
+  }
+
+  @Test
+  void backupsTakeAQuarterOfTheSpaceAndGiveWayToTheStore() throws Exception {
+    storeHas(10_000);
+    spaceBytes = 4 * 35_000;
+    ScheduledBackups backups = inDataDirectory();
+    for (int i = 0; i < 5; i++) {
+      clock.pass(INTERVAL);
+      backups.backUpIfNeeded();
+    }
+    assertThat(files()).hasSize(3);
+    String newest = files().getLast();
+
+    spaceBytes = 4 * 25_000;
+    backups.backUpIfNeeded();
+    assertThat(files()).hasSize(2);
+
+    spaceBytes = 20_000;
+    clock.pass(INTERVAL);
+    backups.backUpIfNeeded();
+    assertThat(files()).containsExactly(newest);
+    assertThat(backups.lastBackupFailure().orElseThrow()).contains("too little", "--backup-dir");
+  }
+
+  @Test
+  void aChosenDirectoryOnTheStoresDiskLosesNoBackupForSpace() throws Exception {
+    storeHas(10_000);
+    spaceBytes = 65_000;
+    ScheduledBackups backups = backups(7);
+    for (int i = 0; i < 5; i++) {
+      clock.pass(INTERVAL);
+      backups.backUpIfNeeded();
+    }
+
+    assertThat(files()).hasSize(3).startsWith("binnacle-20260302T050000.000Z.backup");
+    assertThat(backups.lastBackupFailure()).isPresent();
   }
 
   @Test
@@ -293,7 +366,11 @@ class ScheduledBackupsTest {
     Path keyFile = Files.write(folder.resolve("key"), new byte[32]);
     Optional<BackupKey> key = Optional.of(BackupKey.read(keyFile));
     storage.snapshot = "a secret".getBytes(StandardCharsets.US_ASCII);
-    backups(folder.resolve("b"), 7, key).backUpIfNeeded();
+    backups(
+            folder.resolve("b"),
+            7,
+            key.map(found -> new BackupKeySource.Configured(keyFile, found)))
+        .backUpIfNeeded();
     Path file = folder.resolve("b").resolve(files().getFirst());
     assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain("secret");
     try (BackupInput in = BackupFile.open(file, key)) {
@@ -312,21 +389,23 @@ class ScheduledBackupsTest {
 
   private ScheduledBackups withHook(Path directory, String script) throws Exception {
     Optional<BackupHook> hook = Optional.of(hook(script, Duration.ofMinutes(1)));
-    return backups(
-        folder,
-        new BackupSchedule(
-            directory, INTERVAL, 7, Optional.empty(), Optional.empty(), hook, (_, _) -> {}));
+    return backups(folder, schedule(directory, 7, Optional.empty(), hook));
   }
 
   @Test
   void theHookGetsEachBackupOnceAsOneArgument() throws Exception {
     Path directory = folder.resolve("a b;$(touch x)*");
-    ScheduledBackups backups = withHook(directory, "test -s \"$1\" && echo \"$#:$1\" >> runs");
+    ScheduledBackups backups =
+        withHook(directory, "test -s \"$1\" && echo \"$#:$1:$BINNACLE_CLUSTER_ID\" >> runs");
     assertThat(backups.runOnce()).isEqualTo(INTERVAL);
     clock.pass(Duration.ofHours(1));
     backups.runOnce();
     assertThat(Files.readAllLines(folder.resolve("runs")))
-        .containsExactly("1:" + directory.resolve("binnacle-20260301T230000.000Z.backup"));
+        .containsExactly(
+            "1:%s:%s"
+                .formatted(
+                    directory.resolve("binnacle-20260301T230000.000Z.backup"),
+                    new BackupIdentity(folder).ids(storage).getLast()));
     assertThat(backups.lastHookFailure()).isEmpty();
     assertThat(backups.newestBackup()).contains(Instant.parse("2026-03-01T23:00:00Z"));
   }
@@ -358,15 +437,19 @@ class ScheduledBackupsTest {
   void onlyTheEndOfAHooksOutputIsKept() throws Exception {
     BackupHook hook =
         hook("read -r input; printf %01000000d 0; echo last >&2; exit 1", Duration.ofMinutes(1));
-    assertThat(hook.run(folder).orElseThrow().output())
+    assertThat(hook.run(folder, "id").orElseThrow().output())
         .isEqualTo("0".repeat(BackupHook.MAX_OUTPUT_BYTES - "last\n".length()) + "last");
   }
 
   @Test
   void aHookThatHangsIsKilled() throws Exception {
     BackupHook hook = hook("while :; do :; done", Duration.ofMillis(300));
-    assertThat(hook.run(folder).orElseThrow().reason()).contains("killed");
-    assertThat(new BackupHook(folder.resolve("gone"), INTERVAL).run(folder).orElseThrow().reason())
+    assertThat(hook.run(folder, "id").orElseThrow().reason()).contains("killed");
+    assertThat(
+            new BackupHook(folder.resolve("gone"), INTERVAL)
+                .run(folder, "id")
+                .orElseThrow()
+                .reason())
         .startsWith("could not be started");
   }
 }

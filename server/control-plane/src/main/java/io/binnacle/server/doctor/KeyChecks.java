@@ -1,5 +1,7 @@
 package io.binnacle.server.doctor;
 
+import io.binnacle.cluster.backup.BackupException;
+import io.binnacle.cluster.backup.BackupKeySource;
 import io.binnacle.cluster.backup.RecordedSettings;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Finding;
@@ -106,6 +108,17 @@ public final class KeyChecks {
                 .about("sa.pub"));
   }
 
+  private Optional<String> backupKeyId() {
+    try {
+      return options.maintenance().backupKey().orElse(null)
+              instanceof BackupKeySource.Generated generated
+          ? Optional.of(generated.read().id())
+          : Optional.empty();
+    } catch (BackupException reportedByTheGuard) {
+      return Optional.empty();
+    }
+  }
+
   /// Returns the fingerprints that must be equal on all servers, by their names in reports.
   Map<String, List<String>> fingerprints() {
     Map<String, List<String>> byName = new HashMap<>();
@@ -121,6 +134,7 @@ public final class KeyChecks {
                     .ifPresent(key -> byName.put(SharedSettings.KEY_OF + ca.id(), List.of(key)));
               }
             });
+    backupKeyId().ifPresent(id -> byName.put(SharedSettings.KEY_OF + "backups", List.of(id)));
     byName.put(
         SharedSettings.KEY_OF + "service account tokens",
         tokenKeys.get().accepted().stream().map(KeyFiles::fingerprint).toList());

@@ -10,7 +10,6 @@ import io.binnacle.cluster.maintenance.StorageHealthChecks;
 import io.binnacle.cluster.maintenance.StorageQuota;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.storage.FileProblem;
-import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
@@ -120,10 +119,28 @@ public final class ResourceChecks {
   private List<Finding> backupFindings(Instant now) {
     Optional<BackupSchedule> schedule = options.maintenance().backups();
     if (schedule.isEmpty()) {
-      return List.of(Check.BACKUP.info("scheduled backups are disabled", "set --backup-dir"));
+      return List.of(
+          Check.BACKUP.info("scheduled backups are disabled", "set --scheduled-backups"));
     }
     List<Finding> findings = new ArrayList<>();
     Optional<ScheduledBackups> running = backups.get();
+    if (running.isPresent() && schedule.get().isInDataDirectory()) {
+      findings.add(
+          Check.BACKUP
+              .info(
+                  "scheduled backups are only in the data directory, and are lost with it",
+                  "set --backup-dir and --backup-key-file, or copy the backups and their key"
+                      + " elsewhere")
+              .about("location"));
+    }
+    for (String file : running.map(ScheduledBackups::skippedFiles).orElse(List.of())) {
+      findings.add(
+          Check.BACKUP
+              .warning(
+                  "the last scheduled backup lacks " + file,
+                  "make it a regular file that the server can read, or remove it")
+              .about(file));
+    }
     running
         .flatMap(ScheduledBackups::lastBackupFailure)
         .map(
@@ -142,13 +159,11 @@ public final class ResourceChecks {
                     "the backup hook failed: " + cause,
                     "fix the program in --backup-hook; the server retries it"))
         .ifPresent(findings::add);
-    // Only the leader follows the backup directory.
-    if (storage.leadership().map(Leadership::isLeader).orElse(true)) {
-      running
-          .flatMap(ScheduledBackups::newestBackup)
-          .flatMap(newest -> FileChecks.backupAge(newest, schedule.get().interval(), now))
-          .ifPresent(findings::add);
-    }
+    running
+        .filter(ScheduledBackups::isThisServersTurn)
+        .flatMap(ScheduledBackups::newestBackup)
+        .flatMap(newest -> FileChecks.backupAge(newest, schedule.get().interval(), now))
+        .ifPresent(findings::add);
     return findings;
   }
 }

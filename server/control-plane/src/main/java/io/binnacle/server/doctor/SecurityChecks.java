@@ -2,6 +2,7 @@ package io.binnacle.server.doctor;
 
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.doctor.Severity;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.server.options.EtcdEndpointOptions;
 import io.binnacle.server.options.ServerOptions;
@@ -22,7 +23,9 @@ final class SecurityChecks {
     if (options.maintenance().backups().filter(backups -> backups.key().isEmpty()).isPresent()) {
       findings.add(
           CHECK
-              .info("scheduled backups are not encrypted", "set --backup-key-file")
+              .info(
+                  "scheduled backups are not encrypted",
+                  "remove --backup-include-keys=false, or set --backup-key-file")
               .about("backup-encryption"));
     }
     if (options.etcd().filter(EtcdEndpointOptions::hasInsecurePort).isPresent()) {
@@ -60,11 +63,14 @@ final class SecurityChecks {
               .about("static-credentials"));
     }
     if (encryption.isOff()) {
+      boolean isIntended = options.peers().isEmpty() || options.encryption().acceptsPlainSecrets();
       findings.add(
           CHECK
-              .info(
+              .finding(
+                  isIntended ? Severity.INFO : Severity.WARNING,
                   "Secrets are not encrypted at rest",
-                  "set --encrypt-secrets or --encryption-provider-config")
+                  "restart each server with --encrypt-secrets, and run \"binnacle secrets"
+                      + " reencrypt\"; to accept plain text, set --encrypt-secrets=false")
               .about("secret-encryption"));
     }
     if (options.audit().policy().isEmpty()) {

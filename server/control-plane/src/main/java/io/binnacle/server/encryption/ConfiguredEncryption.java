@@ -2,6 +2,7 @@ package io.binnacle.server.encryption;
 
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.apis.KubernetesApi;
+import io.binnacle.cluster.keys.EncryptedResources;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
@@ -33,17 +34,21 @@ import java.util.function.Supplier;
 /// that loads the file.
 public final class ConfiguredEncryption {
   private final Path file;
+  private final Optional<Path> generated;
   private final Optional<String> keyProvider;
   private final EncryptionFactory factory;
   private final ConfigurationMetrics metrics;
-  private boolean isLoaded;
+  private Optional<Encryption> loaded = Optional.empty();
 
+  /// @param generated the file of `--encrypt-secrets`, if `file` is another one; need not exist
   private ConfiguredEncryption(
       Path file,
+      Optional<Path> generated,
       Optional<String> keyProvider,
       EncryptionFactory factory,
       ConfigurationMetrics metrics) {
     this.file = file;
+    this.generated = generated;
     this.keyProvider = keyProvider;
     this.factory = factory;
     this.metrics = metrics;
@@ -116,7 +121,11 @@ public final class ConfiguredEncryption {
     }
     ConfiguredEncryption configured =
         new ConfiguredEncryption(
-            encryption.configurationFile().orElse(own), keyProvider, factory, metrics);
+            encryption.configurationFile().orElse(own),
+            encryption.configurationFile().map(_ -> own),
+            keyProvider,
+            factory,
+            metrics);
     if (encryption.configurationFile().isEmpty() || encryption.automaticReload()) {
       return files.watch(List.of(configured.file), configured::load);
     }
@@ -168,20 +177,42 @@ public final class ConfiguredEncryption {
   }
 
   private Encryption load() throws SpiException {
-    return ObjectFile.load(file, metrics, /* isReload= */ isLoaded, this::create);
+    return ObjectFile.load(file, metrics, /* isReload= */ loaded.isPresent(), this::create);
   }
 
   private Encryption create(ObjectValue content) throws SpiException {
     EncryptionConfiguration configuration = EncryptionConfiguration.of(content, keyProvider);
-    boolean isReload = isLoaded;
+    boolean isReload = loaded.isPresent();
     if (!isReload) {
       requireUse(keyProvider, configuration);
     }
-    Encryption encryption = factory.create(configuration);
+    if (generated.filter(Files::exists).isPresent()) {
+      configuration = configuration.withGeneratedKeys(read(generated.get(), Optional.empty()));
+    }
+    Encryption encryption = factory.create(configuration, () -> stillHas(content));
+    List<String> dropped =
+        encryption
+            .rules()
+            .withoutKeys(loaded.map(old -> old.rules().encrypted()).orElse(List.of()));
+    if (!dropped.isEmpty()) {
+      throw SpiException.misconfigured(
+          "has no key for %s, which the server encrypts; %s"
+              .formatted(String.join(", ", dropped), EncryptedResources.HOW_TO_DISABLE));
+    }
     if (isReload && encryption.keyServiceProblem().isPresent()) {
       throw SpiException.misconfigured(encryption.keyServiceProblem().get());
     }
-    isLoaded = true;
+    loaded = Optional.of(encryption);
     return encryption;
+  }
+
+  /// Any thread may call this.
+  private boolean stillHas(ObjectValue content) {
+    try {
+      // A pipe cannot be read again, and nobody can edit it.
+      return !Files.isRegularFile(file) || ObjectFile.read(file, content::equals);
+    } catch (SpiException unusable) {
+      return false;
+    }
   }
 }

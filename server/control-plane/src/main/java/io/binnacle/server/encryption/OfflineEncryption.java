@@ -14,10 +14,10 @@ import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,19 +48,27 @@ public final class OfflineEncryption implements AutoCloseable {
   /// never contacts a key service.
   ///
   /// @param content the file's content; empty if there is none
+  /// @param generated the content of the file of `--encrypt-secrets`; empty if there is none
   /// @param keyProvider the name of a plugin's key provider, which the file may refer to
   public static OfflineEncryption ofLocalKeys(
-      Optional<Bytes> content, Optional<String> keyProvider, Clock clock) throws SpiException {
-    if (content.isEmpty()) {
-      return none();
-    }
-    ObjectValue parsed = ObjectFile.parse("its content", content.get().unsafeArray());
+      Optional<Bytes> content, Optional<Bytes> generated, Optional<String> keyProvider, Clock clock)
+      throws SpiException {
+    EncryptionConfiguration configuration =
+        content.isPresent()
+            ? parse(content, keyProvider).withGeneratedKeys(parse(generated, Optional.empty()))
+            : parse(generated, Optional.empty());
     return open(
         new EncryptionConfiguration(
-            EncryptionConfiguration.of(parsed, keyProvider).rules().stream()
-                .map(OfflineEncryption::withoutKeyServices)
-                .toList()),
+            configuration.rules().stream().map(OfflineEncryption::withoutKeyServices).toList()),
         clock);
+  }
+
+  private static EncryptionConfiguration parse(
+      Optional<Bytes> content, Optional<String> keyProvider) throws SpiException {
+    return content.isEmpty()
+        ? new EncryptionConfiguration(List.of())
+        : EncryptionConfiguration.of(
+            ObjectFile.parse("its content", content.get().unsafeArray()), keyProvider);
   }
 
   private static Rule withoutKeyServices(Rule rule) {

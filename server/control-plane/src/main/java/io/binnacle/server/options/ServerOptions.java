@@ -19,6 +19,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,9 +181,14 @@ public record ServerOptions(
   }
 
   public KeyDirectory sharedKeys() {
-    boolean hasOwnKeys =
-        encryption.configurationFile().isPresent() || encryption.keyProvider().isPresent();
-    return new KeyDirectory(dataDirectory, hasOwnKeys ? Set.of(SharedKey.SECRETS) : Set.of());
+    Set<SharedKey> unused = EnumSet.noneOf(SharedKey.class);
+    if (encryption.configurationFile().isPresent() || encryption.keyProvider().isPresent()) {
+      unused.add(SharedKey.SECRETS);
+    }
+    if (!maintenance.hasGeneratedBackupKey()) {
+      unused.add(SharedKey.BACKUP);
+    }
+    return new KeyDirectory(dataDirectory, Set.copyOf(unused));
   }
 
   public KubernetesFeatures features() {

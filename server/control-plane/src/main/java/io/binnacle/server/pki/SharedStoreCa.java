@@ -1,5 +1,8 @@
 package io.binnacle.server.pki;
 
+import io.binnacle.cluster.keys.AcceptedNewKeys;
+import io.binnacle.cluster.keys.SharedKey;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.files.PemFile;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.server.lifecycle.StartException;
@@ -28,9 +31,8 @@ import org.slf4j.LoggerFactory;
 /// and tokens of the others, and give its own CA to pods as soon as it leads. Members of a
 /// replicated store need no such check: without the keys they cannot connect.
 ///
-/// The leader keeps the hashes of its CAs in the store, and every other server compares them with
-/// its own at its start. A server that starts alone leads, so a store remains usable after its keys
-/// are lost. Thread-safe.
+/// The leader keeps the hashes of its CAs in the store, and every server compares them with its own
+/// at its start. Only [AcceptedNewKeys] let a server that starts alone replace them. Thread-safe.
 public final class SharedStoreCa {
   private static final Logger LOG = LoggerFactory.getLogger(SharedStoreCa.class);
   private static final Bytes KEY = Bytes.utf8("/binnacle/authority-of-leader");
@@ -39,6 +41,7 @@ public final class SharedStoreCa {
 
   private final StorageBackend storage;
   private final Path file;
+  private final AcceptedNewKeys newKeys;
 
   /// The CAs of a server. Stored as lines: the name, then the hashes.
   private record CaHashes(String server, List<String> hashes) {
@@ -59,15 +62,16 @@ public final class SharedStoreCa {
   private SharedStoreCa(StorageBackend storage, Path dataDirectory) {
     this.storage = storage;
     this.file = dataDirectory.resolve("pki").resolve("ca.crt");
+    this.newKeys = new AcceptedNewKeys(dataDirectory);
   }
 
   /// Checks this server's CA, and publishes it from then on whenever this server leads. Does
   /// nothing unless the started store is shared. Waits for a leader.
   ///
-  /// @throws StartException when the leader has another CA
+  /// @throws StartException when the store is used with another CA
   public static void enforce(StorageBackend storage, Path dataDirectory, BackgroundTasks background)
       throws SpiException, InterruptedException {
-    if (storage.leadership().isPresent() && storage.membership().isEmpty()) {
+    if (isShared(storage)) {
       SharedStoreCa check = new SharedStoreCa(storage, dataDirectory);
       while (!check.tryCheck()) {
         Thread.sleep(POLL_INTERVAL);
@@ -76,11 +80,35 @@ public final class SharedStoreCa {
     }
   }
 
+  /// Deletes the record from a store that was migrated or restored from a shared one. There, it
+  /// would miss a rotation, and lock the servers out after a return to a shared store.
+  static void forgetUnlessShared(StorageBackend storage) throws StorageException {
+    if (!isShared(storage) && InternalKeys.localRevision(storage.store(), KEY) > 0) {
+      var _ =
+          storage
+              .store()
+              .commit(new Commit(List.of(), List.of(new Change.Delete(KEY)), Deadline.usual()));
+    }
+  }
+
+  static boolean isShared(StorageBackend storage) {
+    return storage.leadership().isPresent() && storage.membership().isEmpty();
+  }
+
   /// Returns false while the leader or its CAs are unknown.
   private boolean tryCheck() throws SpiException {
     Leadership leadership = storage.leadership().orElseThrow();
     CaHashes own = own(leadership);
     try {
+      if (published().filter(own::hasNoneOf).isPresent() && !newKeys.contains(SharedKey.CA)) {
+        throw new StartException(
+            ErrorKind.CALLER,
+            file
+                + ": the store belongs to a cluster with a different CA. For a new cluster, use"
+                + " another database or --etcd-prefix. To add this server, start it with --join"
+                + " and an empty --data-dir. If all servers are lost, run \"binnacle adopt\" with"
+                + " an empty --data-dir");
+      }
       // While the store is full, there may be no leader, or one that cannot publish.
       StorageHealth health = storage.health();
       if (health.readable() && !health.writable() && published().filter(own::hasNoneOf).isEmpty()) {

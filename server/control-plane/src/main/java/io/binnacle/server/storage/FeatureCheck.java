@@ -33,7 +33,7 @@ public final class FeatureCheck {
   }
 
   /// Checks that this release knows all features in use, which a later one may have turned on.
-  void requireKnown() throws SpiException, InterruptedException {
+  public void requireKnown() throws SpiException, InterruptedException {
     List<String> unknown = new ArrayList<>(StoreRetries.whileUnavailable(features::inUse));
     unknown.removeAll(ThisRelease.get().features());
     if (!unknown.isEmpty()) {

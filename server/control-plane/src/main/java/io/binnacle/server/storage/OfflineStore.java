@@ -28,6 +28,7 @@ import io.binnacle.spi.storage.Salvage;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
+import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.tls.PeerSettings;
 import java.io.IOException;
@@ -201,14 +202,7 @@ public final class OfflineStore implements AutoCloseable {
     if (salvaged.isPresent()) {
       return salvaged.get();
     }
-    try {
-      storage.start();
-    } catch (StorageException e) {
-      // Without a server, the store has the name of this machine, which is also a server's default.
-      throw isShared() && e.reason() == StorageException.Code.MEMBER
-          ? usedByOthers("one with the name of this machine")
-          : e;
-    }
+    startAsThisMachine();
     try {
       requireNoOtherServers();
       // All at one revision, since a lease may expire meanwhile.
@@ -222,6 +216,36 @@ public final class OfflineStore implements AutoCloseable {
           revision, page.entries().size() + page.remaining(), digest, Optional.empty());
     } finally {
       storage.close();
+    }
+  }
+
+  /// Work on a started store.
+  @FunctionalInterface
+  public interface StoreWork {
+    void run(Store store) throws SpiException, IOException;
+  }
+
+  /// Starts the store as a server would, runs the work, and closes the store.
+  ///
+  /// @throws SpiException also when other servers use a shared store
+  public void whileAlone(StoreWork work) throws SpiException, IOException {
+    startAsThisMachine();
+    try {
+      requireNoOtherServers();
+      work.run(storage.store());
+    } finally {
+      storage.close();
+    }
+  }
+
+  private void startAsThisMachine() throws SpiException {
+    try {
+      storage.start();
+    } catch (StorageException e) {
+      // Without a server, the store has the name of this machine, which is also a server's default.
+      throw isShared() && e.reason() == StorageException.Code.MEMBER
+          ? usedByOthers("one with the name of this machine")
+          : e;
     }
   }
 

@@ -29,7 +29,6 @@ public record StorageComponents(
     ServerLeadership leadership,
     boolean existed,
     NewlyEnforcedObjects newlyEnforced,
-    FeatureSettings features,
     Supplier<Encryption> encryption,
     Optional<ServerRotation> rotation,
     Optional<EtcdEndpointLifecycle> etcd) {

@@ -1,10 +1,5 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.manifests.DumpPermit;
-import io.binnacle.views.core.v1.Node;
-import java.util.stream.StreamSupport;
-import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apis.EngineOptions;
 import io.binnacle.apis.admissionregistration.PolicyParameterCheck;
@@ -28,10 +23,13 @@ import io.binnacle.dashboard.DashboardStore;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.engine.ResourceEngine;
 import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.RecentChanges;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.manifests.DumpPermit;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.server.options.ServerOptions;
@@ -40,8 +38,10 @@ import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.views.core.v1.Node;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.StreamSupport;
 
 /// Loads the API objects of a started store, and wires the operations on them.
 public final class StoreLoader {
@@ -64,9 +64,8 @@ public final class StoreLoader {
     this.store = store;
   }
 
-  /// Waits for a quorum.
-  public OpenStore load(StoreServices services, RequestComponents requests)
-      throws SpiException, InterruptedException {
+  /// Waits for a quorum, and stops a server whose mode or settings do not fit the store.
+  public void check(StoreServices services) throws SpiException, InterruptedException {
     StorageBackend storage = store.observed();
     if (store.existed()) {
       StoreOnlyData.requireNotStoreOnly(storage.store(), options.dataDirectory());
@@ -80,6 +79,12 @@ public final class StoreLoader {
       DumpPermit.grantIfNew(storage.store(), options.manifests());
     }
     version.requireRecorded(services.versions().orElseThrow());
+  }
+
+  /// Must follow [#check].
+  public OpenStore load(StoreServices services, RequestComponents requests)
+      throws SpiException, InterruptedException {
+    StorageBackend storage = store.observed();
     StorageBackend forObjects = services.maintenance().storageForObjects();
     ObjectStore objects =
         new ObjectStore(

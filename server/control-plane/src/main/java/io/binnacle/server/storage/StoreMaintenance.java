@@ -1,6 +1,7 @@
 package io.binnacle.server.storage;
 
 import io.binnacle.apimachinery.storage.WrappedBackend;
+import io.binnacle.cluster.keys.EncryptedResources;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
@@ -20,6 +21,7 @@ import io.binnacle.controllermanager.fence.FencedStore;
 import io.binnacle.encryption.EncryptedStore;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.Reencryption;
+import io.binnacle.files.FreeDiskSpace;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.registry.StaleStoredValues;
 import io.binnacle.kernel.request.PathHandler;
@@ -28,12 +30,18 @@ import io.binnacle.server.doctor.HeapCheck;
 import io.binnacle.server.doctor.ResourceChecks;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.runtime.ServerRuntime;
+import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -116,7 +124,10 @@ public final class StoreMaintenance {
   /// Returns the handler that encrypts stored objects again.
   PathHandler reencryptionHandler() {
     return new ReencryptionHandler(
-            new Reencryption(storage.store(), encryption), writeKeys, historyPurge)
+            new Reencryption(storage.store(), encryption),
+            writeKeys,
+            historyPurge,
+            new EncryptedResources(storage.store(), encryption))
         .routes();
   }
 
@@ -138,7 +149,7 @@ public final class StoreMaintenance {
       tasks.start("write-keys", writeKeys::run);
     }
     leaderChanges.ifPresent(changes -> tasks.start("leader-changes", changes::run));
-    scheduledBackups = server.maintenance().backups().map(this::backups);
+    scheduledBackups = server.maintenance().backups().filter(this::isPossible).map(this::backups);
     scheduledBackups.ifPresent(backups -> tasks.start("scheduled-backups", backups::run));
     return tasks;
   }
@@ -146,6 +157,31 @@ public final class StoreMaintenance {
   private ScheduledBackups backups(BackupSchedule schedule) {
     BackupIdentity origin = new BackupIdentity(server.dataDirectory());
     return new ScheduledBackups(
-        schedule, storage, backup, origin, runtime.clock(), runtime.metrics().meters("backup"));
+        schedule,
+        storage,
+        backup,
+        origin,
+        () -> freeBytesIfOnStoreDisk(schedule.directory()),
+        runtime.clock(),
+        runtime.metrics().meters("backup"));
+  }
+
+  /// Backups that the administrator has asked for fail visibly instead.
+  private boolean isPossible(BackupSchedule schedule) {
+    return !schedule.isInDataDirectory()
+        || storage.capabilities().containsAll(Set.of(Capability.DURABLE, Capability.SNAPSHOTS));
+  }
+
+  private OptionalLong freeBytesIfOnStoreDisk(Path backups) {
+    Path store = OfflineStore.directory(server.dataDirectory());
+    try {
+      // Even if the store has a disk of its own, the data directory has the keys.
+      boolean isShared =
+          backups.startsWith(server.dataDirectory())
+              || Files.getFileStore(backups).equals(Files.getFileStore(store));
+      return isShared ? FreeDiskSpace.of(backups) : OptionalLong.empty();
+    } catch (IOException unknown) {
+      return FreeDiskSpace.of(backups);
+    }
   }
 }

@@ -6,9 +6,11 @@ import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.server.options.AdvertisedAddress;
 import io.binnacle.server.options.ServerOptions;
+import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.HiddenPasswords;
 import io.binnacle.settings.Setting;
+import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.PeerSettings;
 import java.nio.file.Path;
@@ -74,8 +76,8 @@ public final class ServerSettings {
         extensions.admission(),
         ControllerSettings.of(configuration, plugins),
         Setting.FLOW_CONTROL.read(configuration),
-        MaintenanceSettings.of(configuration, data),
-        Setting.ENCRYPTION.read(configuration),
+        MaintenanceSettings.of(configuration, data, peers.isPresent()),
+        Setting.ENCRYPTION.read(configuration, createsCluster(peers, data)),
         Setting.AUDIT.read(configuration),
         configuration.path(Setting.TRACING_CONFIG_FILE),
         EtcdSettings.of(configuration),
@@ -88,6 +90,12 @@ public final class ServerSettings {
         shownFlags(configuration),
         KubernetesSettings.of(configuration),
         kubernetes.api());
+  }
+
+  private static boolean createsCluster(Optional<PeerSettings> peers, Path data)
+      throws SpiException {
+    return peers.filter(self -> self.entrance() instanceof Entrance.Init).isPresent()
+        && !OfflineStore.exists(data);
   }
 
   private static Map<String, String> shownFlags(Configuration configuration) {

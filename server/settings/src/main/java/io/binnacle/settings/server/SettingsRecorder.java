@@ -12,6 +12,7 @@ import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.Topic;
 import io.binnacle.settings.ownership.DirectoryTrust;
+import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,7 +68,13 @@ public final class SettingsRecorder {
     // A restored server uses the store that `restore` has filled, not the original's.
     Setting.ETCD_STORE.all().forEach(setting -> settings.remove(setting.key()));
     try {
-      new RecordedSettings(settings, files(settings), sections(configuration), versions(plugins))
+      ObjectValue sections = configuration.allSections().without(ExtensionPoint.STORAGE.key());
+      new RecordedSettings(
+              settings,
+              files(settings),
+              sections(configuration),
+              Optional.of(sections).filter(found -> !found.isEmpty()),
+              versions(plugins))
           .writeTo(data);
     } catch (IOException e) {
       LOG.atWarn()

@@ -156,6 +156,7 @@ class DoctorIT {
             server("a", List.of()),
             "--init",
             "--backup-dir=" + backups.resolve("below"),
+            "--backup-include-keys=false",
             "--backup-interval=5s",
             "--backup-hook=/bin/false");
     eventually(WITHIN, () -> run(a, "status").out().contains("the last scheduled backup failed"));

@@ -74,8 +74,7 @@ class MonitoringTest {
     server =
         ServerHere.start(
             folder.resolve("data"),
-            "--backup-dir",
-            folder.resolve("backups").toString(),
+            "--scheduled-backups",
             "--etcd-port",
             "0",
             "--controllers",

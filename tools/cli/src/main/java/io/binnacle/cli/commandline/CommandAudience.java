@@ -10,10 +10,10 @@ record CommandAudience(String title, List<String> commands) {
           of("Operator Developer Commands", "run with-cluster envtest envtest-assets kit explore"),
           of(
               "Administrator Commands",
-              "server member node status doctor log-level kubernetes kubeconfig token certs secrets"),
+              "init server member node status doctor log-level kubernetes kubeconfig token certs secrets"),
           of(
               "Backup and Storage Commands",
-              "backup restore verify scrub defragment recover bump-revision migrate import export"),
+              "backup restore verify scrub defragment recover adopt bump-revision migrate import export"),
           of("Other Commands", "config plugins aot-cache version completion"));
 
   private static CommandAudience of(String title, String commands) {

@@ -93,7 +93,17 @@ final class CommandTable {
             .withExample(
                 "Join a cluster with the output of \"binnacle member token\"",
                 "binnacle server --name b --bind-address 10.0.0.2 --join URL --token TOKEN"
-                    + " --ca-hash HASH"));
+                    + " --ca-hash HASH"),
+        command(
+                "init",
+                "Create a new cluster in an empty data directory, and exit. Takes the flags of the"
+                    + " server command.",
+                CommandSettings.MEMBER,
+                call -> ServerCommand.init(call, starter))
+            .withExample("Create a cluster", "binnacle init --name a --data-dir /var/lib/binnacle")
+            .withExample(
+                "Create the cluster of a configuration file",
+                "binnacle init --config binnacle.yaml"));
   }
 
   private static CommandDefinition validate() {

@@ -5,6 +5,8 @@ import static io.binnacle.cli.commandline.CommandDefinition.command;
 
 import io.binnacle.cli.command.Command;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.data.AdoptCommand;
+import io.binnacle.cli.command.data.AllowIncompleteFlag;
 import io.binnacle.cli.command.data.BackupCommand;
 import io.binnacle.cli.command.data.BackupKeyFlag;
 import io.binnacle.cli.command.data.BumpRevisionCommand;
@@ -14,6 +16,7 @@ import io.binnacle.cli.command.data.IncludeKeysFlag;
 import io.binnacle.cli.command.data.MigrateCommand;
 import io.binnacle.cli.command.data.RecoverCommand;
 import io.binnacle.cli.command.data.RestoreCommand;
+import io.binnacle.cli.command.data.RevisionBump;
 import io.binnacle.cli.command.data.VerifyCommand;
 import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.settings.Setting;
@@ -43,34 +46,41 @@ final class DataCommandTable {
                 Parameter.positional(
                     BackupCommand.FILE, "Backup file to write; \"-\" means standard output."),
                 BackupKeyFlag.PARAMETER,
-                IncludeKeysFlag.OF_BACKUP)
-            .withExample("Write a backup", "binnacle backup cluster.backup")
+                IncludeKeysFlag.OF_BACKUP,
+                AllowIncompleteFlag.PARAMETER)
             .withExample(
-                "Write an encrypted backup that includes the PKI",
-                "binnacle backup cluster.backup --key-file backup.key"),
+                "Write a backup that can rebuild the cluster",
+                "binnacle backup cluster.backup --key-file backup.key")
+            .withExample(
+                "Back up only the store, in plain text",
+                "binnacle backup store.backup --include-keys=false"),
         command(
                 "restore",
                 "Restore a backup into an empty data directory.",
                 CommandSettings.OFFLINE_STORE.withEtcdStore(),
                 quiet(RestoreCommand::run),
                 Parameter.positional(BackupCommand.FILE, "Backup file to restore."),
-                RestoreCommand.BUMP_PARAMETER,
+                RevisionBump.PARAMETER,
                 BackupKeyFlag.PARAMETER,
                 IncludeKeysFlag.OF_RESTORE)
-            .withExample("Restore a backup", "binnacle restore cluster.backup --data-dir restored")
             .withExample(
-                "Restore an encrypted backup",
-                "binnacle restore cluster.backup --data-dir restored --key-file backup.key"),
+                "Restore a backup",
+                "binnacle restore cluster.backup --data-dir restored --key-file backup.key")
+            .withExample(
+                "Restore a backup without keys, before you copy pki",
+                "binnacle restore store.backup --data-dir restored"),
         command(
                 "verify",
-                "Check the integrity of a backup or of a stopped server's data directory.",
+                "Check a backup, or a stopped server's data directory. A backup must be able to"
+                    + " rebuild its cluster.",
                 CommandSettings.OFFLINE_STORE,
                 quiet(VerifyCommand::run),
                 Parameter.positional(
                     VerifyCommand.SUBJECT, "Backup file or data directory to verify."),
                 BackupKeyFlag.PARAMETER,
-                VerifyCommand.PKI)
-            .withExample("Verify a backup", "binnacle verify cluster.backup")
+                VerifyCommand.PKI,
+                AllowIncompleteFlag.PARAMETER)
+            .withExample("Verify a backup", "binnacle verify cluster.backup --key-file backup.key")
             .withExample("Verify a data directory", "binnacle verify binnacle-data"));
   }
 
@@ -98,18 +108,29 @@ final class DataCommandTable {
             .withExample("Show the member's state and the confirmation code", "binnacle recover")
             .withExample("Recover the cluster from this member", "binnacle recover --confirm CODE"),
         command(
+                "adopt",
+                "Take over a store whose keys are lost. Recovers the keys from an external store, or"
+                    + " replaces them.",
+                CommandSettings.OFFLINE_STORE.withEtcdStore(),
+                quiet(AdoptCommand::run),
+                AdoptCommand.PARAMETERS)
+            .withExample(
+                "Recover the keys from the database of binnacle.yaml",
+                "binnacle adopt --config binnacle.yaml --key-file backup.key")
+            .withExample("Replace the keys of a restored cluster", "binnacle adopt --new-keys"),
+        command(
                 "bump-revision",
                 "Repair a PostgreSQL store that has lost commits. Afterward, no resource version is"
                     + " used twice. Stop all servers first.",
                 CommandSettings.STOPPED_STORE,
                 quiet(BumpRevisionCommand::run),
-                RestoreCommand.BUMP_PARAMETER)
+                RevisionBump.PARAMETER)
             .withExample(
                 "Repair the store after a restore with PostgreSQL's tools",
                 "binnacle bump-revision --config binnacle.yaml"),
         command(
                 "import",
-                "Import an etcd snapshot into an empty data directory, and write the old control"
+                "Import an etcd snapshot into an empty data directory. Writes the old control"
                     + " plane's settings to imported.yaml there. With --store-only, all keys are"
                     + " imported unchanged.",
                 CommandSettings.IMPORT.withEtcdStore(),
@@ -132,6 +153,7 @@ final class DataCommandTable {
                 BackupKeyFlag.PARAMETER)
             .withExample("Export the local server", "binnacle export snapshot.db")
             .withExample(
-                "Convert a backup", "binnacle export snapshot.db --backup cluster.backup"));
+                "Convert a backup",
+                "binnacle export snapshot.db --backup cluster.backup --key-file backup.key"));
   }
 }

@@ -95,7 +95,7 @@ final class LocalClusterCommandTable {
                 "restore",
                 "Replace all objects with those of a snapshot. Restarts a running server;"
                     + " kubeconfigs stay valid.",
-                SnapshotCommands::restore,
+                request -> SnapshotCommands.restore(request, Clock.systemUTC()),
                 SnapshotCommands.SNAPSHOT)
             .withExample("Restore a snapshot", "binnacle cluster snapshot restore baseline"),
         command("list", "List the snapshots of a cluster.", SnapshotCommands::list)

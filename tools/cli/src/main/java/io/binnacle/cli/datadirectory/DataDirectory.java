@@ -233,7 +233,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       ignoreInGit(path);
       if (!hasStore(path)) {
-        new BackupIdentity(path).reset();
+        new BackupIdentity(path).forgetIds();
       }
       if (!Files.exists(name) || !Files.readString(name).equals(store + "\n")) {
         DurableFile.write(name, ReadAccess.EVERYBODY, store + "\n");

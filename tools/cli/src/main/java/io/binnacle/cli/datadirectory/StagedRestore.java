@@ -2,6 +2,7 @@ package io.binnacle.cli.datadirectory;
 
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.join.ClusterJoin;
+import io.binnacle.cluster.keys.AcceptedNewKeys;
 import io.binnacle.cluster.keys.KeyInventory;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.files.DurableDirectory;
@@ -78,13 +79,13 @@ public final class StagedRestore {
     DurableDirectory.make(OfflineStore.directory(staging), ReadAccess.OWNER);
     DurableFile.write(
         staging.resolve(DataDirectory.STORE_NAME), ReadAccess.EVERYBODY, store + "\n");
-    new BackupIdentity(staging).markRestored();
     contents.writeTo(staging);
     DataDirectory.ignoreInGit(data);
     // These files describe a store that the directory had before.
     OfflineStore.deleteMarkers(data);
-    new BackupIdentity(data).reset();
+    new BackupIdentity(data).forgetIds();
     new KeyInventory(data).reset();
+    new AcceptedNewKeys(data).clear();
     for (String name : ClusterJoin.FILES) {
       DurableFile.delete(data.resolve(name));
     }

@@ -45,12 +45,19 @@ final class Formation {
         throws SpiException, InterruptedException;
   }
 
+  /// What matters only if the servers create a cluster.
+  ///
+  /// @param hasBackups whether this machine has [EarlierBackups], which forbid that
+  record Founding(boolean encryptsSecrets, boolean hasBackups) {}
+
   private enum State {
     EMPTY("has no data"),
     /// May have received a cluster's keys.
     JOINING("is joining"),
     /// A missing store is not a first start: its disk may only be unmounted.
-    LOST("has been a member, but has no store; restore it, or empty its data directory");
+    LOST("has been a member, but has no store; restore it, or empty its data directory"),
+    HAS_BACKUPS(
+        "has no data, but backups of a cluster; restore one, or move them away and restart it");
 
     private final String description;
 
@@ -62,6 +69,7 @@ final class Formation {
   private final List<ListedServer> servers;
   private final PeerSettings self;
   private final boolean storeOnly;
+  private final Founding founding;
   private final Path pki;
   private final FormationRecord record;
   private final Clock clock;
@@ -74,19 +82,26 @@ final class Formation {
 
   /// @param servers sorted by name; includes this one
   Formation(
-      List<ListedServer> servers, PeerSettings self, boolean storeOnly, Path data, Clock clock)
+      List<ListedServer> servers,
+      PeerSettings self,
+      boolean storeOnly,
+      Founding founding,
+      Path data,
+      Clock clock)
       throws SpiException {
     this.servers = List.copyOf(servers);
     this.self = self;
     this.storeOnly = storeOnly;
+    this.founding = founding;
     this.pki = data.resolve("pki");
     this.record = new FormationRecord(data, new ClusterJoin(data, new SecureRandom()));
     this.clock = clock;
     this.founderId = FounderId.readOrCreate(pki, self.name(), new SecureRandom());
-    this.idle =
-        ClusterJoin.hasRecord(data) || Files.exists(data.resolve("admin.kubeconfig"))
-            ? State.LOST
-            : State.EMPTY;
+    if (ClusterJoin.hasRecord(data) || Files.exists(data.resolve("admin.kubeconfig"))) {
+      this.idle = State.LOST;
+    } else {
+      this.idle = founding.hasBackups() ? State.HAS_BACKUPS : State.EMPTY;
+    }
     this.state = idle;
   }
 
@@ -210,6 +225,9 @@ final class Formation {
             SharedKey.FRONT_PROXY_CA,
             SharedKey.SERVICE_ACCOUNTS)) {
       key.createIfMissing(pki, clock);
+    }
+    if (founding.encryptsSecrets()) {
+      SharedKey.SECRETS.createIfMissing(pki, clock);
     }
     Entrance.Join cluster =
         new Entrance.Join(UUID.randomUUID().toString(), addresses, /* learner= */ false);

@@ -84,6 +84,11 @@ public final class SecretJoin {
             ServerList.read(configuration),
             self,
             configuration.isTrue(Setting.STORE_ONLY),
+            new Formation.Founding(
+                Setting.ENCRYPTION
+                    .read(configuration, /* createsCluster= */ true)
+                    .encryptsSecrets(),
+                EarlierBackups.objection(configuration, data).isPresent()),
             data,
             clock);
     FormationEndpoint endpoint =

@@ -33,14 +33,12 @@ import java.util.TreeMap;
 /// @param workingDirectory the server's, against which it resolves relative paths
 /// @param configFile the value of `--config`; empty without one
 /// @param kubeconfig the user's file that has the context
-/// @param restoredRevision the revision at which the last restored snapshot began, or 0
 record ClusterDefinition(
     Map<Setting<?>, String> settings,
     Path workingDirectory,
     String configFile,
     List<String> jvmOptions,
-    Optional<Path> kubeconfig,
-    long restoredRevision) {
+    Optional<Path> kubeconfig) {
   private static final long FORMAT = 1;
   private static final List<Setting<?>> PORTS =
       List.of(
@@ -54,13 +52,7 @@ record ClusterDefinition(
   ClusterDefinition with(Setting<?> setting, String value) {
     Map<Setting<?>, String> changed = new HashMap<>(settings);
     changed.put(setting, value);
-    return new ClusterDefinition(
-        changed, workingDirectory, configFile, jvmOptions, kubeconfig, restoredRevision);
-  }
-
-  ClusterDefinition withRestoredRevision(long revision) {
-    return new ClusterDefinition(
-        settings, workingDirectory, configFile, jvmOptions, kubeconfig, revision);
+    return new ClusterDefinition(changed, workingDirectory, configFile, jvmOptions, kubeconfig);
   }
 
   /// Returns the names of the parts that [#withoutOutsideReferences] removes.
@@ -87,8 +79,7 @@ record ClusterDefinition(
   ClusterDefinition withoutOutsideReferences(LocalCluster cluster) {
     Map<Setting<?>, String> kept = new HashMap<>(settings);
     kept.keySet().removeIf(ClusterDefinition::namesFiles);
-    return new ClusterDefinition(
-        kept, cluster.directory(), "", List.of(), Optional.empty(), restoredRevision);
+    return new ClusterDefinition(kept, cluster.directory(), "", List.of(), Optional.empty());
   }
 
   private static boolean namesFiles(Setting<?> setting) {
@@ -151,7 +142,6 @@ record ClusterDefinition(
             .put("configFile", configFile)
             .put("jvmOptions", TextLists.of(jvmOptions))
             .put("kubeconfig", kubeconfig.map(Path::toString).orElse(""))
-            .put("restoredRevision", Value.of(restoredRevision))
             .build();
     DurableFile.writePrivate(
         cluster.definitionFile(), out -> out.write(JsonWriter.pretty(content)));
@@ -191,8 +181,7 @@ record ClusterDefinition(
             .orElseThrow(() -> unreadable(cluster, "workingDirectory is not a path")),
         content.text("configFile").orElse(""),
         content.texts("jvmOptions"),
-        content.text("kubeconfig").filter(text -> !text.isEmpty()).flatMap(PathParser::literal),
-        content.integer("restoredRevision").orElse(0L));
+        content.text("kubeconfig").filter(text -> !text.isEmpty()).flatMap(PathParser::literal));
   }
 
   private static StartException unreadable(LocalCluster cluster, String why) {

@@ -65,12 +65,7 @@ public final class CreateSettings {
         .ifPresent(release -> settings.put(Setting.KUBERNETES_VERSION, release.toString()));
     settings.putIfAbsent(Setting.SECURE_PORT, "0");
     return new ClusterDefinition(
-        settings,
-        Path.of("").toAbsolutePath(),
-        configuration.fileName(),
-        jvmOptions(),
-        kubeconfig,
-        /* restoredRevision= */ 0);
+        settings, Path.of("").toAbsolutePath(), configuration.fileName(), jvmOptions(), kubeconfig);
   }
 
   private static void check(Configuration configuration) throws ConfigurationException {

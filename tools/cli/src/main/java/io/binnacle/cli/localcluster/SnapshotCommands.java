@@ -6,7 +6,7 @@ import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.command.data.BackupCommand;
-import io.binnacle.cli.command.data.RestoreCommand;
+import io.binnacle.cli.command.data.RevisionBump;
 import io.binnacle.cli.command.data.VerifiedBackup;
 import io.binnacle.cli.datadirectory.StoppedStore;
 import io.binnacle.cluster.backup.BackupFile;
@@ -63,26 +63,20 @@ public final class SnapshotCommands {
 
   /// Exchanges the store while the server is stopped. The restart closes all watches, and the
   /// higher revision makes their clients list again.
-  public static void restore(ClusterCommandContext request)
+  public static void restore(ClusterCommandContext request, Clock clock)
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags();
     String name = name(request);
     LocalCluster cluster = request.lockedCluster();
     VerifiedBackup backup = VerifiedBackup.read(existingFile(cluster, name), Optional.empty());
-    ClusterDefinition before = request.definition(cluster);
-    // Counting from the snapshot alone would repeat revisions if it is restored twice.
-    long revision =
-        Math.max(before.restoredRevision(), backup.revision()) + RestoreCommand.DEFAULT_BUMP;
-    ClusterDefinition definition = before.withRestoredRevision(revision);
+    ClusterDefinition definition = request.definition(cluster);
     Configuration configuration = definition.configuration(cluster);
     boolean wasRunning;
     try (PluginRegistry plugins = PluginFolder.load(configuration, request.environment())) {
-      ClusterDefinition.read(cluster).withRestoredRevision(revision).write(cluster);
       wasRunning = new BackgroundServer(cluster).stop();
       try (StoppedStore store = StoppedStore.open(configuration, plugins)) {
-        store.overwrite(
-            staging ->
-                backup.restore(staging, store.store(), plugins, revision - backup.revision()));
+        long bump = RevisionBump.byClock(clock).amountFor(backup.revision());
+        store.overwrite(staging -> backup.restore(staging, store.store(), plugins, bump));
       } catch (SpiException e) {
         throw new StartException(e.kind(), e.getMessage() + "; " + cluster + " is stopped", e);
       }

@@ -56,7 +56,7 @@ class OutputFilesTest {
     return Stream.of(
         "kubeconfig create --data-dir DATA --user ann --output FILE",
         "token create --user ann --token-auth-file DATA/tokens.csv --output FILE",
-        "backup FILE --data-dir DATA",
+        "backup FILE --data-dir DATA --include-keys=false",
         "export FILE --data-dir DATA");
   }
 

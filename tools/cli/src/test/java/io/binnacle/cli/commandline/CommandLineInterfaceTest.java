@@ -32,7 +32,7 @@ class CommandLineInterfaceTest {
         mistake("NAME is missing: binnacle member promote NAME", "member", "promote"),
         mistake("NAME is missing: binnacle member remove NAME", "member", "remove", ""),
         mistake("NAME is missing: binnacle member move-leader NAME", "member", "move-leader"),
-        mistake("--key-file: the path is empty; omit the flag", "backup", "b", "--key-file", ""),
+        mistake("--key-file: the path is empty", "backup", "b", "--key-file", ""),
         mistake("--key-file: FILE is missing", "backup", "b", "--key-file"),
         mistake("--ttl: \"\" is not a duration such as 30m", "member", "token", "--ttl="),
         mistake("--config: the path is empty", "config", "check", "--config", ""),

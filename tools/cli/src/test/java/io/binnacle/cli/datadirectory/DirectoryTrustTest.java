@@ -98,7 +98,8 @@ class DirectoryTrustTest {
     Path inside =
         Files.writeString(Files.createDirectory(data.resolve("pki")).resolve("ca.key"), "k");
     String name = "restored-config/token-auth-file";
-    new RecordedSettings(Map.of(), Map.of(name, outside.toString()), List.of(), Map.of())
+    new RecordedSettings(
+            Map.of(), Map.of(name, outside.toString()), List.of(), Optional.empty(), Map.of())
         .writeTo(data);
     String key = data.relativize(inside).toString();
 

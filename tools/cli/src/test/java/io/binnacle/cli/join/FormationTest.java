@@ -56,6 +56,7 @@ class FormationTest {
     private Optional<Formation> waiting = Optional.empty();
     private Optional<PeerSettings> member = Optional.empty();
     private boolean isStepping;
+    private boolean hasBackups;
 
     Server(String name) throws Exception {
       settings =
@@ -74,7 +75,13 @@ class FormationTest {
     void restart() throws Exception {
       waiting =
           Optional.of(
-              new Formation(LIST, settings, /* storeOnly= */ false, data, Clock.systemUTC()));
+              new Formation(
+                  LIST,
+                  settings,
+                  /* storeOnly= */ false,
+                  new Formation.Founding(/* encryptsSecrets= */ true, hasBackups),
+                  data,
+                  Clock.systemUTC()));
     }
 
     void wipe() throws Exception {
@@ -154,6 +161,31 @@ class FormationTest {
     for (ListedServer each : LIST) {
       servers.put(each.name(), new Server(each.name()));
     }
+  }
+
+  @Test
+  void backupsOnAnyMachinePreventANewClusterButNotAJoin() throws Exception {
+    for (ListedServer each : LIST) {
+      servers.put(each.name(), new Server(each.name()));
+    }
+    Server last = server("c");
+    last.hasBackups = true;
+    last.restart();
+    for (Server each : servers.values()) {
+      each.step();
+    }
+    assertThat(clusters()).isEmpty();
+
+    last.hasBackups = false;
+    last.restart();
+    server("a").step();
+    last.hasBackups = true;
+    last.restart();
+    last.step();
+
+    assertThat(last.member).isPresent();
+    assertThat(last.data.resolve("pki/secrets-encryption.yaml"))
+        .hasSameTextualContentAs(server("a").data.resolve("pki/secrets-encryption.yaml"));
   }
 
   @Test

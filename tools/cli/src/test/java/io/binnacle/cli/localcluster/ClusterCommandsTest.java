@@ -46,7 +46,7 @@ class ClusterCommandsTest {
   }
 
   private ClusterDefinition definition(Map<Setting<?>, String> settings) {
-    return new ClusterDefinition(settings, folder, "", List.of(), Optional.empty(), 0);
+    return new ClusterDefinition(settings, folder, "", List.of(), Optional.empty());
   }
 
   private LocalCluster stoppedCluster(String name, int port) throws Exception {

@@ -74,8 +74,7 @@ class StoredClusterTest {
                 home.resolve("shop"),
                 "",
                 List.of("-Xmx1g"),
-                Optional.of(home.resolve(".kube/config")),
-                1_000_000_293));
+                Optional.of(home.resolve(".kube/config"))));
   }
 
   @Test
@@ -144,8 +143,7 @@ class StoredClusterTest {
                 cluster.directory(),
                 "",
                 List.of(),
-                Optional.empty(),
-                stored.restoredRevision()));
+                Optional.empty()));
   }
 
   @ParameterizedTest

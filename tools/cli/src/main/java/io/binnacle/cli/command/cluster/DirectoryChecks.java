@@ -63,15 +63,10 @@ final class DirectoryChecks {
       findings.addAll(rejection.isPresent() ? List.of(rejection.get()) : ofStore());
     }
     List<KeyProblem> keys =
-        new KeyDirectory(data, Set.of(SharedKey.SECRETS)).problems(/* hasStore= */ true);
+        new KeyDirectory(data, Set.of(SharedKey.SECRETS, SharedKey.BACKUP))
+            .problems(/* hasStore= */ true);
     if (!keys.isEmpty()) {
       findings.add(Check.KEYS.critical(KeyProblem.messages(keys), KeyProblem.remedy(keys)));
-    } else if (!Files.exists(data.resolve("pki/ca.crt"))) {
-      findings.add(
-          Check.CERTIFICATE.warning(
-              "the directory has a store but no CA, so a server would create new keys and reject"
-                  + " all existing credentials",
-              "copy the cluster's pki directory into " + data + " before you start the server"));
     }
     return findings;
   }

@@ -5,6 +5,7 @@ import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.cluster.keys.AcceptedNewKeys;
 import io.binnacle.cluster.keys.KeyDirectory;
 import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.process.ExitStatus;
@@ -38,7 +39,7 @@ public final class CertsCommands {
   private static final Map<String, String> ATTRIBUTE_NAMES = Map.of("2.5.4.5", "SERIALNUMBER");
 
   private static final String KEYS =
-      "ca, peer-ca, front-proxy-ca, etcd/ca, sa or secrets-encryption";
+      "ca, peer-ca, front-proxy-ca, etcd/ca, sa, secrets-encryption or backup";
 
   public static final Parameter KEY_NAMES =
       Parameter.oneOrMore("KEY", "Key to create: " + KEYS + ".");
@@ -123,6 +124,7 @@ public final class CertsCommands {
     try (DataDirectory _ = DataDirectory.open(data, source)) {
       for (SharedKey key : keys) {
         create(key, data.resolve("pki"), call);
+        new AcceptedNewKeys(data).add(Set.of(key));
       }
     } catch (IOException e) {
       throw CommandErrors.fileFailure(data + ": cannot release the lock", e);

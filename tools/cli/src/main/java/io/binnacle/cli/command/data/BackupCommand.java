@@ -9,20 +9,19 @@ import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
-import io.binnacle.cluster.backup.BackupOutput;
+import io.binnacle.cluster.backup.BackupKeySource;
 import io.binnacle.cluster.backup.RecoveryFileCollector;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.FileErrors;
 import io.binnacle.process.ExitStatus;
+import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
-import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,10 +32,7 @@ public final class BackupCommand {
   public static final String FILE = "FILE";
 
   private static final String STANDARD_OUTPUT = "-";
-  private static final String NOT_LOCAL =
-      "cannot include the PKI and settings, because servers never send them; run the command on a"
-          + " server with --data-dir, or set --include-keys=false";
-  private static final int BUFFER_BYTES = 64 << 10;
+  private static final String STORE_ONLY = "To back up only the store, set --include-keys=false";
 
   private BackupCommand() {}
 
@@ -46,19 +42,31 @@ public final class BackupCommand {
     Optional<BackupKey> key = BackupKeyFlag.readKey(arguments);
     if (key.isEmpty() && arguments.isGiven(BackupKeyFlag.FLAG)) {
       // An unset shell variable must not cause Secrets to be written in plain text.
-      throw SpiException.misconfigured(
-          BackupKeyFlag.FLAG + ": the path is empty; omit the flag to write an unencrypted backup");
+      throw SpiException.misconfigured(BackupKeyFlag.FLAG + ": the path is empty");
     }
     Optional<OutputFile> file =
         name.equals(STANDARD_OUTPUT) ? Optional.empty() : Optional.of(outputFile(arguments));
-    Optional<RecoveryFiles> files = recoveryFiles(call, key.isPresent());
-    try (ApiClient client = call.client();
-        BackupInput input = openBackup(client)) {
+    try (ApiClient client = call.client()) {
+      return write(call, client, file, key, recoveryFiles(call, key.isPresent()));
+    }
+  }
+
+  /// @param file empty for standard output
+  private static int write(
+      CommandCall call,
+      ApiClient client,
+      Optional<OutputFile> file,
+      Optional<BackupKey> key,
+      Optional<RecoveryFiles> files)
+      throws SpiException {
+    String name = call.arguments().get(FILE);
+    try (BackupInput input = openBackup(client)) {
       if (file.isEmpty()) {
-        copy(client.server(), input, call.out(), key, files);
+        copy(call, client.server(), input, call.out(), key, files);
         return call.out().checkError() ? ExitStatus.FAILURE : ExitStatus.CLEAN;
       }
-      file.get().write(out -> copy(client.server(), input, out, key, files), call.environment());
+      file.get()
+          .write(out -> copy(call, client.server(), input, out, key, files), call.environment());
       file.get()
           .messages(call.environment())
           .println(
@@ -70,60 +78,63 @@ public final class BackupCommand {
                   + VerifiedBackup.describeContent(key, files));
       return ExitStatus.CLEAN;
     } catch (IOException e) {
-      throw BackupException.of(name, e);
+      throw e.getCause() instanceof StartException incomplete
+          ? incomplete
+          : BackupException.of(name, e);
     }
   }
 
   private static Optional<RecoveryFiles> recoveryFiles(CommandCall call, boolean isEncrypted)
       throws SpiException {
-    boolean isRequired = call.arguments().isGiven(IncludeKeysFlag.FLAG);
-    if (!call.arguments().isTrue(IncludeKeysFlag.FLAG) || (!isEncrypted && !isRequired)) {
+    if (!call.arguments().isTrue(IncludeKeysFlag.FLAG)) {
       return Optional.empty();
     }
+    Configuration configuration = call.configuration();
+    Path data = localDataDirectory(call);
     if (!isEncrypted) {
+      Path generated = new BackupKeySource.Generated(data.resolve(RecoveryFiles.PKI)).file();
       throw SpiException.misconfigured(
-          IncludeKeysFlag.FLAG
-              + ": must be set with --key-file, because unencrypted backups never contain keys");
+          ("%s is required, because only an encrypted backup includes the keys that rebuild the"
+                  + " cluster; %s, and keep a copy of the key outside the cluster. %s")
+              .formatted(
+                  BackupKeyFlag.FLAG,
+                  Files.exists(generated)
+                      ? "add " + BackupKeyFlag.FLAG + " " + generated
+                      : "create a key with \"openssl rand -base64 32\"",
+                  STORE_ONLY));
     }
-    Optional<RecoveryFileCollector.Result> local = collectLocalFiles(call.configuration());
-    List<String> problems =
-        local
-            .map(found -> found.skipped().stream().map(file -> "cannot include " + file).toList())
-            .orElse(List.of(NOT_LOCAL));
-    if (isRequired && !problems.isEmpty()) {
-      throw SpiException.misconfigured(IncludeKeysFlag.FLAG + ": " + problems.getFirst());
-    }
-    problems.forEach(call::warn);
-    return local
-        .map(RecoveryFileCollector.Result::files)
-        .filter(files -> files.files().containsKey(RestoredFiles.CA));
-  }
-
-  /// Returns nothing unless the data directory selects the server: any other may belong to another
-  /// cluster.
-  private static Optional<RecoveryFileCollector.Result> collectLocalFiles(
-      Configuration configuration) throws SpiException {
-    Path own = TargetServer.adminKubeconfig(configuration);
-    Path data = configuration.dataDirectory();
     try {
-      Path used = configuration.path(Setting.KUBECONFIG).orElse(own);
-      return !configuration.isSet(Setting.CONTEXT)
-              && Files.exists(own)
-              && Files.exists(used)
-              && Files.isSameFile(own, used)
-          ? Optional.of(
-              RecoveryFileCollector.collect(SettingsRecorder.recoveryFiles(configuration, data)))
-          : Optional.empty();
+      RecoveryFileCollector.Result found =
+          RecoveryFileCollector.collect(SettingsRecorder.recoveryFiles(configuration, data));
+      List<String> skipped =
+          found.skipped().stream().map(file -> "cannot include " + file).toList();
+      AllowIncompleteFlag.enforce(call, "the backup", skipped, "fix that");
+      return Optional.of(found.files());
     } catch (IOException e) {
       throw BackupException.of(data.toString(), e);
     }
+  }
+
+  /// Returns the data directory of the selected cluster.
+  private static Path localDataDirectory(CommandCall call) throws SpiException {
+    return TargetServer.dataDirectory(call.configuration(), call.environment())
+        .filter(path -> Files.exists(path.resolve(RestoredFiles.CA)))
+        .orElseThrow(
+            () ->
+                SpiException.misconfigured(
+                    "cannot include the keys that rebuild the cluster, because servers never send"
+                        + " them; run the command on a server with --data-dir. "
+                        + STORE_ONLY));
   }
 
   /// Writes an unencrypted backup to a regular file, which appears only when it is complete.
   public static void download(ApiClient client, Path file) throws SpiException {
     try (BackupInput input = openBackup(client)) {
       BackupFile.write(
-          file, out -> copy(client.server(), input, out, Optional.empty(), Optional.empty()));
+          file,
+          out ->
+              new BackupCopy(client.server(), input, out, Optional.empty(), Optional.empty())
+                  .finish());
     } catch (IOException e) {
       throw BackupException.of(file.toString(), e);
     }
@@ -155,28 +166,26 @@ public final class BackupCommand {
     }
   }
 
+  /// A backup whose keys do not fit its objects is left without its end, so nothing accepts it.
   private static void copy(
+      CommandCall call,
       String server,
       BackupInput input,
       OutputStream to,
       Optional<BackupKey> key,
       Optional<RecoveryFiles> files)
       throws IOException {
-    BackupOutput backup = new BackupOutput(to, input.header(), key, files, new SecureRandom());
-    byte[] buffer = new byte[BUFFER_BYTES];
-    for (int read = read(server, input, buffer); read >= 0; read = read(server, input, buffer)) {
-      backup.write(buffer, 0, read);
+    BackupCopy copy = new BackupCopy(server, input, to, key, files);
+    if (files.isPresent()) {
+      List<String> problems =
+          new BackupKeysCheck(files, Optional.empty(), call.configuration()).run(copy).problems();
+      copy.copyRest();
+      try {
+        AllowIncompleteFlag.enforce(call, "the backup", problems, "restore the server's keys");
+      } catch (SpiException e) {
+        throw new IOException(e.getMessage(), e);
+      }
     }
-    backup.finish(input.revision());
-  }
-
-  /// Reads the next bytes of the download. An error names the server, not the file that is written.
-  private static int read(String server, BackupInput input, byte[] buffer) throws IOException {
-    try {
-      return input.read(buffer, 0, buffer.length);
-    } catch (IOException e) {
-      BackupException failure = BackupException.of(server, e);
-      throw new IOException(failure.getMessage(), failure);
-    }
+    copy.finish();
   }
 }

@@ -11,10 +11,15 @@ public final class BumpRevisionCommand {
   private BumpRevisionCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
-    long bump = RestoreCommand.bumpAfterLostWrites(call.arguments());
+    RevisionBump bump = RevisionBump.afterLostWrites(call);
     try (PluginRegistry plugins = call.loadPlugins();
         StoppedStore store = StoppedStore.open(call.configuration(), plugins)) {
-      long revision = store.bumpRevision(bump);
+      // Only the first step tells the highest revision that the store knows of.
+      long revision = store.bumpRevision(bump.specified().orElse(RevisionBump.MIN_AFTER_LOSS));
+      long behindClock = bump.clockRevision() - revision;
+      if (bump.specified().isEmpty() && behindClock > 0) {
+        revision = store.bumpRevision(behindClock);
+      }
       call.out()
           .printf(
               "The revision is now %s, so that all clients list again. Start the servers.%n",

@@ -12,6 +12,7 @@ import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.migration.ObjectExport;
 import io.binnacle.cluster.release.VersionRecord;
+import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotExport;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
@@ -95,6 +96,11 @@ public final class ExportCommand {
         "%s: revision %s, %s objects, %s other keys%n",
         file, state.revision(), objects.size(), others);
     warnings.forEach(warning -> out.println("warning: " + warning));
+    if (objects.stream().anyMatch(entry -> ValueEncryption.isEncrypted(entry.value()))) {
+      out.println(
+          "note: the snapshot has encrypted objects; pass the cluster's EncryptionConfiguration, by"
+              + " default pki/secrets-encryption.yaml, to --encryption-provider-config");
+    }
     if (release.isPresent()) {
       out.printf(
           "note: use kube-apiserver %s with this snapshot, or import it with --kubernetes-version %s%n",

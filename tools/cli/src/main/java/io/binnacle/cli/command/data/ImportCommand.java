@@ -48,11 +48,11 @@ public final class ImportCommand {
               FLAGS_FILE, "FILE", "Take the settings from systemd units, a script or ps output."),
           Parameter.toggle(
               DRY_RUN, "Only print the configuration and what cannot be carried over."),
-          RestoreCommand.BUMP_PARAMETER);
+          RevisionBump.PARAMETER);
 
   private final CommandCall call;
   private final ExtensionChoice store;
-  private final long bump;
+  private final RevisionBump revisionBump;
   private final boolean isDryRun;
   private final PluginRegistry plugins;
   private final ImportReport report;
@@ -61,7 +61,7 @@ public final class ImportCommand {
     this.call = call;
     this.store =
         EnabledExtensions.storage(call.configuration(), call.configuration().text(Setting.STORE));
-    this.bump = RestoreCommand.bump(call.arguments().get(RestoreCommand.BUMP));
+    this.revisionBump = RevisionBump.of(call);
     this.isDryRun = call.arguments().isTrue(DRY_RUN);
     this.plugins = plugins;
     this.report = new ImportReport(call);
@@ -114,6 +114,7 @@ public final class ImportCommand {
         directory.isPresent()
             ? Optional.of(ImportedPki.readOfEtcd(directory.get()))
             : Optional.empty();
+    long bump = revisionBump.amountFor(etcd.revision());
     new ImportTarget(call.configuration(), store, pki)
         .fill(
             SnapshotImport.toStore(etcd, List.of(), call.random(), values::offload),
@@ -144,6 +145,7 @@ public final class ImportCommand {
     List<String> errors = cluster.check(settings, target.configurationFile(), plugins);
     String text = cluster.withImportedFiles(settings).text();
     int problems = errors.size() + settings.unsupported().size();
+    long bump = revisionBump.amountFor(etcd.revision());
     if (isDryRun) {
       call.out().println(text);
     } else {

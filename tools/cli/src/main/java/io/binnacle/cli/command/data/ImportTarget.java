@@ -2,6 +2,7 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
+import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.etcd.snapshot.StoreState;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -91,6 +93,7 @@ final class ImportTarget {
                 if (pki.isPresent()) {
                   writePki(pki.get(), staging.resolve(PKI));
                 }
+                createMissingKeys(staging.resolve(PKI));
                 if (settings.isPresent()) {
                   DurableFile.write(
                       staging.resolve(CONFIGURATION), ReadAccess.OWNER, settings.get());
@@ -99,6 +102,15 @@ final class ImportTarget {
               });
     } catch (IOException e) {
       throw DataDirectory.unusable(source, path, e);
+    }
+  }
+
+  /// No server creates these for a store with data.
+  private void createMissingKeys(Path directory) throws SpiException {
+    for (SharedKey key : SharedKey.ESSENTIAL) {
+      if (key.files().stream().noneMatch(name -> Files.exists(path.resolve(PKI).resolve(name)))) {
+        key.createIfMissing(directory, Clock.systemUTC());
+      }
     }
   }
 

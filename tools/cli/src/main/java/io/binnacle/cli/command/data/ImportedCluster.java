@@ -99,7 +99,8 @@ final class ImportedCluster {
   }
 
   private static Optional<Path> givenEncryptionFile(CommandCall call) throws SpiException {
-    EncryptionOptions options = Setting.ENCRYPTION.read(call.configuration());
+    EncryptionOptions options =
+        Setting.ENCRYPTION.read(call.configuration(), /* createsCluster= */ false);
     if (options.encryptsSecrets() || options.keyProvider().isPresent()) {
       // Otherwise Secrets would be stored in plain text against the operator's wish.
       throw SpiException.misconfigured(

@@ -8,9 +8,8 @@ public final class IncludeKeysFlag {
 
   public static final Parameter OF_BACKUP =
       enabledByDefault(
-          "Include the PKI, encryption keys and settings in an encrypted backup. They are read from"
-              + " the data directory. If you set the flag explicitly, the command fails when it"
-              + " cannot include them.");
+          "Include the PKI, encryption keys and settings, which requires --key-file. They are read"
+              + " from the data directory. If false, the backup alone cannot rebuild the cluster.");
 
   public static final Parameter OF_RESTORE =
       enabledByDefault("Restore the PKI, encryption keys and settings, if the backup has them.");

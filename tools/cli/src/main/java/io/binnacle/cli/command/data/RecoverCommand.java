@@ -46,13 +46,13 @@ public final class RecoverCommand {
               ASSUME_STOPPED,
               "NAME",
               "Treat this member as stopped even though its address accepts connections."),
-          RestoreCommand.BUMP_PARAMETER);
+          RevisionBump.PARAMETER);
 
   private RecoverCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
     Arguments arguments = call.arguments();
-    long bump = RestoreCommand.bumpAfterLostWrites(arguments);
+    RevisionBump revisionBump = RevisionBump.afterLostWrites(call);
     try (PluginRegistry plugins = call.loadPlugins();
         StoppedStore store = StoppedStore.open(call.configuration(), plugins)) {
       LastGoodState found = inspect(store);
@@ -61,6 +61,7 @@ public final class RecoverCommand {
       if (arguments.isGiven(CONFIRM)) {
         requireCode(code, arguments.get(CONFIRM));
         requireOthersStopped(found.state(), arguments.list(ASSUME_STOPPED));
+        long bump = revisionBump.amountFor(found.state().revision());
         text.printResult(store.recover(found, bump), bump);
       } else {
         text.printPlan(

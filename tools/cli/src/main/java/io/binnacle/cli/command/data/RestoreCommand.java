@@ -2,7 +2,6 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
-import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
 import io.binnacle.cli.error.CommandErrors;
@@ -20,6 +19,7 @@ import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,32 +29,17 @@ import java.util.Optional;
 
 /// Restores a backup into an empty data directory.
 public final class RestoreCommand {
-  static final String BUMP = "--revision-bump";
-
-  /// More than the number of revisions that a store can have written since any useful backup.
-  public static final long DEFAULT_BUMP = 1_000_000_000;
-
-  /// With less, a store that has lost writes may use revisions again that clients have seen.
-  private static final long MIN_BUMP_AFTER_LOSS = 1_000_000;
-
-  public static final Parameter BUMP_PARAMETER =
-      Parameter.flag(
-          BUMP,
-          "N",
-          "Amount to add to the revision, so that it exceeds any that clients have seen and their"
-              + " watches relist.",
-          Long.toString(DEFAULT_BUMP));
-
   private RestoreCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
     Configuration configuration = call.configuration();
     Arguments arguments = call.arguments();
-    long bump = bump(arguments.get(BUMP));
+    RevisionBump revisionBump = RevisionBump.of(call);
     boolean includesKeys = arguments.isTrue(IncludeKeysFlag.FLAG);
     VerifiedBackup whole =
         VerifiedBackup.read(arguments.path(BackupCommand.FILE), BackupKeyFlag.readKey(arguments));
     VerifiedBackup backup = includesKeys ? whole : whole.withoutRecoveryFiles();
+    long bump = revisionBump.amountFor(backup.revision());
     ExtensionChoice store = store(configuration, backup);
     Path path = configuration.dataDirectory();
     List<String> warnings = new ArrayList<>();
@@ -84,7 +69,8 @@ public final class RestoreCommand {
               + store.name());
       backup.recoveryFiles().ifPresent(files -> printFiles(files, path, call));
       warnings.forEach(call::warn);
-      RestoreCheck.report(backup, Optional.of(path.resolve(RecoveryFiles.PKI)), call, plugins);
+      printMissingKeys(backup, path, call);
+      BackupSettingsCheck.report(backup.recoveryFiles(), call, plugins);
     }
     return ExitStatus.CLEAN;
   }
@@ -105,7 +91,25 @@ public final class RestoreCommand {
     Map<String, String> overrides = new HashMap<>(SettingsRecorder.settings(configuration));
     overrides.put(Setting.STORE.key(), store.name());
     overrides.put(Setting.DATA_DIR.key(), data.toAbsolutePath().toString());
-    return new RestoredFiles(backup.recoveryFiles().get(), data).stage(staging, overrides);
+    return new RestoredFiles(backup.recoveryFiles().get(), data)
+        .stage(staging, overrides, configuration.allSections(), backup.key().orElseThrow());
+  }
+
+  /// The keys may be copied after the restore, so their absence is no error yet. A server never
+  /// replaces them by itself.
+  private static void printMissingKeys(VerifiedBackup backup, Path data, CommandCall call)
+      throws SpiException {
+    Path pki = data.resolve(RecoveryFiles.PKI);
+    BackupKeysCheck.Result keys =
+        BackupKeysCheck.of(backup, Optional.of(pki), call.configuration());
+    keys.problems().forEach(call::warn);
+    keys.unchecked().forEach(call::warn);
+    if (!Files.exists(pki)) {
+      call.print(
+          ("%s: no server starts until you copy the cluster's pki directory to %s; if it is lost,"
+                  + " run: binnacle adopt --new-keys --data-dir %s")
+              .formatted(data, pki, data));
+    }
   }
 
   private static void printFiles(RecoveryFiles files, Path data, CommandCall call) {
@@ -120,26 +124,6 @@ public final class RestoreCommand {
               + " --config "
               + data.resolve(RestoredFiles.CONFIGURATION_FILE));
     }
-  }
-
-  static long bumpAfterLostWrites(Arguments arguments) throws SpiException {
-    long bump = bump(arguments.get(BUMP));
-    if (bump < MIN_BUMP_AFTER_LOSS) {
-      throw SpiException.misconfigured(
-          BUMP
-              + ": must be at least "
-              + MIN_BUMP_AFTER_LOSS
-              + ", or watches could miss that writes were lost");
-    }
-    return bump;
-  }
-
-  static long bump(String text) throws StartException {
-    if (!text.matches("\\d{1,15}")) {
-      throw CommandErrors.usage(
-          BUMP + ": \"" + text + "\" is not a number from 0 to 999999999999999");
-    }
-    return Long.parseLong(text);
   }
 
   static void requireNoStore(Configuration configuration, Path path) throws StartException {

@@ -1,6 +1,8 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.cluster.backup.RecordedSettings;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
@@ -8,13 +10,16 @@ import io.binnacle.files.ReadAccess;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.CaHash;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +32,7 @@ final class RestoredFiles {
   static final String CONFIGURATION_FILE = RecoveryFiles.CONFIGURATION + "/binnacle.yaml";
   static final String CA = RecoveryFiles.PKI + "/ca.crt";
 
+  private static final String KEY_FILE = RecoveryFiles.CONFIGURATION + "/backup-key-file";
   private static final String ROTATION = RecoveryFiles.PKI + "/rotation.json";
 
   private final RecoveryFiles backup;
@@ -40,22 +46,34 @@ final class RestoredFiles {
   /// Writes the files that the data directory lacks to a staging directory.
   ///
   /// @param overrides the settings that replace the recorded ones, by configuration key
+  /// @param sections the sections that replace the recorded ones
+  /// @param key the key of the backup
   /// @return warnings
   /// @throws SpiException if the data directory has the CA of another cluster
-  List<String> stage(Path staging, Map<String, String> overrides) throws IOException, SpiException {
+  List<String> stage(
+      Path staging, Map<String, String> overrides, ObjectValue sections, BackupKey key)
+      throws IOException, SpiException {
     requireSameCa();
     Map<String, Bytes> files = new TreeMap<>(backup.files());
     // No server saves a file of that name, and a forged one could have any settings.
     files.keySet().removeIf(CONFIGURATION_FILE::equalsIgnoreCase);
     List<String> warnings = new ArrayList<>();
     if (backup.settings().isPresent()) {
+      RecordedSettings recorded = backup.settings().get();
+      Map<String, String> chosen = new HashMap<>(overrides);
+      if (needsKeyFile(recorded, overrides)) {
+        files.put(KEY_FILE, Bytes.utf8(key.toText()));
+        chosen.put(
+            Setting.BACKUP_KEY_FILE.key(), data.toAbsolutePath().resolve(KEY_FILE).toString());
+      }
       RestoredSettings settings =
-          RestoredSettings.of(backup.settings().get().settings(), overrides, this::restoredPath);
+          RestoredSettings.of(recorded.settings(), chosen, this::restoredPath)
+              .withSections(recorded.sectionValues().orElse(ObjectValue.empty()), sections);
       files.put(CONFIGURATION_FILE, Bytes.utf8(settings.text()));
-      for (String key : settings.disabled().keySet()) {
+      for (String name : settings.disabled().keySet()) {
         warnings.add(
             "did not enable the setting "
-                + FieldError.quote(key)
+                + FieldError.quote(name)
                 + ", which could run code; if you trust it, uncomment it in "
                 + data.resolve(CONFIGURATION_FILE));
       }
@@ -83,6 +101,14 @@ final class RestoredFiles {
     return warnings;
   }
 
+  /// Whether the server's backup key was in a file that this machine lacks. The key that has opened
+  /// the backup takes its place, since the administrator is known to have that one.
+  private static boolean needsKeyFile(RecordedSettings recorded, Map<String, String> overrides) {
+    String name = Setting.BACKUP_KEY_FILE.key();
+    String path = overrides.getOrDefault(name, recorded.settings().getOrDefault(name, ""));
+    return !path.isEmpty() && !new File(path).exists();
+  }
+
   private void requireSameCa() throws IOException, SpiException {
     Bytes saved = backup.files().get(CA);
     Path existing = data.resolve(CA);
@@ -106,8 +132,12 @@ final class RestoredFiles {
         .orElse(path);
   }
 
-  /// Returns the name in the backup of a file that a setting refers to; empty if it is not there.
-  static Optional<String> nameOf(RecoveryFiles backup, Setting<?> setting, String path) {
+  /// Returns the content of a file that a setting refers to; empty if it is not in the backup.
+  static Optional<Bytes> contentOf(RecoveryFiles backup, Setting<?> setting, String path) {
+    return nameOf(backup, setting, path).map(backup.files()::get);
+  }
+
+  private static Optional<String> nameOf(RecoveryFiles backup, Setting<?> setting, String path) {
     String prefix = RecoveryFiles.CONFIGURATION + "/" + setting.key();
     return backup.settings().stream()
         .flatMap(recorded -> recorded.files().entrySet().stream())

@@ -1,9 +1,11 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.codec.YamlWriter;
+import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// @param active the values by configuration key
 /// @param disabled the values that are written as comments
-record RestoredSettings(Map<String, String> active, Map<String, String> disabled) {
+record RestoredSettings(Map<String, Value> active, Map<String, Value> disabled) {
   /// @param recorded the backup's settings
   /// @param overrides the settings of the command, which the user has chosen
   /// @param restoredPath returns where a file of a setting is after the restore
@@ -24,8 +26,9 @@ record RestoredSettings(Map<String, String> active, Map<String, String> disabled
       Map<String, String> recorded,
       Map<String, String> overrides,
       BiFunction<Setting<?>, String, String> restoredPath) {
-    Map<String, String> active = new TreeMap<>();
-    Map<String, String> disabled = new TreeMap<>(recorded);
+    Map<String, Value> active = new TreeMap<>();
+    Map<String, Value> disabled = new TreeMap<>();
+    recorded.forEach((key, value) -> disabled.put(key, Value.of(value)));
     for (Setting<?> setting : Setting.values()) {
       String key = setting.key();
       String saved = recorded.getOrDefault(key, "");
@@ -37,13 +40,33 @@ record RestoredSettings(Map<String, String> active, Map<String, String> disabled
             SettingsRecorder.paths(setting, saved).stream()
                 .map(path -> restoredPath.apply(setting, path))
                 .toList();
-        active.put(key, paths.isEmpty() ? saved : setting.join(paths));
+        active.put(key, Value.of(paths.isEmpty() ? saved : setting.join(paths)));
       } else if (!chosen.isEmpty()) {
-        active.put(key, chosen);
+        active.put(key, Value.of(chosen));
       }
     }
     disabled.keySet().removeAll(active.keySet());
     return new RestoredSettings(active, disabled);
+  }
+
+  /// Adds the sections of extensions.
+  ///
+  /// @param recorded those of the backup
+  /// @param chosen those of the command's configuration file, which replace them
+  RestoredSettings withSections(ObjectValue recorded, ObjectValue chosen) {
+    Map<String, Value> enabled = new TreeMap<>(active);
+    Map<String, Value> commented = new TreeMap<>(disabled);
+    for (ExtensionPoint<?> point : ExtensionPoint.WITH_SECTION) {
+      String key = point.key();
+      if (chosen.has(key)) {
+        enabled.put(key, chosen.get(key).orElseThrow());
+      } else {
+        // An audit sink can write the text of requests to any file.
+        Map<String, Value> target = point.equals(ExtensionPoint.AUDIT) ? commented : enabled;
+        recorded.object(key).ifPresent(sections -> target.put(key, sections));
+      }
+    }
+    return new RestoredSettings(enabled, commented);
   }
 
   private static boolean isSafe(Setting<?> setting, String value) {
@@ -74,7 +97,7 @@ record RestoredSettings(Map<String, String> active, Map<String, String> disabled
                 "\n"));
   }
 
-  private static String yaml(Map<String, String> settings) {
+  private static String yaml(Map<String, Value> settings) {
     ObjectValue.Builder yaml = ObjectValue.builder();
     settings.forEach(yaml::put);
     return YamlWriter.text(yaml.build());

@@ -2,8 +2,6 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
-import io.binnacle.cluster.backup.BackupFile;
-import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.kernel.registry.StorageKeys;
@@ -14,8 +12,9 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.CaHash;
-import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,18 +24,23 @@ import java.util.TreeMap;
 ///
 /// @param caHashes the hashes of the client CAs that the cluster published; empty if unknown
 /// @param undecryptable the number of objects that cannot be decrypted, by the key that they need
-record SnapshotNeeds(List<String> caHashes, Map<String, Long> undecryptable) {
+record SnapshotNeeds(List<String> caHashes, Map<Key, Long> undecryptable) {
+  private static final Bytes KMS_PREFIX = Bytes.utf8("k8s:enc:kms:");
   private static final Bytes OBJECTS = Bytes.utf8(StorageKeys.ROOT);
   private static final Bytes PUBLISHED_CAS =
       Bytes.utf8(StorageKeys.ROOT + "configmaps/kube-system/extension-apiserver-authentication");
 
+  /// @param isInKms whether a key management service has the key
+  record Key(String description, boolean isInKms) {}
+
   /// Decrypts every object. Returns nothing for a store that has its own snapshot format.
-  static Optional<SnapshotNeeds> read(VerifiedBackup backup, ValueEncryption encryption) {
-    SnapshotNeeds needs = new SnapshotNeeds(new ArrayList<>(), new TreeMap<>());
-    try (BackupInput in = BackupFile.open(backup.file(), backup.key())) {
-      Backup.readEntries(in, entry -> needs.add(entry, encryption));
+  static Optional<SnapshotNeeds> read(InputStream snapshot, ValueEncryption encryption) {
+    SnapshotNeeds needs =
+        new SnapshotNeeds(new ArrayList<>(), new TreeMap<>(Comparator.comparing(Key::description)));
+    try {
+      Backup.readEntries(snapshot, entry -> needs.add(entry, encryption));
       return Optional.of(needs);
-    } catch (IOException | StorageException otherFormat) {
+    } catch (StorageException otherFormat) {
       return Optional.empty();
     }
   }
@@ -52,7 +56,7 @@ record SnapshotNeeds(List<String> caHashes, Map<String, Long> undecryptable) {
       }
     } catch (SpiException e) {
       String key = EncryptedValue.describeKey(entry.value().unsafeArray()).orElse("an unknown key");
-      undecryptable.merge(key, 1L, Long::sum);
+      undecryptable.merge(new Key(key, entry.value().startsWith(KMS_PREFIX)), 1L, Long::sum);
     }
   }
 

@@ -49,10 +49,19 @@ public final class VerifyCommand {
       }
       VerifiedBackup backup = VerifiedBackup.read(subject, BackupKeyFlag.readKey(call.arguments()));
       String summary = verifyBackup(backup, call.configuration(), plugins);
-      RestoreCheck.requireUsableFiles(backup, pki, call, plugins);
-      call.print(subject + ": good: " + summary);
-      RestoreCheck.report(backup, pki, call, plugins);
-      return ExitStatus.CLEAN;
+      BackupKeysCheck.Result keys = BackupKeysCheck.of(backup, pki, call.configuration());
+      AllowIncompleteFlag.enforce(
+          call,
+          subject + ": the objects are intact, but the backup",
+          keys.problems(),
+          "use another backup, or specify your copies of the keys with --pki and"
+              + " --encryption-provider-config");
+      call.print(subject + (keys.problems().isEmpty() ? ": good: " : ": incomplete: ") + summary);
+      keys.unchecked().forEach(call::warn);
+      BackupSettingsCheck.report(backup.recoveryFiles(), call, plugins);
+      return keys.unchecked().isEmpty() || call.arguments().isTrue(AllowIncompleteFlag.FLAG)
+          ? ExitStatus.CLEAN
+          : ExitStatus.UNCHECKED;
     }
   }
 

@@ -19,7 +19,7 @@ public final class DevCommand {
     EnabledExtensions extensions = enabledExtensions(call.configuration());
     warnOfJoin(call);
     warnOfKubeconfig(call);
-    return new ServerRun(starter, call, extensions, /* isMember= */ false).run();
+    return new ServerRun(starter, call, extensions, ServerRun.Mode.SINGLE).run();
   }
 
   /// Returns the extensions of a server without a cluster. If no store is configured, the store is

@@ -2,7 +2,10 @@ package io.binnacle.cli.command.server;
 
 import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.join.ClusterJoin;
+import io.binnacle.cli.join.EarlierBackups;
 import io.binnacle.cli.join.JoinTarget;
 import io.binnacle.cli.join.RetryPause;
 import io.binnacle.cli.join.SecretJoin;
@@ -26,9 +29,13 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs one member of a cluster.
 public final class ServerCommand {
+  private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
+
   /// The settings that only a server that joins may have.
   private static final List<Setting<?>> JOIN_SETTINGS =
       List.of(Setting.TOKEN, Setting.CA_HASH, Setting.LEARNER);
@@ -39,22 +46,55 @@ public final class ServerCommand {
       throws SpiException, InterruptedException {
     check(call.configuration());
     EnabledExtensions extensions = EnabledExtensions.of(call.configuration());
-    return new ServerRun(starter, call, extensions, /* isMember= */ true).run();
+    return new ServerRun(starter, call, extensions, ServerRun.Mode.MEMBER).run();
+  }
+
+  /// Creates a cluster, and stops its server again.
+  public static int init(CommandCall call, ServerStarter starter)
+      throws SpiException, InterruptedException {
+    Configuration configuration = call.configuration();
+    configuration.rejectChanged(
+        List.of(Setting.SERVERS, Setting.JOIN),
+        "the server creates or joins its cluster by itself; run \"binnacle server\" instead");
+    check(configuration);
+    if (DataDirectory.hasStore(configuration.dataDirectory())) {
+      throw configuration.error(
+          Setting.DATA_DIR,
+          configuration.dataDirectory() + " already contains a cluster; run \"binnacle server\"");
+    }
+    return new ServerRun(starter, call, EnabledExtensions.of(configuration), ServerRun.Mode.INIT)
+        .run();
   }
 
   /// Returns the settings of a starting member, whose data directory must be locked.
   ///
+  /// @param mayCreate whether the administrator has asked for a new cluster
   /// @return empty if the server was stopped while it waited for the others
-  static Optional<PeerSettings> enterCluster(CommandCall call, Path data, RetryPause pause)
+  static Optional<PeerSettings> enterCluster(
+      CommandCall call, Path data, boolean mayCreate, RetryPause pause)
       throws SpiException, InterruptedException {
     Configuration configuration = call.configuration();
     PeerSettings settings = peerSettings(configuration);
     if (OfflineStore.exists(data)) {
+      if (mayCreate) {
+        LOG.atWarn()
+            .addKeyValue("setting", configuration.sourceOf(Setting.INIT))
+            .log(
+                "the cluster exists; remove the setting, which would create an empty cluster if this"
+                    + " machine lost its data and its backups");
+      }
       return Optional.of(SecretJoin.recorded(data, settings));
+    }
+    if (mayCreate) {
+      Optional<String> objection = EarlierBackups.objection(configuration, data);
+      if (objection.isPresent()) {
+        throw CommandErrors.usage("cannot create a cluster: " + objection.get());
+      }
+      return Optional.of(settings);
     }
     return configuration.isSet(Setting.SERVERS)
         ? new SecretJoin(configuration, data, call.clock()).enter(settings, pause)
-        : beginOrJoinCluster(configuration, data, settings, pause).map(settings::withEntrance);
+        : joinCluster(configuration, data, settings, pause).map(settings::withEntrance);
   }
 
   /// Checks that the store is replicated or shared, which joining a cluster requires.
@@ -149,7 +189,7 @@ public final class ServerCommand {
   }
 
   /// Returns the settings for the network between members, for a server that begins a cluster. That
-  /// is enough for checks. When a server starts, `beginOrJoinCluster` finds out whether it joins a
+  /// is enough for checks. When a server starts, [#enterCluster] finds out whether it joins a
   /// cluster instead.
   public static PeerSettings peerSettings(Configuration configuration)
       throws ConfigurationException {
@@ -162,18 +202,17 @@ public final class ServerCommand {
         peerAddresses(configuration));
   }
 
-  /// Returns how this server gets into its cluster: by beginning it or by joining it. At the first
-  /// start with `--join`, asks the cluster to accept it.
-  private static Optional<Entrance> beginOrJoinCluster(
+  /// Asks the cluster of `--join` to accept this server.
+  private static Optional<Entrance> joinCluster(
       Configuration configuration, Path data, PeerSettings settings, RetryPause pause)
       throws SpiException, InterruptedException {
-    if (configuration.isTrue(Setting.INIT)) {
-      return Optional.of(new Entrance.Init());
-    }
     if (!configuration.isSet(Setting.JOIN)) {
       throw new ConfigurationException(
           "--servers, --init or --join",
-          "specify one of these flags: " + data + " contains no cluster data yet");
+          "specify one of these flags: "
+              + data
+              + " contains no cluster data yet. To create the cluster as a separate step, run"
+              + " \"binnacle init\" with the same settings");
     }
     EtcdSettings.requireFreePorts(configuration);
     return new ClusterJoin(data, new SecureRandom())

@@ -37,15 +37,23 @@ final class ServerRun {
   private final ServerStarter starter;
   private final CommandCall call;
   private final EnabledExtensions extensions;
+  private final Mode mode;
   private final boolean isMember;
 
-  /// @param isMember false for a single server, which has no peers
-  ServerRun(
-      ServerStarter starter, CommandCall call, EnabledExtensions extensions, boolean isMember) {
+  enum Mode {
+    /// A server without peers.
+    SINGLE,
+    MEMBER,
+    /// A member that creates its cluster, and stops when it is ready.
+    INIT
+  }
+
+  ServerRun(ServerStarter starter, CommandCall call, EnabledExtensions extensions, Mode mode) {
     this.starter = starter;
     this.call = call;
     this.extensions = extensions;
-    this.isMember = isMember;
+    this.mode = mode;
+    this.isMember = mode != Mode.SINGLE;
   }
 
   /// Starts a server, prints the ready line, and waits until it stops.
@@ -98,9 +106,10 @@ final class ServerRun {
     try (directory) {
       directory.recordStore(extensions.storage().name(), configuration.sourceOf(Setting.STORE));
       directory.recordSort(configuration.isTrue(Setting.STORE_ONLY));
+      boolean mayCreate = mode == Mode.INIT || configuration.isTrue(Setting.INIT);
       Optional<PeerSettings> peers =
           isMember
-              ? ServerCommand.enterCluster(call, directory.path(), shutdown::awaitSignal)
+              ? ServerCommand.enterCluster(call, directory.path(), mayCreate, shutdown::awaitSignal)
               : Optional.empty();
       if (isMember && peers.isEmpty()) {
         return ExitStatus.CLEAN;
@@ -117,6 +126,9 @@ final class ServerRun {
       if (!server.awaitReady()) {
         return awaitStop(server);
       }
+      if (mode == Mode.INIT) {
+        return finishInit(server, options);
+      }
       starter.onReady(server);
       call.print(String.join(System.lineSeparator(), readyLines(server, options)));
       if (options.peers().isEmpty() && !options.isStoreOnly()) {
@@ -126,6 +138,20 @@ final class ServerRun {
     } catch (IOException e) {
       throw CommandErrors.failure(directory.path() + ": cannot release the lock: " + e, e);
     }
+  }
+
+  private int finishInit(BinnacleServer server, ServerOptions options)
+      throws SpiException, InterruptedException {
+    server.close();
+    int status = awaitStop(server);
+    call.print(
+        options.dataDirectory() + ": created the cluster; start it with \"binnacle server\"");
+    options
+        .maintenance()
+        .backupKey()
+        .ifPresent(
+            key -> call.print("keep a copy of the backup key outside the cluster: " + key.file()));
+    return status;
   }
 
   /// @throws SpiException after a fatal error, whose reason then becomes the last line of output

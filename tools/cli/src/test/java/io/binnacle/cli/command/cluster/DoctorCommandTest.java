@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.datadirectory.DataDirectory;
-import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -45,15 +44,6 @@ class DoctorCommandTest {
   }
 
   @Test
-  void aMissingCaIsAWarningAfterARestoreWithoutKeys() throws Exception {
-    new BackupIdentity(data()).markRestored();
-    CommandRun run = doctor("json");
-    assertThat(run.out())
-        .contains("\"result\": \"warning\"", "\"check\": \"certificate\"", "\"running\": false");
-    assertThat(run.status()).isEqualTo(3);
-  }
-
-  @Test
   void lostKeysAreCriticalUntilTheAdministratorCreatesNewOnes() throws Exception {
     assertThat(doctor("text").out())
         .containsPattern("CRITICAL +keys: .*ca.key: is missing")
@@ -69,7 +59,7 @@ class DoctorCommandTest {
   @Tag(Tier.LONG)
   @Tag(Suite.OPERATIONS)
   void theInsecureEtcdPortOfARunningServerIsAWarning() throws Exception {
-    new BackupIdentity(data()).markRestored();
+    ServerHere.run("adopt", "--new-keys", "--data-dir=" + data());
     try (ServerHere _ =
         ServerHere.start(
             data(),
@@ -85,7 +75,7 @@ class DoctorCommandTest {
 
   @Test
   void aRejectedCopyIsCritical() throws Exception {
-    new BackupIdentity(data()).markRestored();
+    ServerHere.run("adopt", "--new-keys", "--data-dir=" + data());
     Files.writeString(data().resolve("store/duplicate"), "a copy\n");
     CommandRun run = doctor("text");
     assertThat(run.out()).startsWith("CRITICAL  member: the cluster rejected this directory");

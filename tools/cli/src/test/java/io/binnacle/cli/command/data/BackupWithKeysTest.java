@@ -10,7 +10,6 @@ import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backs up one server in several ways, then restores without its files.
-@Tag(Tier.LONG)
-@Tag(Suite.OPERATIONS)
+@Tag(Tier.FULL)
 class BackupWithKeysTest {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String ENCRYPTION =
@@ -47,6 +46,12 @@ class BackupWithKeysTest {
 
   @SuppressWarnings("NullAway.Init")
   private static CommandRun remote;
+
+  @SuppressWarnings("NullAway.Init")
+  private static CommandRun withoutKey;
+
+  @SuppressWarnings("NullAway.Init")
+  private static CommandRun undecryptable;
 
   @BeforeAll
   static void backUp() throws Exception {
@@ -69,9 +74,21 @@ class BackupWithKeysTest {
             "--encryption-provider-config=" + path("encryption.yaml"))) {
       assertThat(withKey("backup", path("full"), data).out()).contains("includes the PKI");
       withKey("backup", path("bare"), data, "--include-keys=false");
-      ServerHere.run("backup", path("plain"), data);
+      ServerHere.run("backup", path("plain"), data, "--include-keys=false");
+      withoutKey = CommandRun.of(folder, "backup", path("x"), data);
       Files.copy(folder.resolve("data/admin.kubeconfig"), folder.resolve("kubeconfig"));
-      remote = withKey("backup", path("remote"), data, "--kubeconfig=" + path("kubeconfig"));
+      String kubeconfig = "--kubeconfig=" + path("kubeconfig");
+      remote = withKey("backup", path("x"), kubeconfig);
+      assertThat(withKey("backup", path("copy"), data, kubeconfig).out())
+          .contains("includes the PKI");
+
+      // The server has loaded the key, but a restored one would get this file.
+      Path encryption = folder.resolve("encryption.yaml");
+      Files.writeString(encryption, ENCRYPTION.formatted("B".repeat(32)));
+      undecryptable = withKey("backup", path("x"), data);
+      assertThat(withKey("backup", path("incomplete"), data, "--allow-incomplete").status())
+          .isZero();
+      Files.writeString(encryption, ENCRYPTION.formatted("A".repeat(32)));
     }
     Files.move(folder.resolve("encryption.yaml"), folder.resolve("saved.yaml"));
     Files.delete(folder.resolve("app.yaml"));
@@ -116,22 +133,47 @@ class BackupWithKeysTest {
 
   @Test
   void backupsWithoutKeysKeepTheFormatThatEarlierReleasesRead() throws Exception {
-    for (String name : new String[] {"plain", "bare", "remote"}) {
+    for (String name : new String[] {"plain", "bare"}) {
       assertThat(Files.readString(folder.resolve(name), StandardCharsets.ISO_8859_1))
           .startsWith("BNCLBKUP\0\1")
           .doesNotContain("PRIVATE KEY");
     }
-    assertThat(remote.err()).contains("cannot include the PKI");
   }
 
   @Test
-  void aBackupThatMustIncludeKeysFailsWithoutThem() {
-    CommandRun plain = CommandRun.of(folder, "backup", path("x"), "--include-keys");
-    assertThat(plain.err()).contains("unencrypted backups never contain keys");
-    CommandRun far =
-        withKey("backup", path("x"), "--include-keys", "--kubeconfig=" + path("kubeconfig"));
-    assertThat(far.err()).contains("servers never send them");
-    assertThat(far.status()).isEqualTo(ExitStatus.USAGE);
+  void aBackupThatCannotRebuildTheClusterFails() {
+    assertThat(withoutKey.err()).contains("--key-file is required", "--include-keys=false");
+    assertThat(remote.err()).contains("servers never send them");
+    assertThat(undecryptable.err())
+        .contains("missing: the aesgcm key \"first\"", "--allow-incomplete");
+    assertThat(List.of(withoutKey, remote, undecryptable)).noneMatch(run -> run.status() == 0);
+    assertThat(folder.resolve("x")).doesNotExist();
+    for (String name : List.of("bare", "incomplete")) {
+      assertThat(withKey("verify", path(name)).status()).isEqualTo(ExitStatus.FAILURE);
+    }
+  }
+
+  @Test
+  void aRevisionThatTheStoreCannotHoldIsRejected() {
+    assertThat(
+            withKey(
+                    "restore",
+                    path("full"),
+                    "--data-dir=" + path("far"),
+                    "--revision-bump=9000000000000")
+                .err())
+        .contains("exceeds the limit");
+    assertThat(folder.resolve("far/store")).doesNotExist();
+  }
+
+  @Test
+  void noServerCreatesKeysForARestoredStore() {
+    String data = "--data-dir=" + path("keyless");
+    assertThat(ServerHere.run("restore", path("plain"), data)).contains("no server starts until");
+
+    assertThat(CommandRun.of(folder, "config", "check", data).err())
+        .contains("pki/ca.key: is missing");
+    assertThat(folder.resolve("keyless/pki")).doesNotExist();
   }
 
   @Test
@@ -159,8 +201,8 @@ class BackupWithKeysTest {
       in.transferTo(out);
       out.finish(in.revision());
     }
-    assertThat(CommandRun.of(folder, "verify", path("external")).out())
-        .contains("good: ", "store postgres");
+    assertThat(CommandRun.of(folder, "verify", path("external"), "--allow-incomplete").out())
+        .contains("incomplete: ", "store postgres");
     assertThat(CommandRun.of(folder, "verify", path("external"), "--store=typo").status())
         .isEqualTo(ExitStatus.USAGE);
   }
@@ -174,7 +216,7 @@ class BackupWithKeysTest {
         .contains("is not the CA in the backup");
     assertThat(folder.resolve("used/store")).doesNotExist();
     assertThat(withKey("verify", path("bare"), "--pki=" + pki).err())
-        .contains("pki/ca.crt is from another cluster", "missing: pki/sa.key");
+        .contains("pki/ca.crt is from another cluster", "pki/sa.key: is missing");
 
     Files.write(pki.resolve("ca.crt"), Files.readAllBytes(folder.resolve("data/pki/ca.crt")));
     Files.writeString(pki.resolve("sa.key"), "newer");

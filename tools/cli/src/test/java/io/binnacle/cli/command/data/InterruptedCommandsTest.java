@@ -110,7 +110,7 @@ class InterruptedCommandsTest {
     EtcdSnapshotCommandsTest.unpackSample(folder);
     DurableDirectory.make(folder.resolve("empty"), ReadAccess.OWNER);
     try (ServerHere _ = startServer(folder.resolve("h2"))) {
-      ServerHere.run("backup", path("backup"), "--data-dir=" + path("h2"));
+      ServerHere.run("backup", path("backup"), "--data-dir=" + path("h2"), "--include-keys=false");
       Files.write(folder.resolve("key"), new byte[32]);
       ServerHere.run(
           "backup", path("with-keys"), "--data-dir=" + path("h2"), "--key-file=" + path("key"));
@@ -283,7 +283,9 @@ class InterruptedCommandsTest {
               .sorted()
               .toList();
       Salvage state = store.read(OutputStream.nullOutputStream());
-      return List.of(name, state.revision(), state.keys(), state.replica(), otherFiles).toString();
+      // Each restore takes another revision from the clock.
+      String revision = state.revision() > 1_000_000_000 ? "raised" : "" + state.revision();
+      return List.of(name, revision, state.keys(), state.replica(), otherFiles).toString();
     }
   }
 

@@ -2,10 +2,14 @@ package io.binnacle.cli.command.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.codec.YamlReader;
+import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.RecordedSettings;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.settings.ConfigurationFile;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +26,53 @@ class RestoredFilesTest {
 
   private List<String> restore(Map<String, String> saved, Map<String, String> flags)
       throws Exception {
-    RecordedSettings settings = new RecordedSettings(saved, Map.of(), List.of(), Map.of());
+    return restore(saved, ObjectValue.empty(), flags, ObjectValue.empty());
+  }
+
+  private List<String> restore(
+      Map<String, String> saved,
+      ObjectValue savedSections,
+      Map<String, String> flags,
+      ObjectValue sections)
+      throws Exception {
+    RecordedSettings settings =
+        new RecordedSettings(saved, Map.of(), List.of(), Optional.of(savedSections), Map.of());
     return new RestoredFiles(new RecoveryFiles(Map.of(), Optional.of(settings)), data)
-        .stage(staging, flags);
+        .stage(staging, flags, sections, key());
+  }
+
+  private static BackupKey key() throws Exception {
+    return BackupKey.parse("key", new byte[32]);
+  }
+
+  private static ObjectValue yaml(String text) throws Exception {
+    return (ObjectValue) YamlReader.parseFile(text.getBytes(StandardCharsets.UTF_8)).value();
+  }
+
+  @Test
+  void sectionsAreRestoredUnlessTheCommandHasOthersOrTheyCouldWriteFiles() throws Exception {
+    List<String> warnings =
+        restore(
+            Map.of(),
+            yaml("{admission: {a: {b: 1}}, controllers: {c: {d: 2}}, audit: {log: {path: /x}}}"),
+            Map.of(),
+            yaml("{controllers: {c: {d: 3}}, storage: {postgres: {url: new}}}"));
+
+    assertThat(ConfigurationFile.read(file()).content())
+        .isEqualTo(
+            yaml(
+                "{admission: {a: {b: 1}}, controllers: {c: {d: 3}}, storage: {postgres: {url: new}}}"));
+    assertThat(warnings).singleElement().asString().contains("\"audit\"");
+  }
+
+  @Test
+  void theBackupsKeyReplacesALostKeyFile() throws Exception {
+    var _ = restore(Map.of("backup-key-file", data.resolve("lost").toString()), Map.of());
+
+    String name = "restored-config/backup-key-file";
+    assertThat(ConfigurationFile.read(file()).content().text("backup-key-file"))
+        .contains(data.resolve(name).toString());
+    assertThat(BackupKey.read(staging.resolve(name)).id()).isEqualTo(key().id());
   }
 
   private Path file() {
@@ -66,7 +114,8 @@ class RestoredFilesTest {
   void aBackupCannotBringItsOwnConfigurationFile() throws Exception {
     Map<String, Bytes> files =
         Map.of(RestoredFiles.CONFIGURATION_FILE, Bytes.utf8("backup-hook: x"));
-    new RestoredFiles(new RecoveryFiles(files, Optional.empty()), data).stage(staging, Map.of());
+    new RestoredFiles(new RecoveryFiles(files, Optional.empty()), data)
+        .stage(staging, Map.of(), ObjectValue.empty(), key());
     assertThat(file()).doesNotExist();
   }
 }

@@ -94,7 +94,7 @@ class UnusableKeysBackupTest {
     assertThat(verify.status()).isEqualTo(ExitStatus.FAILURE);
     assertThat(withKey("verify", "bad", "--pki=" + data.resolve("pki")).status()).isZero();
     assertThat(withKey("restore", "bad", "--data-dir=" + folder.resolve("new")).err())
-        .contains("cannot start until you replace pki/ca.key");
+        .contains("warning: pki/ca.key: contains no private key");
   }
 
   private void rewriteWithEmptyCaKey() throws Exception {

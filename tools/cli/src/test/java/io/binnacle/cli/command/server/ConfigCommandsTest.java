@@ -109,6 +109,7 @@ class ConfigCommandsTest {
             "text"),
         new RefusedStart(
             "--kubelet-client-key: a certificate", "--kubelet-client-certificate", "text"),
+        new RefusedStart("--backup-dir: requires --backup-key-file", "--backup-dir", "backups"),
         new RefusedStart(
             "--backup-key-file: none: there is no such key",
             "--backup-dir",

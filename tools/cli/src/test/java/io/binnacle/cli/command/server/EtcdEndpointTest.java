@@ -20,6 +20,7 @@ import io.binnacle.tls.Pki;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -154,16 +155,17 @@ class EtcdEndpointTest {
   @Test
   void detectsStoreOnlyModeFromRestoredKeys() throws Exception {
     Path backup = folder.resolve("backup");
+    Path key = Files.write(folder.resolve("key"), new byte[32]);
     try (Node node = new Node("a", "--store-only", "--store=h2")) {
       var _ = node.server();
       output("member", "token", dataDir("a"));
-      output("backup", backup.toString(), dataDir("a"));
+      output("backup", backup.toString(), dataDir("a"), "--key-file=" + key);
     }
     try (Node api = new Node("a")) {
       assertThat(api.refusal()).startsWith("binnacle: --store-only: must be set");
     }
 
-    output("restore", backup.toString(), dataDir("b"));
+    output("restore", backup.toString(), dataDir("b"), "--key-file=" + key);
 
     try (Node api = new Node("b")) {
       assertThat(api.refusal()).startsWith("binnacle: --store-only: must be set");

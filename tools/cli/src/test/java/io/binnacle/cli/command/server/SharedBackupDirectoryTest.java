@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which files in a shared directory a cluster rotates. A backup on request names no cluster, so
-/// under a scheduled name it stands for one of release 0.2.0.
+/// none deletes it, even under a scheduled name.
 @Tag(Tier.FULL)
 class SharedBackupDirectoryTest {
   @TempDir private Path folder;
@@ -26,25 +26,15 @@ class SharedBackupDirectoryTest {
   void eachClusterDeletesOnlyItsOwnBackups() throws Exception {
     Path backups = Files.createDirectory(folder.resolve("backups"));
     Path unnamed = backups.resolve("binnacle-20200101T000000.000Z.backup");
+    Files.write(folder.resolve("key"), new byte[32]);
     try (ServerHere _ = start("original", "--store=h2")) {
-      ServerHere.run("backup", unnamed.toString(), dataDir("original"));
+      ServerHere.run("backup", unnamed.toString(), dataDir("original"), keyFile());
     }
 
-    var _ = rotate("unrelated");
-    ServerHere.run("restore", unnamed.toString(), dataDir("copy"), "--revision-bump=0");
-    var _ = rotate("copy");
-    // As on a node that has joined a restored cluster.
-    ServerHere.run("restore", unnamed.toString(), dataDir("member"));
-    start("member").close();
-    Files.delete(folder.resolve("member/restored"));
-    var _ = rotate("member");
-    assertThat(unnamed).exists();
-
     Path ofOriginal = rotate("original");
-    assertThat(unnamed).doesNotExist();
-
-    ServerHere.run("restore", ofOriginal.toString(), dataDir("second-copy"));
-    var _ = rotate("second-copy");
+    var _ = rotate("unrelated");
+    ServerHere.run("restore", ofOriginal.toString(), dataDir("copy"), keyFile());
+    var _ = rotate("copy");
     assertThat(ofOriginal).exists();
 
     ServerHere.run("migrate", "--to=raft-mapdb", dataDir("original"));
@@ -54,6 +44,7 @@ class SharedBackupDirectoryTest {
     DurableDirectory.deleteTree(folder.resolve("original/store"));
     var _ = rotate("original");
     assertThat(ofMigrated).exists();
+    assertThat(unnamed).exists();
   }
 
   /// Runs a cluster until it has deleted one of its new backups, and returns the newest backup.
@@ -63,6 +54,7 @@ class SharedBackupDirectoryTest {
         start(
             name,
             "--backup-dir=" + folder.resolve("backups"),
+            "--backup-key-file=" + folder.resolve("key"),
             "--backup-interval=1s",
             "--backup-keep=1")) {
       Polling.eventually(() -> !before.containsAll(backups()));
@@ -84,6 +76,10 @@ class SharedBackupDirectoryTest {
         Stream.concat(
                 Stream.of(flags), Stream.of("--controllers=-*", "--scheduler=false", "--nodes=0"))
             .toArray(String[]::new));
+  }
+
+  private String keyFile() {
+    return "--key-file=" + folder.resolve("key");
   }
 
   private String dataDir(String name) {

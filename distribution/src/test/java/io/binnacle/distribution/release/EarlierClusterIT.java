@@ -1,0 +1,98 @@
+package io.binnacle.distribution.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.cluster.maintenance.BackupDirectory;
+import io.binnacle.distribution.server.JarServer;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessExit;
+import io.binnacle.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Opens the three members that a release left behind after `kill -9`. See `releases/README.md`.
+@Tag(Tier.FULL)
+class EarlierClusterIT {
+  private static final List<String> MEMBERS = List.of("a", "b", "c");
+
+  private final List<Process> servers = new ArrayList<>();
+  @TempDir private Path folder;
+
+  @AfterEach
+  void stop() {
+    servers.forEach(Process::destroyForcibly);
+    servers.forEach(ProcessExit::await);
+  }
+
+  @Test
+  void everyMemberServesEverythingAndBacksItselfUp() throws Exception {
+    EarlierDataTest.unpack("1678a633/cluster", folder);
+    Files.setPosixFilePermissions(
+        folder.resolve("cluster-secret"), PosixFilePermissions.fromString("rw-------"));
+    for (String name : MEMBERS) {
+      start(name);
+    }
+
+    EarlierObjects objects = new EarlierObjects(folder);
+    for (String name : MEMBERS) {
+      Path data = folder.resolve(name);
+      awaitReady(name);
+      try (ApiClient admin = ApiClient.of(data.resolve("admin.kubeconfig"))) {
+        objects.assertServed(admin, /* atLeast= */ 180);
+        objects.assertTokenWorks(admin);
+        ObjectValue map = ObjectValue.of("metadata", ObjectValue.of("name", Value.of(name)));
+        assertThat(admin.post("/api/v1/namespaces/orders/configmaps", map).status()).isEqualTo(201);
+      }
+      Polling.eventually(() -> BackupDirectory.newestIn(data.resolve("backups")).isPresent());
+      assertThat(
+              ServerHere.run(
+                  "verify",
+                  BackupDirectory.newestIn(data.resolve("backups")).orElseThrow().toString(),
+                  "--key-file=" + folder.resolve("a/pki/backup.key")))
+          .contains(": good: ");
+    }
+  }
+
+  /// Controllers would change objects: a CronJob is due by now.
+  private void start(String name) throws IOException {
+    List<String> command = new ArrayList<>(JarServer.command());
+    command.addAll(
+        List.of(
+            "server",
+            "--name=" + name,
+            "--data-dir=" + name,
+            "--cluster-secret-file=cluster-secret",
+            "--servers=a=127.0.7.1,b=127.0.7.2,c=127.0.7.3",
+            "--controllers=-*",
+            "--scheduler=false"));
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve(name + ".log").toFile());
+    builder.environment().put("BINNACLE_FAST_START", "false");
+    servers.add(builder.start());
+  }
+
+  private void awaitReady(String name) throws Exception {
+    Path log = folder.resolve(name + ".log");
+    Process server = servers.get(MEMBERS.indexOf(name));
+    Polling.eventually(
+        Duration.ofMinutes(5),
+        () -> !server.isAlive() || Files.readString(log).contains("binnacle is ready"));
+    assertThat(log).content().contains("binnacle is ready");
+  }
+}
